@@ -1,6 +1,6 @@
 // npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
-import { become, bundleClient, compile } from './build.mjs';
+import { runInProcess, bundleClient, compile } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
 
@@ -25,12 +25,12 @@ await runTool(async () => {
   const args = process.argv.slice(2);
   if (args[0] === 'campus') {
     await compile('signaling-server', 'e2e');
-    return become('e2e/dist/bench/campus/main.js', args.slice(1));
+    return runInProcess('e2e/dist/bench/campus/main.js', args.slice(1));
   }
   const simulated = simulatedBenches.get(args[0] ?? '');
   if (simulated !== undefined) {
     await compile('shared/cli');
-    return become(simulated, args.slice(1));
+    return runInProcess(simulated, args.slice(1));
   }
   await compile('signaling-server', 'e2e');
   if (!args.includes('--help') && !args.includes('-h')) {
@@ -38,6 +38,6 @@ await runTool(async () => {
     await bundleClient();
   }
   const live = liveBenches.get(args[0] ?? '');
-  if (live !== undefined) return become(live, args.slice(1));
-  await become('e2e/dist/bench/main.js', args);
+  if (live !== undefined) return runInProcess(live, args.slice(1));
+  await runInProcess('e2e/dist/bench/main.js', args);
 });

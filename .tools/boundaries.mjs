@@ -7,7 +7,7 @@ import path from 'node:path';
  * Folders whose subfolders are layered. Each subfolder may import only from those listed before it.
  * @type {Readonly<Record<string, readonly string[]>>}
  */
-const orders = {
+const layerOrders = {
   'client/src': [
     'api',
     'framing',
@@ -33,24 +33,24 @@ const orders = {
  * they use are exempt.
  * @param {ReadonlyMap<string, string>} files path (with /, relative to the root) → source
  */
-export function findTrespasses(files) {
+export function findBoundaryViolations(files) {
   /** @type {string[]} */
-  const trespasses = [];
+  const violations = [];
   for (const [file, source] of files) {
-    const from = unitOf(file);
+    const from = moduleOf(file);
     if (from === undefined || /\.test\.tsx?$|\/virtual-[^/]+$|^client\/src\/solo\//.test(file)) continue;
     for (const target of relativeImports(file, source)) {
-      const to = unitOf(target);
+      const to = moduleOf(target);
       if (to !== from && files.has(`${to}/index.ts`) && target !== `${to}/index.ts`)
-        trespasses.push(`${file} imports ${target}: outside ${to} only its index.ts may be imported`);
-      for (const [folder, order] of Object.entries(orders)) {
-        const [here, there] = [partOf(folder, file), partOf(folder, target)];
+        violations.push(`${file} imports ${target}: outside ${to} only its index.ts may be imported`);
+      for (const [folder, order] of Object.entries(layerOrders)) {
+        const [here, there] = [subfolderOf(folder, file), subfolderOf(folder, target)];
         if (order.includes(here) && order.indexOf(there) > order.indexOf(here))
-          trespasses.push(`${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`);
+          violations.push(`${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`);
       }
     }
   }
-  return trespasses;
+  return violations;
 }
 
 /**
@@ -75,7 +75,7 @@ export function readSources(root, folders) {
  * Returns the module folder that a file belongs to, or undefined if the file is in none.
  * @param {string} file
  */
-function unitOf(file) {
+function moduleOf(file) {
   return /^(?:shared\/src\/(?:consensus\/)?[^/]+|client\/src\/[^/]+)(?=\/)/.exec(file)?.[0];
 }
 
@@ -95,6 +95,6 @@ function relativeImports(file, source) {
  * @param {string} folder
  * @param {string} file
  */
-function partOf(folder, file) {
+function subfolderOf(folder, file) {
   return file.startsWith(`${folder}/`) ? (file.slice(folder.length + 1).match(/^([^/]+)\//)?.[1] ?? '') : '';
 }

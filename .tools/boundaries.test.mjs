@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { findTrespasses, readSources } from './boundaries.mjs';
+import { findBoundaryViolations, readSources } from './boundaries.mjs';
 import { root } from './process.mjs';
 
 describe('module boundaries', () => {
   it('are respected by all sources', () => {
-    expect(findTrespasses(readSources(root, ['shared/src', 'client/src']))).toEqual([]);
+    expect(findBoundaryViolations(readSources(root, ['shared/src', 'client/src']))).toEqual([]);
   });
 
   it.each([
@@ -41,7 +41,7 @@ describe('module boundaries', () => {
       ...faces.map((face) => /** @type {const} */ ([`${face}/index.ts`, ''])),
       [file, source],
     ]);
-    expect(findTrespasses(files)).toHaveLength(1);
+    expect(findBoundaryViolations(files)).toHaveLength(1);
   });
 
   it.each([
@@ -59,6 +59,6 @@ describe('module boundaries', () => {
       ['client/src/room/index.ts', ''],
       [file, source],
     ]);
-    expect(findTrespasses(files)).toEqual([]);
+    expect(findBoundaryViolations(files)).toEqual([]);
   });
 });

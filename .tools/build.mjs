@@ -14,7 +14,7 @@ import {
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { readRecord, root, runPackage, say, ToolError } from './process.mjs';
+import { readRecord, root, runPackage, log, ToolError } from './process.mjs';
 
 /**
  * Compiles TypeScript projects and their references. tsc skips those that are up to date.
@@ -57,7 +57,7 @@ export async function bundleClient({ keepPrevious = true } = {}) {
 
 /** @param {string} outDir */
 async function runVite(outDir) {
-  say('building');
+  log('building');
   const alone = ['--config', 'vite.alone.config.ts'];
   // Four builds: the app, the playground, the playground as a single file, and the network check.
   for (const options of [
@@ -177,7 +177,7 @@ export function hashFiles(places) {
  * @param {string} program its compiled file, relative to the root
  * @param {readonly string[]} args
  */
-export async function become(program, args) {
+export async function runInProcess(program, args) {
   const file = path.join(root, program);
   if (!existsSync(file)) throw new ToolError(`${program} is missing`);
   process.argv = [process.execPath, file, ...args];

@@ -1,6 +1,6 @@
 // npm run cost: measures the cost of one command under each protocol.
 import process from 'node:process';
-import { become, compile } from './build.mjs';
+import { runInProcess, compile } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
 
@@ -8,5 +8,5 @@ await runTool(async () => {
   requireNode();
   await ensureDependencies();
   await compile('shared/cli');
-  await become('shared/dist/cli/cost.js', process.argv.slice(2));
+  await runInProcess('shared/dist/cli/cost.js', process.argv.slice(2));
 });

@@ -23,7 +23,7 @@ export function countVitest(report, exitCode) {
   const broken = Array.isArray(testResults)
     ? testResults.filter((file) => file.status === 'failed' && !file.assertionResults?.some(isFailed)).length
     : 0;
-  return settle(toCount(numPassedTests), toCount(numFailedTests) + broken, exitCode);
+  return withImplicitFailure(toCount(numPassedTests), toCount(numFailedTests) + broken, exitCode);
 }
 
 /**
@@ -36,14 +36,14 @@ export function countPlaywright(report, exitCode) {
   const { stats, errors } = /** @type {PlaywrightReport} */ (report ?? {});
   const failed =
     toCount(stats?.unexpected) + toCount(stats?.flaky) + (Array.isArray(errors) ? errors.length : 0);
-  return settle(toCount(stats?.expected), failed, exitCode);
+  return withImplicitFailure(toCount(stats?.expected), failed, exitCode);
 }
 
 /**
  * @param {readonly Counts[]} counts
  * @returns {Counts}
  */
-export function sum(counts) {
+export function sumCounts(counts) {
   return counts.reduce((a, b) => ({ passed: a.passed + b.passed, failed: a.failed + b.failed }), {
     passed: 0,
     failed: 0,
@@ -54,7 +54,7 @@ export function sum(counts) {
  * Formats the counts as the last line of `npm test`.
  * @param {Counts} counts
  */
-export function summary({ passed, failed }) {
+export function formatCounts({ passed, failed }) {
   return `${passed} passed, ${failed} failed`;
 }
 
@@ -64,7 +64,7 @@ export function summary({ passed, failed }) {
  * @param {number} failed
  * @param {number} exitCode
  */
-function settle(passed, failed, exitCode) {
+function withImplicitFailure(passed, failed, exitCode) {
   const isUnexplained = failed === 0 && (exitCode !== 0 || passed === 0);
   return { passed, failed: isUnexplained ? 1 : failed };
 }

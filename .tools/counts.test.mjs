@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countCheck, countPlaywright, countVitest, sum, summary } from './counts.mjs';
+import { countCheck, countPlaywright, countVitest, sumCounts, formatCounts } from './counts.mjs';
 
 describe('counting tests', () => {
   it('counts a pass-or-fail check as one test', () => {
@@ -62,7 +62,7 @@ describe('counting tests', () => {
       { passed: 1, failed: 0 },
       { passed: 40, failed: 2 },
     ];
-    expect(summary(sum(counts))).toBe('41 passed, 2 failed');
-    expect(summary(sum([]))).toBe('0 passed, 0 failed');
+    expect(formatCounts(sumCounts(counts))).toBe('41 passed, 2 failed');
+    expect(formatCounts(sumCounts([]))).toBe('0 passed, 0 failed');
   });
 });

@@ -34,7 +34,7 @@ function anchorsOf(file) {
  * @param {string} file
  * @param {string} link
  */
-function leadsSomewhere(file, link) {
+function isValidLink(file, link) {
   const [target = '', anchor] = link.split('#');
   const page = target === '' ? file : path.join(path.dirname(file), target);
   if (!existsSync(path.join(root, page))) return false;
@@ -47,7 +47,7 @@ it('the documentation has no broken links', () => {
   const broken = files.flatMap((file) =>
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, link = '']) => link)
-      .filter((link) => !/^[a-z]+:/.test(link) && !leadsSomewhere(file, link))
+      .filter((link) => !/^[a-z]+:/.test(link) && !isValidLink(file, link))
       .map((link) => `${file}: ${link}`),
   );
   expect(files.length).toBeGreaterThan(10);
@@ -60,7 +60,7 @@ it('the documentation has no broken links', () => {
  * @param {string} file
  * @param {string} name
  */
-function isThere(file, name) {
+function fileExists(file, name) {
   const places = [name, path.join(path.dirname(file), name)];
   return (
     places.some((place) => existsSync(path.join(root, place))) ||
@@ -73,7 +73,7 @@ it('every file and folder mentioned in the documentation exists', () => {
   const missing = files.flatMap((file) =>
     [...read(file).matchAll(named)]
       .map(([, name = '']) => name)
-      .filter((name) => !isThere(file, name))
+      .filter((name) => !fileExists(file, name))
       .map((name) => `${file}: ${name}`),
   );
   expect(missing).toEqual([]);

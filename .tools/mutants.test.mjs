@@ -17,7 +17,7 @@ function mutants(...args) {
 describe('npm run mutants', () => {
   it('detects a protocol mutant and a runtime mutant, each by its expected invariant', () => {
     // mutants.full.test.mjs covers all mutants.
-    const names = ['ack-before-durable', 'host-sends-without-waiting'];
+    const names = ['ack-before-durable', 'runtime-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));
     const findings = stdout
       .trim()

@@ -1,6 +1,6 @@
 // npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
-import { become, compile } from './build.mjs';
+import { runInProcess, compile } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
 
@@ -9,5 +9,5 @@ await runTool(async () => {
   await ensureDependencies();
   await compile('e2e');
   await ensureBrowser();
-  await become('e2e/dist/pictures/main.js', process.argv.slice(2));
+  await runInProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
 });

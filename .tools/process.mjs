@@ -16,7 +16,7 @@ export class ToolError extends Error {}
  * Writes a line to stderr. Stdout is reserved for the program being run.
  * @param {string} line
  */
-export function say(line) {
+export function log(line) {
   process.stderr.write(`${line}\n`);
 }
 
@@ -127,7 +127,7 @@ export async function runTool(main) {
     await main();
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
-    say(`error: ${error.message}`);
+    log(`error: ${error.message}`);
     process.exitCode = 1;
   }
 }

@@ -2,7 +2,7 @@
 // tabs, network and server.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { runTool, say, ToolError } from './process.mjs';
+import { runTool, log, ToolError } from './process.mjs';
 import { bundleRooms } from './rooms/bundle.mjs';
 import { mutants } from './rooms/mutants.mjs';
 import { RoomWorkers } from './rooms/workers.mjs';
@@ -26,18 +26,18 @@ await runTool(async () => {
   const options = readArguments();
   requireNode();
   await ensureDependencies();
-  const isGood = options.mutants === null ? await runSeeds(options) : await runMutants(options);
-  if (!isGood) process.exitCode = 1;
+  const passed = options.mutants === null ? await runSeeds(options) : await runMutants(options);
+  if (!passed) process.exitCode = 1;
 });
 
 function readArguments() {
-  const whole = /** @type {const} */ ({ type: 'string' });
+  const stringOption = /** @type {const} */ ({ type: 'string' });
   const options = /** @type {const} */ ({
-    seeds: whole,
-    from: whole,
-    tabs: whole,
-    steps: whole,
-    workers: whole,
+    seeds: stringOption,
+    from: stringOption,
+    tabs: stringOption,
+    steps: stringOption,
+    workers: stringOption,
     story: { type: 'boolean', default: false },
     mutants: { type: 'boolean', default: false },
     help: { type: 'boolean', short: 'h' },
@@ -88,17 +88,17 @@ async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
   for await (const report of rooms.run({ from, seeds, tabs, steps })) {
     virtualMs += report.virtualMs;
     played += 1;
-    if (played % 1_000 === 0 && played < seeds) say(`${played} rooms, ${broken} failed so far`);
-    if (story) for (const line of report.story) say(line);
+    if (played % 1_000 === 0 && played < seeds) log(`${played} rooms, ${broken} failed so far`);
+    if (story) for (const line of report.story) log(line);
     if (report.broken === null) continue;
     broken += 1;
-    say(`seed ${report.seed}: ${report.broken.rule}: ${report.broken.why}`);
+    log(`seed ${report.seed}: ${report.broken.rule}: ${report.broken.why}`);
   }
   await rooms.close();
   const seconds = (performance.now() - startedMs) / 1000;
   const { user, system } = process.cpuUsage(cpu);
   const cpuMs = (user + system) / 1000;
-  say(
+  log(
     `${seeds} rooms, ${broken} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
@@ -125,7 +125,7 @@ async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
     if (!isRight) missed += 1;
     const how =
       found === null ? 'NOT FOUND' : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
-    say(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
+    log(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;
 }

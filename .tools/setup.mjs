@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { readRecord, root, run, runPackage, say, ToolError } from './process.mjs';
+import { readRecord, root, run, runPackage, log, ToolError } from './process.mjs';
 
 /**
  * Throws a ToolError unless this Node version is within `engines.node` of package.json. Nothing is installed yet, so
@@ -107,7 +107,7 @@ export async function installPackages(folder) {
   const lockPath = path.join(folder, 'package-lock.json');
   const hasLock = existsSync(lockPath);
   if (hasLock && isInstalled(readJson(lockPath), readInstalled(folder))) return;
-  say('installing dependencies');
+  log('installing dependencies');
   const npmScript = process.env['npm_execpath'];
   const [command, first] = npmScript?.endsWith('.js') ? [process.execPath, [npmScript]] : ['npm', []];
   /** @param {readonly string[]} args */
@@ -130,7 +130,7 @@ export async function installPackages(folder) {
     );
   let code = hasLock ? await npm('ci') : 1;
   if (code !== 0) {
-    say('could not install from the lockfile, trying the versions in package.json');
+    log('could not install from the lockfile, trying the versions in package.json');
     code = await npm('install', '--no-save');
   }
   if (code !== 0) throw new ToolError('npm could not install the dependencies: see its message above');
@@ -142,7 +142,7 @@ export async function installPackages(folder) {
  * Throws a `ToolError` with installation advice if all fail.
  */
 export async function ensureBrowser() {
-  const found = (await findInstalled()) ?? (await findPlaywrights()) ?? (await installDebians());
+  const found = (await findInstalled()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
   if (found === undefined) {
     throw new ToolError(
       'no Chromium found: install Chromium or Google Chrome, or set QUORATE_CHROMIUM to the path of one',
@@ -161,37 +161,37 @@ export async function ensureBrowser() {
 export async function findInstalled(env = process.env) {
   const named = env['QUORATE_CHROMIUM'];
   if (named) {
-    if (await runs(named)) return named;
+    if (await isRunnable(named)) return named;
     throw new ToolError(`QUORATE_CHROMIUM is ${named}, which does not run`);
   }
   const folders = (env['PATH'] ?? '').split(path.delimiter).filter((folder) => folder !== '');
   for (const name of ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) {
     for (const folder of folders) {
       const candidate = path.join(folder, name);
-      if (existsSync(candidate) && (await runs(candidate))) return candidate;
+      if (existsSync(candidate) && (await isRunnable(candidate))) return candidate;
     }
   }
   return undefined;
 }
 
-async function findPlaywrights() {
+async function findPlaywrightChromium() {
   const modulePath = path.join(root, 'node_modules', 'playwright-core', 'index.mjs');
   const { chromium } = await import(pathToFileURL(modulePath).href);
   const downloaded = chromium.executablePath();
-  if (existsSync(downloaded) && (await runs(downloaded))) return downloaded;
-  say("no Chromium installed: downloading Playwright's");
+  if (existsSync(downloaded) && (await isRunnable(downloaded))) return downloaded;
+  log("no Chromium installed: downloading Playwright's");
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' };
   await runPackage('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
     env,
     output: 'stderr',
     timeLimitMs: 180_000,
   });
-  return existsSync(downloaded) && (await runs(downloaded)) ? downloaded : undefined;
+  return existsSync(downloaded) && (await isRunnable(downloaded)) ? downloaded : undefined;
 }
 
-async function installDebians() {
+async function installDebianChromium() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
-  say("installing Debian's chromium");
+  log("installing Debian's chromium");
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const options = { env, output: /** @type {const} */ ('stderr'), timeLimitMs: 300_000 };
   await run('apt-get', ['update', '-qq'], options);
@@ -200,7 +200,7 @@ async function installDebians() {
 }
 
 /** @param {string} executable */
-async function runs(executable) {
+async function isRunnable(executable) {
   return (await run(executable, ['--version'], { output: 'none', timeLimitMs: 15_000 })) === 0;
 }
 

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { root, run, runTool, say, ToolError } from './process.mjs';
+import { root, run, runTool, log, ToolError } from './process.mjs';
 import { ensureDependencies, installPackages, requireNode } from './setup.mjs';
 import { describeFiles, describeSurvivors } from './survivors/report.mjs';
 
@@ -43,7 +43,7 @@ The first run installs Stryker (.tools/survivors/package.json). If several tests
  * Matches files that are not mutated because they contain no protocol logic: support code for tests, the
  * simulator and the UI, and lists of names.
  */
-const decidesNothing =
+const excludedFiles =
   /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|sayings|report-rules|rules|mirror|(forge|invariants|judged|seen|draw)[^/]*|[^/]*(-watch|-acceptance))\.ts$/;
 
 await runTool(async () => {
@@ -51,7 +51,7 @@ await runTool(async () => {
   requireNode();
   await ensureDependencies();
   await installPackages(path.join(root, '.tools', 'survivors'));
-  const report = await tryMutants(folder, findSources(folder, files), texts, workers);
+  const report = await runStryker(folder, findSources(folder, files), texts, workers);
   process.stdout.write(`${describeSurvivors(report)}\n\n${describeFiles(report)}\n`);
 });
 
@@ -90,7 +90,7 @@ function findSources(folder, names) {
   const missing = names?.find((name) => !all.some((file) => path.basename(file, '.ts') === name));
   if (missing !== undefined) throw new ToolError(`${folder} has no ${missing}.ts`);
   return all
-    .filter((file) => names?.includes(path.basename(file, '.ts')) ?? !decidesNothing.test(file))
+    .filter((file) => names?.includes(path.basename(file, '.ts')) ?? !excludedFiles.test(file))
     .map((file) => `${folder}/${file}`)
     .sort();
 }
@@ -103,7 +103,7 @@ function findSources(folder, names) {
  * @param {number} workers
  * @returns {Promise<import('./survivors/report.mjs').Report>}
  */
-async function tryMutants(folder, sources, texts, workers) {
+async function runStryker(folder, sources, texts, workers) {
   const cache = path.join('.cache', 'survivors');
   const report = path.join(cache, 'report.json');
   const config = path.join(cache, 'stryker.json');
@@ -130,7 +130,7 @@ async function tryMutants(folder, sources, texts, workers) {
     warnings: false,
   };
   writeFileSync(path.join(root, config), JSON.stringify(options));
-  say(`${sources.length} files of ${folder}`);
+  log(`${sources.length} files of ${folder}`);
   const stryker = '.tools/survivors/node_modules/@stryker-mutator/core/bin/stryker.js';
   const code = await run(process.execPath, [path.join(root, stryker), 'run', config], { output: 'stderr' });
   // Stryker also exits with 0 when the tests time out, so check that the report exists.

@@ -4,8 +4,8 @@ import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundleClient, compile } from './build.mjs';
-import { countCheck, countPlaywright, countVitest, sum, summary } from './counts.mjs';
-import { root, runPackage, runTool, say, ToolError } from './process.mjs';
+import { countCheck, countPlaywright, countVitest, sumCounts, formatCounts } from './counts.mjs';
+import { root, runPackage, runTool, log, ToolError } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
 
 /** @typedef {import('./counts.mjs').Counts} Counts */
@@ -35,7 +35,7 @@ const stages = {
     return countCheck(await runPackage('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }));
   },
   unit: async (full) => {
-    const report = forgetReport('unit.json');
+    const report = clearReport('unit.json');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const args = ['run', '--config', '.vitest.config.ts', ...reporters];
     const code = await runPackage('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
@@ -45,7 +45,7 @@ const stages = {
     await ensureBrowser();
     await compile('shared', 'signaling-server');
     await bundleClient();
-    return sum([await runProject('page', 2, full), await runProject('room', 1, full)]);
+    return sumCounts([await runProject('page', 2, full), await runProject('room', 1, full)]);
   },
 };
 
@@ -55,7 +55,7 @@ const stages = {
  * @param {boolean} full
  */
 async function runProject(project, workers, full) {
-  const report = forgetReport(`e2e-${project}.json`);
+  const report = clearReport(`e2e-${project}.json`);
   const args = ['test', `--project=${project}`, `--workers=${workers}`, '--reporter=list,json'];
   // Playwright's own timeout ends a slow run with a report. This limit only catches a hung process.
   const options = { timeLimitMs: full ? 0 : 20 * minute, env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report } };
@@ -70,8 +70,8 @@ await runTool(async () => {
     return;
   }
   const counts = await runStages(only, full);
-  const total = sum(counts);
-  process.stdout.write(`${summary(total)}\n`);
+  const total = sumCounts(counts);
+  process.stdout.write(`${formatCounts(total)}\n`);
   process.exitCode = total.failed === 0 ? 0 : 1;
 });
 
@@ -94,10 +94,10 @@ async function runStages(names, full) {
   for (const name of names) {
     const stage = stages[name];
     if (stage === undefined) continue;
-    say(`\n--- ${name}`);
+    log(`\n--- ${name}`);
     const startedAt = performance.now();
     const counted = await stage(full).catch(fail);
-    say(`--- ${name}: ${summary(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`);
+    log(`--- ${name}: ${formatCounts(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`);
     counts.push(counted);
     if (name === 'types' && counted.failed > 0) break;
   }
@@ -109,7 +109,7 @@ async function runStages(names, full) {
  * @returns {Counts}
  */
 function fail(error) {
-  say(
+  log(
     error instanceof ToolError
       ? `error: ${error.message}`
       : String(error instanceof Error ? error.stack : error),
@@ -142,7 +142,7 @@ function readArguments() {
  * path.
  * @param {string} name
  */
-function forgetReport(name) {
+function clearReport(name) {
   const report = path.join(root, '.cache', name);
   mkdirSync(path.dirname(report), { recursive: true });
   rmSync(report, { force: true });
@@ -158,7 +158,7 @@ function readReport(report) {
   try {
     return JSON.parse(readFileSync(report, 'utf8'));
   } catch (error) {
-    say(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
+    log(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
     return undefined;
   }
 }

@@ -49,7 +49,7 @@ const fontLicenses: Plugin = {
  * default would bundle it separately and duplicate that code. The virtual module `node-worker-url` exports
  * its URL.
  */
-function labWorker(): Plugin {
+function nodeWorkerPlugin(): Plugin {
   const id = 'node-worker-url';
   let isBuild = false;
   return {
@@ -73,7 +73,7 @@ function labWorker(): Plugin {
 export default defineConfig({
   // Relative URLs let a copy of the client work in any directory of any web server.
   base: './',
-  plugins: [gzip, fontLicenses, labWorker()],
+  plugins: [gzip, fontLicenses, nodeWorkerPlugin()],
   resolve: {
     conditions,
     alias: { 'readable-stream': peerParts, buffer: peerParts, 'safe-buffer': peerParts, debug: noDebug },

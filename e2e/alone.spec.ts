@@ -4,14 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { quorateVersion } from '@quorate/shared/core';
-import { beginningOf, exerciseNames, exercises } from '../client/src/exercises/index.js';
-import { failures, solutions, withoutMoment } from '../client/src/exercises/testing/tries.js';
+import { createChallengeSetup, challengeNames, challenges } from '../client/src/exercises/index.js';
+import { failingAttempts, referenceSolutions, reasonsWithoutEvent } from '../client/src/exercises/testing/tries.js';
 import { startFirefox } from './support/firefox.js';
-import { root } from './support/root.js';
-import { startSafari } from './support/safari.js';
+import { repositoryRoot } from './support/root.js';
+import { startWebKit } from './support/safari.js';
 
 /** The offline copy of the playground. */
-const file = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
+const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;
 const phone = { width: 390, height: 844 };
 
 test.use({ viewport: phone, offline: true, reducedMotion: 'reduce' });
@@ -22,8 +22,8 @@ test('the offline page opens from a file, and a challenge can be solved with its
   const errors: Error[] = [];
   page.on('pageerror', (error) => errors.push(error));
   await page.goto(`${file}?exercise=nobodyWins`);
-  const goOn = page.getByRole('button', { name: /^Go on/, disabled: false });
-  await goOn.click();
+  const continueButton = page.getByRole('button', { name: /^Go on/, disabled: false });
+  await continueButton.click();
   await expect(page.getByText(/vote first/)).toBeVisible();
   // Replay the decisive event, then return to the present.
   await page.getByRole('button', { name: 'See what happened' }).click();
@@ -35,12 +35,12 @@ test('the offline page opens from a file, and a challenge can be solved with its
   await page.getByLabel('Your name').pressSequentially('Zoe 12');
   await page.getByRole('button', { name: 'Begin', exact: true }).click();
   await expect(page.getByText('Zoe 12’s class')).toBeVisible();
-  const moves: readonly string[] = beginningOf(exercises.nobodyWins, 'Zoe 12').exercise.moves.map(
+  const moves: readonly string[] = createChallengeSetup(challenges.nobodyWins, 'Zoe 12').challenge.moves.map(
     ({ name }) => name,
   );
-  const opening = solutions.nobodyWins.slice(0, -1).map((move) => moves.indexOf(move));
+  const opening = referenceSolutions.nobodyWins.slice(0, -1).map((move) => moves.indexOf(move));
   await page.goto(`${file}?exercise=nobodyWins&moves=${opening.join('.')}`);
-  await goOn.click();
+  await continueButton.click();
   await expect(page.getByText('Solved.')).toBeVisible();
   await page.reload();
   await expect(page.getByText('Solved.')).toBeVisible();
@@ -64,10 +64,10 @@ test('in a sandboxed frame, Copy falls back to the text selection and shows an e
   page,
 }) => {
   const html = await readFile(new URL(file), 'utf8');
-  const moves: readonly string[] = beginningOf(exercises.nobodyWins, 'Zoe').exercise.moves.map(
+  const moves: readonly string[] = createChallengeSetup(challenges.nobodyWins, 'Zoe').challenge.moves.map(
     ({ name }) => name,
   );
-  const solved = solutions.nobodyWins.map((move) => moves.indexOf(move)).join('.');
+  const solved = referenceSolutions.nobodyWins.map((move) => moves.indexOf(move)).join('.');
   const src = `https://quorate.test/?exercise=nobodyWins&name=Zoe&moves=${solved}`;
   await page.route('https://quorate.test/**', (route) =>
     route.fulfill({ contentType: 'text/html', body: html }),
@@ -98,13 +98,13 @@ test('shows a notice when JavaScript is disabled, as in a file preview', async (
   await page.close();
 });
 
-for (const name of exerciseNames)
+for (const name of challengeNames)
   test(`clicking the solution's buttons in order solves the challenge ${name} @full`, async ({ page }) => {
     await page.goto(`${file}?exercise=${name}&name=Minji`);
-    const moves: readonly string[] = beginningOf(exercises[name], 'Minji').exercise.moves.map(
+    const moves: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
       (move) => move.name,
     );
-    for (const move of solutions[name]) {
+    for (const move of referenceSolutions[name]) {
       const button = page.locator('.exercise-moves > .button').nth(moves.indexOf(move));
       // The buttons are disabled while the previous move plays out.
       await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
@@ -113,13 +113,13 @@ for (const name of exerciseNames)
     await expect(page.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
   });
 
-for (const name of exerciseNames)
+for (const name of challengeNames)
   test(`every failed attempt at the challenge ${name} offers a replay of the decisive event @full`, async ({ page }) => {
-    const all: readonly string[] = beginningOf(exercises[name], 'Minji').exercise.moves.map(
+    const all: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
       (move) => move.name,
     );
-    for (const [, because, ...moves] of failures[name]) {
-      if (withoutMoment.has(because)) continue;
+    for (const [, because, ...moves] of failingAttempts[name]) {
+      if (reasonsWithoutEvent.has(because)) continue;
       await page.goto(
         `${file}?exercise=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
       );
@@ -176,14 +176,14 @@ test('the playground branches from an earlier time, keeps the original branch an
   await page.getByRole('button', { name: /Back$/ }).click();
   await expect(page).toHaveURL(/~0@/);
   await page.reload();
-  const goOn = page.getByRole('button', { name: 'Go on from here' });
-  await expect(goOn).toBeEnabled();
-  const place = await goOn.boundingBox();
-  await goOn.click();
+  const continueButton = page.getByRole('button', { name: 'Go on from here' });
+  await expect(continueButton).toBeEnabled();
+  const place = await continueButton.boundingBox();
+  await continueButton.click();
   await expect(page.getByRole('button', { name: 'Another way' })).toHaveAttribute('aria-current', 'true');
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
   // The button must not move, so that the second click of a double click cannot hit another control.
-  expect(await goOn.boundingBox()).toEqual(place);
+  expect(await continueButton.boundingBox()).toEqual(place);
   await page.reload();
   await expect(page.getByRole('heading', { name: /leads\.$/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'First way' })).toBeVisible();
@@ -250,15 +250,15 @@ test('a challenge can be solved on the offline page in Firefox @full', async () 
 });
 
 test('a challenge can be solved on the offline page in WebKit @full', async () => {
-  const safari = await startSafari(phone.width, phone.height);
-  const said = (): string | undefined => document.querySelector('.exercise-verdict')?.textContent;
+  const safari = await startWebKit(phone.width, phone.height);
+  const readVerdict = (): string | undefined => document.querySelector('.exercise-verdict')?.textContent;
   try {
     await safari.goto(`${file}?exercise=nobodyWins&moves=3.2.1`);
-    await expect.poll(() => safari.run(said)).toBeDefined();
+    await expect.poll(() => safari.run(readVerdict)).toBeDefined();
     await safari.run(() =>
       document.querySelector<HTMLElement>('.exercise-moves > .button:nth-of-type(1)')?.click(),
     );
-    await expect.poll(() => safari.run(said), { timeout: 30_000 }).toContain('Solved.');
+    await expect.poll(() => safari.run(readVerdict), { timeout: 30_000 }).toContain('Solved.');
   } finally {
     await safari.close();
   }

@@ -3,9 +3,9 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { recordChannels } from './support/hostile.js';
-import { quiet, test } from './support/live.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { agreed, entered, host, leaderOf, meshed, nth, openRoom, startRaft, Tab } from './support/tabs.js';
+import { waitForAgreement, waitForJoin, hostTab, waitForLeader, waitForFullMesh, nth, openRoom, startRaft, Tab } from './support/tabs.js';
 
 test.describe('a page that has not joined a room', () => {
   test('rejects API calls with not-in-room', async ({ page, server }) => {
@@ -17,7 +17,7 @@ test.describe('a page that has not joined a room', () => {
       "submit({ op: 'get', path: '/a' })",
       "start({ protocol: 'raft' })",
     ])
-      expect(await tab.codeOf(`quorate.${call}`), call).toBe('not-in-room');
+      expect(await tab.errorCodeOf(`quorate.${call}`), call).toBe('not-in-room');
     expect(await tab.status()).toMatchObject({ protocol: null, running: false });
     expect(await page.evaluate(() => window.quorate.history())).toEqual([]);
   });
@@ -36,7 +36,7 @@ test.describe('a page that has not joined a room', () => {
     ] as const) {
       await page.goto(`${server.url}/?${search}`);
       await expect(page.getByRole('alert'), search).toContainText(message);
-      expect(await new Tab(page).codeOf('quorate.room()')).toBe('not-in-room');
+      expect(await new Tab(page).errorCodeOf('quorate.room()')).toBe('not-in-room');
       await page.getByRole('link', { name: 'To the front page' }).click();
       await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
     }
@@ -46,7 +46,7 @@ test.describe('a page that has not joined a room', () => {
     context,
     server,
   }) => {
-    const first = host(await openRoom(context, server.url, ['ada']));
+    const first = hostTab(await openRoom(context, server.url, ['ada']));
     const page = await context.newPage();
     for (const name of ['', 'x'.repeat(33)]) {
       await page.goto(`${server.url}/?${new URLSearchParams({ room: await first.code(), name })}`);
@@ -56,22 +56,22 @@ test.describe('a page that has not joined a room', () => {
   });
 
   test('cannot join a full room @full', async ({ page }) => {
-    const membersMax = 3;
-    const server = await startServer(0, '--members', String(membersMax));
+    const maxMembers = 3;
+    const server = await startServer(0, '--members', String(maxMembers));
     const members: Socket[] = [];
     try {
       let code = '';
-      for (let i = 0; i < membersMax; i += 1) {
+      for (let i = 0; i < maxMembers; i += 1) {
         const socket = io(server.url, {
           transports: ['websocket'],
           forceNew: true,
           auth: { version: signalingVersion },
         });
         members.push(socket);
-        const seat = { name: `m${i}`, nodeId: nodeIdLike(i) };
+        const membership = { name: `m${i}`, nodeId: nodeIdLike(i) };
         const answer: { readonly ok: boolean; readonly code?: string } = await (i === 0
-          ? socket.emitWithAck('open', seat)
-          : socket.emitWithAck('join', { ...seat, code }));
+          ? socket.emitWithAck('open', membership)
+          : socket.emitWithAck('join', { ...membership, code }));
         expect(answer).toMatchObject({ ok: true });
         code = answer.code ?? code;
       }
@@ -79,7 +79,7 @@ test.describe('a page that has not joined a room', () => {
       await expect(page.getByRole('alert')).toContainText('The room is full.');
       members.pop()?.disconnect();
       await page.reload();
-      expect(await (await entered(page)).code()).toBe(code);
+      expect(await (await waitForJoin(page)).code()).toBe(code);
     } finally {
       for (const socket of members) socket.disconnect();
       await server.stop();
@@ -102,13 +102,13 @@ test.describe('invalid input in a room', () => {
 
   // All tests share one room, because a rejected call must not change anything.
   test.beforeAll(async ({ browser, server }) => {
-    context = await browser.newContext(quiet);
+    context = await browser.newContext(reducedMotionOptions);
     tabs = await openRoom(context, server.url, ['ada', 'jun']);
     guest = await context.newPage();
     await guest.addInitScript(recordChannels);
-    await guest.goto(`${server.url}/?room=${await host(tabs).code()}&name=eve`);
-    tabs.push(await entered(guest));
-    await meshed(tabs);
+    await guest.goto(`${server.url}/?room=${await hostTab(tabs).code()}&name=eve`);
+    tabs.push(await waitForJoin(guest));
+    await waitForFullMesh(tabs);
   });
   test.afterAll(() => context.close());
 
@@ -121,11 +121,11 @@ test.describe('invalid input in a room', () => {
       "faults.set([{ kind: 'cut', from: '*', to: '*' }])",
       'faults.clear()',
     ])
-      expect(await host(tabs).codeOf(`quorate.${call}`), call).toBe('not-running');
+      expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe('not-running');
   });
 
   test('start() rejects invalid arguments with a specific error code', async () => {
-    const first = host(tabs);
+    const first = hostTab(tabs);
     const [a, b] = await Promise.all(tabs.map((tab) => tab.id()));
     const cases = [
       [`{ protocol: 'nope' }`, 'unknown-protocol'],
@@ -143,7 +143,7 @@ test.describe('invalid input in a room', () => {
       [`{ protocol: 'raft', options: 7 }`, 'bad-options'],
     ] as const;
     for (const [options, code] of cases)
-      expect(await first.codeOf(`quorate.start(${options})`), options).toBe(code);
+      expect(await first.errorCodeOf(`quorate.start(${options})`), options).toBe(code);
     expect((await first.status()).run).toBeNull();
   });
 
@@ -158,12 +158,12 @@ test.describe('invalid input in a room', () => {
         value: 'kept',
         version: 1,
       });
-      await leaderOf(tabs);
-      await agreed(tabs);
+      await waitForLeader(tabs);
+      await waitForAgreement(tabs);
     });
 
     test('submit() rejects malformed commands without adding them to the history', async () => {
-      const before = await host(tabs).page.evaluate(() => window.quorate.history().length);
+      const before = await hostTab(tabs).page.evaluate(() => window.quorate.history().length);
       for (const command of [
         'undefined',
         'null',
@@ -189,8 +189,8 @@ test.describe('invalid input in a room', () => {
         `{ op: 'cas', path: '/a', to: 1 }`,
         `{ op: 'delete', path: '/a', ifVersion: 0.5 }`,
       ])
-        expect(await host(tabs).codeOf(`quorate.submit(${command})`), command).toBe('bad-command');
-      expect(await host(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
+        expect(await hostTab(tabs).errorCodeOf(`quorate.submit(${command})`), command).toBe('bad-command');
+      expect(await hostTab(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
     });
 
     test('rejects invalid faults, invalid speeds, unknown nodes and a second run', async () => {
@@ -217,8 +217,8 @@ test.describe('invalid input in a room', () => {
         [`submitAt('nobody', { op: 'get', path: '/a' })`, 'unknown-node'],
         [`submitAt('nobody', { op: 'look' })`, 'bad-command'],
       ] as const;
-      for (const [call, code] of cases) expect(await host(tabs).codeOf(`quorate.${call}`), call).toBe(code);
-      expect(await host(tabs).status()).toMatchObject({ pace: 1, paused: false });
+      for (const [call, code] of cases) expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
+      expect(await hostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
     });
 
     test("a guest cannot control the run or other tabs' nodes", async () => {
@@ -239,14 +239,14 @@ test.describe('invalid input in a room', () => {
         `restart('${other}')`,
         `submitAt('${other}', { op: 'get', path: '/a' })`,
       ])
-        expect(await nth(tabs, 2).codeOf(`quorate.${call}`), call).toBe('not-host');
-      expect(await host(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
+        expect(await nth(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
+      expect(await hostTab(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
     });
 
     test('garbage from one tab logs a warning and does not affect the other tabs', async () => {
       const id = await nth(tabs, 2).id();
-      const { reign } = await host(tabs).status();
-      const warned = host(tabs).page.waitForEvent('console', {
+      const { epoch } = await hostTab(tabs).status();
+      const warned = hostTab(tabs).page.waitForEvent('console', {
         predicate: (message) => message.type() === 'warning' && message.text().includes(id),
       });
       const sent = await guest.evaluate(() => {
@@ -268,7 +268,7 @@ test.describe('invalid input in a room', () => {
       for (const tab of tabs.slice(0, 2)) {
         expect(await tab.submit({ op: 'put', path: '/garbage', value: 1 })).toMatchObject({ ok: true });
       }
-      expect((await host(tabs).status()).reign).toBeGreaterThanOrEqual(reign);
+      expect((await hostTab(tabs).status()).epoch).toBeGreaterThanOrEqual(epoch);
     });
   });
 });

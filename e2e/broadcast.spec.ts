@@ -1,23 +1,23 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
-import { freeze, hide, launchWithBackground, openInRoom } from './support/background.js';
-import { quiet, test } from './support/live.js';
-import { broadcast, delivered, haveAll, type Sides, sayApart, together } from './support/sides.js';
-import { host, meshed, nth, openRoom, type Tab } from './support/tabs.js';
+import { freezePage, hidePages, launchWithBackground, openInRoom } from './support/background.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { broadcast, deliveredMessages, expectDelivered, type PartitionSides, broadcastOnBothSides, mergeSides } from './support/sides.js';
+import { hostTab, waitForFullMesh, nth, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
 
 test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora', 'tiger']);
 });
 
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  const { page } = host(tabs);
-  await page.evaluate(() => window.quorate.calm());
+  const { page } = hostTab(tabs);
+  await page.evaluate(() => window.quorate.clearFaults());
   await page.evaluate(() => window.quorate.stop());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
 });
@@ -28,7 +28,7 @@ test.afterEach(async () => {
  */
 async function start(protocol: string, options: string, ...more: readonly string[]): Promise<void> {
   const voters = [...(await Promise.all(tabs.slice(0, 3).map((tab) => tab.id()))), ...more];
-  await host(tabs).page.evaluate(
+  await hostTab(tabs).page.evaluate(
     (given) => window.quorate.start({ ...given, options: JSON.parse(given.options) }),
     { protocol, voters, options },
   );
@@ -43,25 +43,25 @@ for (const [protocol, options] of [
     await start(protocol, options);
     const [first, last] = [nth(tabs, 1), nth(tabs, 3)];
     const id = await broadcast(first, 'from a voter');
-    expect(id).toEqual({ origin: await first.id(), incarnation: 1, sequence: 1 });
+    expect(id).toEqual({ origin: await first.id(), originIncarnation: 1, sequence: 1 });
     await broadcast(last, 'from a tab without a vote');
     for (const tab of tabs) {
       await expect
-        .poll(async () => (await delivered(tab)).sort())
+        .poll(async () => (await deliveredMessages(tab)).sort())
         .toEqual(['from a tab without a vote', 'from a voter']);
     }
-    expect(await first.codeOf(`quorate.submit({ op: 'get', path: '/x' })`)).toBe('unsupported');
+    expect(await first.errorCodeOf(`quorate.submit({ op: 'get', path: '/x' })`)).toBe('unsupported');
     for (const given of ['undefined', '() => 1', 'NaN'])
-      expect(await first.codeOf(`quorate.broadcast(${given})`)).toBe('bad-command');
+      expect(await first.errorCodeOf(`quorate.broadcast(${given})`)).toBe('bad-command');
   });
 }
 
 /** Cuts the data plane between the two sides, in both directions. */
-async function cutApart([left, right]: Sides): Promise<void> {
+async function partition([left, right]: PartitionSides): Promise<void> {
   const [few, many] = await Promise.all(
     [left, right].map((side) => Promise.all(side.map((tab) => tab.id()))),
   );
-  await host(tabs).page.evaluate(
+  await hostTab(tabs).page.evaluate(
     ([a = [], b = []]) =>
       window.quorate.faults.set(
         a.flatMap((one) =>
@@ -77,15 +77,15 @@ async function cutApart([left, right]: Sides): Promise<void> {
 
 test('gossip delivers the messages from both sides of a partition to all nodes after it heals @full', async () => {
   await start('gossip', '{}');
-  const sides: Sides = [tabs.slice(0, 2), tabs.slice(2)];
+  const sides: PartitionSides = [tabs.slice(0, 2), tabs.slice(2)];
   await broadcast(nth(tabs, 4), 'together');
-  await haveAll(tabs, ['together']);
-  await cutApart(sides);
-  const all = together(await sayApart(sides, [['together'], ['together']], 'apart'));
-  await host(tabs).page.evaluate(() => window.quorate.faults.clear());
-  await haveAll(tabs, all);
+  await expectDelivered(tabs, ['together']);
+  await partition(sides);
+  const all = mergeSides(await broadcastOnBothSides(sides, [['together'], ['together']], 'apart'));
+  await hostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
+  await expectDelivered(tabs, all);
   await broadcast(nth(tabs, 0), 'together again');
-  await haveAll(tabs, [...all, 'together again']);
+  await expectDelivered(tabs, [...all, 'together again']);
 });
 
 /** Returns the nodes that this tab's server suspects, according to its latest state event. */
@@ -109,10 +109,10 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
 }) => {
   const browser = await launchWithBackground(launchOptions);
   try {
-    const code = await host(tabs).code();
+    const code = await hostTab(tabs).code();
     const sender = await openInRoom(browser, `${server.url}/?room=${code}&name=zoe`);
-    await meshed(tabs, 1);
-    await hide(browser, [sender]);
+    await waitForFullMesh(tabs, 1);
+    await hidePages(browser, [sender]);
     const from = await sender.evaluate(() => window.quorate.nodeId());
     // Digest exchange is disabled, so a missing message can only come from its sender or from a node that
     // suspects the sender. The sender is a voter, because voters would relay for a non-voter anyway. The long
@@ -121,9 +121,9 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
     const [witness, lacking, ...others] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
     const to = await lacking.id();
     await sender.evaluate(() => window.quorate.broadcast('to all'));
-    await haveAll(tabs, ['to all']);
+    await expectDelivered(tabs, ['to all']);
     // Cut one direction only, so that both ends still consider the link up.
-    await host(tabs).page.evaluate(
+    await hostTab(tabs).page.evaluate(
       ([a = '', b = '']) => window.quorate.faults.set([{ kind: 'cut', from: a, to: b }]),
       [from, to],
     );
@@ -133,12 +133,12 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
       { polling: 50 },
     );
     await sender.evaluate(() => window.quorate.broadcast('half'));
-    await haveAll([witness, ...others], ['to all', 'half']);
-    expect(await delivered(lacking)).toEqual(['to all']);
-    const thaw = await freeze(sender);
-    await haveAll([lacking], ['to all', 'half']);
+    await expectDelivered([witness, ...others], ['to all', 'half']);
+    expect(await deliveredMessages(lacking)).toEqual(['to all']);
+    const thaw = await freezePage(sender);
+    await expectDelivered([lacking], ['to all', 'half']);
     await expect.poll(() => suspectedBy(witness)).toEqual([from]);
-    expect(await linksEnded(witness, from)).toBe(0);
+    expect(await countDisconnects(witness, from)).toBe(0);
     await thaw();
     await expect.poll(() => suspectedBy(witness)).toEqual([]);
   } finally {
@@ -147,7 +147,7 @@ test('a frozen sender is suspected although its links stay up, and other nodes r
 });
 
 /** Counts how often the link between this tab's node and `peer` has gone down in the current run. */
-function linksEnded(tab: Tab, peer: string): Promise<number> {
+function countDisconnects(tab: Tab, peer: string): Promise<number> {
   return tab.page.evaluate((other) => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
     return window.quorate

@@ -1,12 +1,12 @@
 import { expect, type Page, type Route } from '@playwright/test';
 import { test } from './support/live.js';
-import { openRoom, startRaft, without } from './support/tabs.js';
+import { openRoom, startRaft, tabsExcept } from './support/tabs.js';
 
 /**
  * Blocks the page's main thread with a synchronous request. Returns a function that answers the request and
  * unblocks the page.
  */
-async function hold(page: Page): Promise<() => Promise<void>> {
+async function blockMainThread(page: Page): Promise<() => Promise<void>> {
   let answer: (route: Route) => void = () => undefined;
   const asked = new Promise<Route>((resolve) => {
     answer = resolve;
@@ -29,7 +29,7 @@ test("node workers exchange messages while their pages' main threads are blocked
   const leader = await startRaft(tabs);
   // The first command may still be routed through the main threads.
   await leader.submit({ op: 'put', path: '/a', value: 0 });
-  const releases = await Promise.all(without(tabs, leader).map(({ page }) => hold(page)));
+  const releases = await Promise.all(tabsExcept(tabs, leader).map(({ page }) => blockMainThread(page)));
   for (let value = 1; value <= 5; value += 1)
     expect(await leader.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
   for (const release of releases) await release();

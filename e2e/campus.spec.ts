@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
-import { startSite } from './bench/campus/site.js';
-import { withoutWebRtc } from './support/connections.js';
+import { startDeployment } from './bench/campus/site.js';
+import { disableWebRtc } from './support/connections.js';
 import { test } from './support/live.js';
-import { linkedBy, openTab } from './support/tabs.js';
+import { waitForLinks, openTab } from './support/tabs.js';
 
 /**
  * Generous timeouts, because five tabs and four processes share the machine and the test does not measure
@@ -14,15 +14,15 @@ test('tabs without WebRTC commit commands across two signaling servers, also aft
   context,
 }) => {
   test.setTimeout(600_000);
-  const { balancer, servers, redis, stop } = await startSite();
+  const { balancer, servers, redis, stop } = await startDeployment();
   try {
-    await context.addInitScript(withoutWebRtc);
+    await context.addInitScript(disableWebRtc);
     const ada = await openTab(context, `${balancer.url}/?host=1&name=Ada`);
     const code = await ada.code();
     const tabs = [ada];
     const admit = async (name: string, url = balancer.url) => {
       tabs.push(await openTab(context, `${url}/?room=${code}&name=${name}`));
-      await linkedBy(tabs, 'relayed');
+      await waitForLinks(tabs, 'relayed');
     };
     // Retry, because a put that coincides with an election may get no response.
     const decide = (value: string) =>

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
-import { quiet, test } from './support/live.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { entered, host, nth, openRoom, openTab } from './support/tabs.js';
+import { waitForJoin, hostTab, nth, openRoom, openTab } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
@@ -23,13 +23,13 @@ test('two students who collude on their phones violate agreement, and the projec
   server,
 }) => {
   test.setTimeout(240_000);
-  const context = await browser.newContext(quiet);
+  const context = await browser.newContext(reducedMotionOptions);
   const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
-  const [laptop, ana, ben, cho] = [host(tabs).page, nth(tabs, 1).page, nth(tabs, 2).page, nth(tabs, 3).page];
+  const [laptop, ana, ben, cho] = [hostTab(tabs).page, nth(tabs, 1).page, nth(tabs, 2).page, nth(tabs, 3).page];
   for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
   const { page: projector } = await openTab(
     context,
-    `${server.url}/?room=${await host(tabs).code()}&watch=1`,
+    `${server.url}/?room=${await hostTab(tabs).code()}&watch=1`,
   );
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   // Ana is the primary of view 0. The long timeout keeps a busy machine from deposing her.
@@ -45,7 +45,7 @@ test('two students who collude on their phones violate agreement, and the projec
     await expect(page.getByText(/^It lies now/)).toBeVisible();
   }
   for (const page of [laptop, cho, projector])
-    expect(await page.evaluate(() => window.quorate.room().liars)).toEqual([]);
+    expect(await page.evaluate(() => window.quorate.room().byzantineNodes)).toEqual([]);
 
   const expectViolation = async (page: Page): Promise<void> => {
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
@@ -58,7 +58,7 @@ test('two students who collude on their phones violate agreement, and the projec
   await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
   await expect(ana.getByText('Your kimbap is decided.')).toBeVisible();
   await projector.reload();
-  await entered(projector);
+  await waitForJoin(projector);
   await expectViolation(projector);
 
   await openPanel(laptop, 'Safety');

@@ -1,25 +1,25 @@
 import { expect, type Page } from '@playwright/test';
-import { signerOf } from '../client/src/live/signatures.js';
-import { createVisitor } from '../client/src/node/index.js';
+import { createSigner } from '../client/src/live/signatures.js';
+import { createObserverIdentity } from '../client/src/node/index.js';
 import { createDocument, type RoomDocument } from '../client/src/room/document/document.js';
-import { foundRoom, type SignedDocument, type Signer } from '../client/src/room/document/signed.js';
+import { signFirstVersion, type SignedDocument, type Signer } from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { host, leaderOf, meshed, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
+import { hostTab, waitForLeader, waitForFullMesh, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
 
 /** Evaluates an expression on `window.quorate` in a tab and asserts that it succeeds. */
-async function does(tab: Tab, expression: string): Promise<void> {
-  expect(await tab.codeOf(`quorate.${expression}`), expression).toBe('ok');
+async function expectCallSucceeds(tab: Tab, expression: string): Promise<void> {
+  expect(await tab.errorCodeOf(`quorate.${expression}`), expression).toBe('ok');
 }
 
 /** Returns the invite link that the lobby shows and the QR code encodes. */
-async function linkOf(tab: Tab, origin: string): Promise<string> {
+async function inviteLink(tab: Tab, origin: string): Promise<string> {
   const { code, hostKey } = await tab.room();
   return `${origin}/?room=${code}&key=${hostKey}`;
 }
 
-async function refusedAt(tab: Tab): Promise<string[]> {
-  return (await tab.room()).refused.map(({ kind }) => kind);
+async function rejectionKinds(tab: Tab): Promise<string[]> {
+  return (await tab.room()).rejectedUpdates.map(({ kind }) => kind);
 }
 
 test.describe('the host', () => {
@@ -31,33 +31,33 @@ test.describe('the host', () => {
     const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
     const address = ada.page.url();
     await startRaft(tabs);
-    expect(await jun.codeOf('quorate.pause()')).toBe('not-host');
+    expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
     await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
     await ada.page.getByRole('button', { name: 'More for jun' }).click();
     await ada.page.getByRole('button', { name: 'Make co-host' }).click();
     await expect.poll(async () => (await jun.room()).coHost).toBe(true);
     const adaId = await ada.id();
     await ada.close();
-    await expect.poll(async () => (await jun.seen(adaId))?.presence).toBe('crashed');
-    await does(jun, 'pause()');
-    await does(jun, 'pace.set(1 / 2)');
-    await does(jun, 'resume()');
-    await does(jun, `permit('nothing')`);
+    await expect.poll(async () => (await jun.tabInfo(adaId))?.presence).toBe('crashed');
+    await expectCallSucceeds(jun, 'pause()');
+    await expectCallSucceeds(jun, 'pace.set(1 / 2)');
+    await expectCallSucceeds(jun, 'resume()');
+    await expectCallSucceeds(jun, `permit('nothing')`);
     await expect.poll(async () => mia.status()).toMatchObject({ pace: 0.5, paused: false });
-    await expect.poll(async () => (await mia.room()).students).toBe('nothing');
+    await expect.poll(async () => (await mia.room()).studentPermissions).toBe('nothing');
     for (const call of [`members.appoint('${await mia.id()}')`, 'endRoom()'])
-      expect(await jun.codeOf(`quorate.${call}`), call).toBe('not-host');
+      expect(await jun.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
 
     const again = await openTab(context, address);
-    await meshed([again, jun, mia]);
+    await waitForFullMesh([again, jun, mia]);
     expect(await again.id()).toBe(adaId);
-    await expect.poll(async () => (await again.room()).students).toBe('nothing');
+    await expect.poll(async () => (await again.room()).studentPermissions).toBe('nothing');
     expect(await again.room()).toMatchObject({ host: true, trust: 'own', rejectedUpdates: [] });
     expect(await again.status()).toMatchObject({ pace: 0.5 });
-    await does(again, `members.dismiss('${await jun.id()}')`);
+    await expectCallSucceeds(again, `members.dismiss('${await jun.id()}')`);
     await expect.poll(async () => (await jun.room()).coHost).toBe(false);
-    expect(await jun.codeOf('quorate.pause()')).toBe('not-host');
-    await leaderOf([again, jun, mia]);
+    expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
+    await waitForLeader([again, jun, mia]);
     expect(await mia.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   });
 });
@@ -67,49 +67,49 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const ada = host(tabs);
+  const ada = hostTab(tabs);
   const eve = await HostileTab.open(context, `${server.url}/?room=${await ada.code()}&name=eve`);
-  await meshed([...tabs, eve.tab]);
+  await waitForFullMesh([...tabs, eve.tab]);
   await startRaft([...tabs, eve.tab]);
   const adaId = await ada.id();
 
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
   await ada.page.getByRole('radio', { name: 'touch no node' }).click();
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('nothing');
-  expect(await eve.tab.codeOf('quorate.crash()')).toBe('not-allowed');
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
+  expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
   await eve.page.getByRole('button', { name: 'My node' }).click();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-disabled', 'true');
   await expect(eve.page.getByText('The host lets nobody crash their node now.').first()).toBeVisible();
   // Bypass the sender's own check: the receiving tab must check the permission too.
-  const permit = { type: 'change', change: { kind: 'permit', students: 'everything' } };
-  await eve.sendSystem({ type: 'order', id: 1, order: permit });
-  await eve.sendSystem({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
+  const permit = { type: 'change', change: { kind: 'permit', studentPermissions: 'everything' } };
+  await eve.sendControlMessage({ type: 'order', id: 1, order: permit });
+  await eve.sendControlMessage({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
   // The warning about this malformed command proves that the earlier ones have been processed.
-  await eve.sendSystem({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
-  await expect.poll(() => eve.said.filter((line) => line.includes('(system, malformed)'))).not.toEqual([]);
-  expect(await nth(tabs, 1).codeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
-  expect((await ada.room()).students).toBe('nothing');
-  for (const { lab } of (await eve.tab.room()).tabs) expect(lab).toBe('running');
+  await eve.sendControlMessage({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
+  await expect.poll(() => eve.consoleLines.filter((line) => line.includes('(system, malformed)'))).not.toEqual([]);
+  expect(await nth(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
+  expect((await ada.room()).studentPermissions).toBe('nothing');
+  for (const { nodeState } of (await eve.tab.room()).tabs) expect(nodeState).toBe('running');
 
   await ada.page.getByRole('radio', { name: 'crash their own node' }).click();
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('own-node');
-  await does(eve.tab, 'crash()');
-  await does(eve.tab, 'restart()');
-  expect(await eve.tab.codeOf('quorate.pause()')).toBe('not-host');
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('own-node');
+  await expectCallSucceeds(eve.tab, 'crash()');
+  await expectCallSucceeds(eve.tab, 'restart()');
+  expect(await eve.tab.errorCodeOf('quorate.pause()')).toBe('not-host');
 
   await ada.page.getByRole('radio', { name: 'do everything' }).click();
-  await expect.poll(async () => (await eve.tab.room()).mayDrive).toBe(true);
-  await does(eve.tab, 'pause()');
+  await expect.poll(async () => (await eve.tab.room()).canControl).toBe(true);
+  await expectCallSucceeds(eve.tab, 'pause()');
   await expect.poll(async () => (await ada.status()).paused).toBe(true);
-  await does(eve.tab, 'resume()');
-  await does(eve.tab, `crash('${adaId}')`);
-  await expect.poll(async () => (await ada.seen(adaId))?.lab).toBe('crashed');
-  await does(eve.tab, 'calm()');
-  await does(eve.tab, 'stop()');
+  await expectCallSucceeds(eve.tab, 'resume()');
+  await expectCallSucceeds(eve.tab, `crash('${adaId}')`);
+  await expect.poll(async () => (await ada.tabInfo(adaId))?.nodeState).toBe('crashed');
+  await expectCallSucceeds(eve.tab, 'calm()');
+  await expectCallSucceeds(eve.tab, 'stop()');
   expect((await eve.tab.status()).run).toBeNull();
-  await does(eve.tab, `start({ protocol: 'raft' })`);
+  await expectCallSucceeds(eve.tab, `start({ protocol: 'raft' })`);
   for (const call of [`members.remove('${adaId}')`, `permit('nothing')`, 'endRoom()'])
-    expect(await eve.tab.codeOf(`quorate.${call}`), call).toBe('not-host');
+    expect(await eve.tab.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
   expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
 
@@ -118,33 +118,33 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const [ada, jun] = [host(tabs), nth(tabs, 1)];
+  const [ada, jun] = [hostTab(tabs), nth(tabs, 1)];
   const code = await ada.code();
-  const eve = await HostileTab.open(context, `${await linkOf(ada, server.url)}&name=eve`);
-  await meshed([...tabs, eve.tab]);
-  const first = await keptDocument(eve);
-  await does(ada, `permit('nothing')`);
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('nothing');
-  const current = await keptDocument(eve);
+  const eve = await HostileTab.open(context, `${await inviteLink(ada, server.url)}&name=eve`);
+  await waitForFullMesh([...tabs, eve.tab]);
+  const first = await readStoredDocument(eve);
+  await expectCallSucceeds(ada, `permit('nothing')`);
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
+  const current = await readStoredDocument(eve);
   const { version } = await ada.room();
 
   // Eve tries to end the room by impersonating the host.
   const own = await signer();
   const ended = { ...createDocument(code, own.node, Date.now()), version: version + 1, ended: true };
-  const foreign = await founded(own, ended);
+  const foreign = await signNewRoom(own, ended);
   const forged = { ...foreign, charter: current.charter, charterSignature: current.charterSignature };
-  await eve.sendSystem({ type: 'document', document: forged });
-  await expect.poll(() => refusedAt(ada)).toEqual(['forged']);
-  await eve.sendSystem({ type: 'document', document: foreign });
-  await expect.poll(() => refusedAt(ada)).toEqual(['forged', 'other-host']);
+  await eve.sendControlMessage({ type: 'document', document: forged });
+  await expect.poll(() => rejectionKinds(ada)).toEqual(['forged']);
+  await eve.sendControlMessage({ type: 'document', document: foreign });
+  await expect.poll(() => rejectionKinds(ada)).toEqual(['forged', 'other-host']);
   // An old version only counts as a replay once no copy of it can still be in flight, so retry until then.
   await expect(async () => {
-    await eve.sendSystem({ type: 'document', document: first });
-    for (const tab of tabs) expect(await refusedAt(tab)).toEqual(['forged', 'other-host', 'older']);
+    await eve.sendControlMessage({ type: 'document', document: first });
+    for (const tab of tabs) expect(await rejectionKinds(tab)).toEqual(['forged', 'other-host', 'older']);
   }).toPass();
 
   for (const kind of ['forged', 'other-host', 'older'])
-    await expect.poll(() => eve.said.filter((line) => line.includes(`(document, ${kind})`))).not.toEqual([]);
+    await expect.poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`))).not.toEqual([]);
   for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
   await jun.page.getByRole('button', { name: /^\d+ refused$/ }).click();
   await expect(jun.page.getByText('eve sent a forged change of the room.')).toBeVisible();
@@ -157,8 +157,8 @@ test.describe('the invite link', () => {
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const ada = host(tabs);
-    const link = await linkOf(ada, server.url);
+    const ada = hostTab(tabs);
+    const link = await inviteLink(ada, server.url);
     const byLink = await openTab(context, `${link}&name=mia`);
     await expect.poll(async () => (await byLink.room()).trust).toBe('link');
     await expect(byLink.page.getByText('The link named this host.')).toBeVisible();
@@ -171,9 +171,9 @@ test.describe('the invite link', () => {
     await expect(misled.page.getByRole('heading', { name: 'The server lied' })).toBeVisible();
     await expect(misled.page.getByRole('alert')).toContainText('another host');
     expect(await misled.room()).toMatchObject({ version: 0, trust: null, hostMismatch: true });
-    expect(await refusedAt(misled)).toContain('other-host');
+    expect(await rejectionKinds(misled)).toContain('other-host');
     const misledId = await misled.id();
-    await expect.poll(async () => (await ada.seen(misledId))?.watching).toBe(true);
+    await expect.poll(async () => (await ada.tabInfo(misledId))?.watching).toBe(true);
     await startRaft([...tabs, byLink]);
     expect((await ada.status()).voters).not.toContain(misledId);
     expect(await misled.status()).toMatchObject({ run: null });
@@ -199,9 +199,9 @@ test('a room that the host has ended stays ended for all tabs, including those t
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
   await ada.page.getByRole('button', { name: 'End the room…' }).click();
   await ada.page.getByRole('button', { name: 'End it for good' }).click();
-  for (const { page } of [ada, jun]) await isOver(page);
+  for (const { page } of [ada, jun]) await expectRoomEnded(page);
   await jun.page.reload();
-  await isOver(jun.page);
+  await expectRoomEnded(jun.page);
   const addressOfAda = ada.page.url();
   for (const { page } of [ada, jun]) await page.close();
   // Mia missed the end, and no tab that knows of it is open. Her tab continues until the host's page reopens
@@ -209,14 +209,14 @@ test('a room that the host has ended stays ended for all tabs, including those t
   const again = (await openTab(context, addressOfMia)).page;
   const hostAgain = await context.newPage();
   await hostAgain.goto(addressOfAda);
-  for (const page of [hostAgain, again]) await isOver(page);
+  for (const page of [hostAgain, again]) await expectRoomEnded(page);
   await hostAgain.close();
   // Mia's tab has now stored the end of the room and passes it on to every tab that joins.
   await again.reload();
-  await isOver(again);
+  await expectRoomEnded(again);
   const stranger = await context.newPage();
   await stranger.goto(`${server.url}/?room=${code}&name=lea`);
-  await isOver(stranger);
+  await expectRoomEnded(stranger);
   await again.getByRole('link', { name: 'Open a new room' }).click();
   await expect(again.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   expect(await again.evaluate(() => window.quorate.room().code)).not.toBe(code);
@@ -233,18 +233,18 @@ test('a removed tab shows a notice, leaves the room and can rejoin once the host
   await ada.page.getByRole('button', { name: 'More for mia' }).click();
   await ada.page.getByRole('button', { name: 'Remove' }).click();
   await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  for (const tab of [ada, jun]) await expect.poll(() => tab.seen(id)).toBeUndefined();
+  for (const tab of [ada, jun]) await expect.poll(() => tab.tabInfo(id)).toBeUndefined();
   await mia.page.reload();
   await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
   // A tab that has lost its record of the removal is removed again.
-  await forgetRooms(mia.page);
+  await clearStoredRooms(mia.page);
   await mia.page.goto(address);
   await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  for (const tab of [ada, jun]) expect(await tab.seen(id)).toBeUndefined();
+  for (const tab of [ada, jun]) expect(await tab.tabInfo(id)).toBeUndefined();
   await ada.page.getByRole('button', { name: 'Let mia in again' }).click();
   await expect(ada.page.getByRole('button', { name: 'Let mia in again' })).toHaveCount(0);
   await mia.page.getByRole('link', { name: 'Try again' }).click();
-  await meshed([ada, jun, mia]);
+  await waitForFullMesh([ada, jun, mia]);
   expect(await mia.id()).toBe(id);
 });
 
@@ -254,7 +254,7 @@ test.describe('a stored room', () => {
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const [ada, jun] = [host(tabs), nth(tabs, 1)];
+    const [ada, jun] = [hostTab(tabs), nth(tabs, 1)];
     const addresses = [ada.page.url(), jun.page.url()];
     const code = await ada.code();
     for (const tab of tabs) await tab.close();
@@ -263,7 +263,7 @@ test.describe('a stored room', () => {
     // The room works in the meantime, and the prompt disappears once another tab joins.
     expect(await back.room()).toMatchObject({ code, host: true });
     const junAgain = await openTab(context, addresses[1] ?? '');
-    await meshed([back, junAgain]);
+    await waitForFullMesh([back, junAgain]);
     await expect(back.page.getByText('You come back to a room')).toHaveCount(0);
     await expect(junAgain.page.getByText('You come back to a room')).toHaveCount(0);
     await junAgain.close();
@@ -277,25 +277,25 @@ test.describe('a stored room', () => {
   });
 });
 
-async function isOver(page: Page): Promise<void> {
+async function expectRoomEnded(page: Page): Promise<void> {
   await expect(page.getByRole('alert')).toContainText('The host has ended this room for good.');
   await expect(page.getByText(/It ended on .*20\d\d/)).toBeVisible();
 }
 
 async function signer(): Promise<Signer> {
-  return signerOf(await createVisitor());
+  return createSigner(await createObserverIdentity());
 }
 
-function founded(by: Signer, document: RoomDocument): Promise<SignedDocument> {
+function signNewRoom(by: Signer, document: RoomDocument): Promise<SignedDocument> {
   return new Promise((resolve, reject) =>
-    foundRoom(by, document, (version) =>
+    signFirstVersion(by, document, (version) =>
       version === null ? reject(new Error('not signed')) : resolve(version.signed),
     ),
   );
 }
 
 /** Reads the signed room document that the tab has stored in IndexedDB. */
-async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
+async function readStoredDocument(eve: HostileTab): Promise<SignedDocument> {
   const fields = await eve.page.evaluate(async () => {
     const kept = await new Promise<{ document: { [field: string]: Uint8Array } }[]>((resolve, reject) => {
       const opening = indexedDB.open('quorate-rooms');
@@ -323,7 +323,7 @@ async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
 }
 
 /** Deletes all stored rooms from this page's IndexedDB. */
-function forgetRooms(page: Page): Promise<void> {
+function clearStoredRooms(page: Page): Promise<void> {
   return page.evaluate(
     () =>
       new Promise<void>((resolve, reject) => {

@@ -1,17 +1,17 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { Fault, Json } from '../client/src/api/types.js';
-import { quiet, test } from './support/live.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import {
-  agreed,
-  host,
-  leaderOf,
+  waitForAgreement,
+  hostTab,
+  waitForLeader,
   nth,
   openRoom,
   openTab,
   startRaft,
   type Tab,
-  without,
+  tabsExcept,
 } from './support/tabs.js';
 
 let context: BrowserContext;
@@ -19,7 +19,7 @@ let tabs: Tab[];
 
 // All tests share one room. Each test clears its faults afterwards.
 test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await startRaft(tabs);
 });
@@ -27,14 +27,14 @@ test.beforeAll(async ({ browser, server }) => {
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  await host(tabs).page.evaluate(() => window.quorate.calm());
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await hostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 1);
-  await leaderOf(tabs);
+  await waitForLeader(tabs);
 });
 
 function setFaults(faults: readonly Fault[]): Promise<readonly string[]> {
-  return host(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
+  return hostTab(tabs).page.evaluate((given) => window.quorate.faults.set(given), faults);
 }
 
 /** Returns the cluster time at which the tab was paused, or null if it is not paused. */
@@ -49,17 +49,17 @@ function pausedAtMs(tab: Tab): Promise<number | null> {
 const put = (tab: Tab, path: string, value: Json) => tab.submit({ op: 'put', path, value });
 
 test('a tab crashes and restarts its own node without reloading, and the node recovers from its disk', async () => {
-  const [first, tab] = [host(tabs), nth(tabs, 1)];
+  const [first, tab] = [hostTab(tabs), nth(tabs, 1)];
   await put(tab, '/crash', 1);
-  await agreed(tabs);
+  await waitForAgreement(tabs);
   const [id, { run }] = [await tab.id(), await tab.status()];
   await tab.page.evaluate(() => window.quorate.crash());
   expect(await tab.status()).toMatchObject({ running: false, role: null });
-  expect(await tab.codeOf(`quorate.submit({ op: 'get', path: '/crash' })`)).toBe('crashed');
-  await expect.poll(async () => (await first.seen(id))?.lab).toBe('crashed');
+  expect(await tab.errorCodeOf(`quorate.submit({ op: 'get', path: '/crash' })`)).toBe('crashed');
+  await expect.poll(async () => (await first.tabInfo(id))?.nodeState).toBe('crashed');
   await tab.page.evaluate(() => window.quorate.restart());
-  await leaderOf(tabs);
-  await agreed(tabs);
+  await waitForLeader(tabs);
+  await waitForAgreement(tabs);
   expect(await tab.status()).toMatchObject({ run, running: true });
   const restarted = await tab.page.evaluate(() => {
     const self = window.quorate.nodeId();
@@ -72,44 +72,44 @@ test('a tab crashes and restarts its own node without reloading, and the node re
 });
 
 test('the host crashes and restarts a leader in another tab, and a new leader is elected in between @full', async () => {
-  let leader = await leaderOf(tabs);
-  if (leader === host(tabs)) {
+  let leader = await waitForLeader(tabs);
+  if (leader === hostTab(tabs)) {
     await leader.page.evaluate(() => window.quorate.crash());
-    leader = await leaderOf(without(tabs, leader));
-    await host(tabs).page.evaluate(() => window.quorate.restart());
-    await leaderOf(tabs);
+    leader = await waitForLeader(tabsExcept(tabs, leader));
+    await hostTab(tabs).page.evaluate(() => window.quorate.restart());
+    await waitForLeader(tabs);
   }
   const id = await leader.id();
-  await host(tabs).page.evaluate((node) => window.quorate.crash(node), id);
+  await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
   await leader.page.waitForFunction(() => !window.quorate.status().running);
-  const others = without(tabs, leader);
-  expect(await (await leaderOf(others)).id()).not.toBe(id);
+  const others = tabsExcept(tabs, leader);
+  expect(await (await waitForLeader(others)).id()).not.toBe(id);
   await put(nth(others, 0), '/b', 2);
-  await host(tabs).page.evaluate((node) => window.quorate.restart(node), id);
-  await leaderOf(tabs);
-  await agreed(tabs);
+  await hostTab(tabs).page.evaluate((node) => window.quorate.restart(node), id);
+  await waitForLeader(tabs);
+  await waitForAgreement(tabs);
 });
 
 test('clearFaults() restarts crashed nodes, removes all faults and resumes the run', async () => {
-  const [first, other] = [host(tabs), nth(tabs, 2)];
+  const [first, other] = [hostTab(tabs), nth(tabs, 2)];
   await first.page.evaluate((node) => window.quorate.crash(node), await other.id());
   await setFaults([{ kind: 'drop', from: '*', to: '*' }]);
   await first.page.evaluate(() => window.quorate.pause());
   await other.page.waitForFunction(() => !window.quorate.status().running);
   await first.page.waitForFunction(
-    (id) => window.quorate.room().tabs.find((tab) => tab.id === id)?.lab === 'crashed',
+    (id) => window.quorate.room().tabs.find((tab) => tab.id === id)?.nodeState === 'crashed',
     await other.id(),
   );
-  await first.page.evaluate(() => window.quorate.calm());
-  await leaderOf(tabs);
+  await first.page.evaluate(() => window.quorate.clearFaults());
+  await waitForLeader(tabs);
   expect(await put(other, '/d', 4)).toMatchObject({ ok: true });
   expect(await first.status()).toMatchObject({ paused: false, running: true });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
 });
 
 test('pause() stops all clocks and messages, and resume() continues them', async ({ server }) => {
-  const [first, second] = [host(tabs), nth(tabs, 1)];
-  const { reign } = await first.status();
+  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
+  const { epoch } = await first.status();
   await first.page.evaluate(() => window.quorate.pause());
   for (const tab of tabs) await expect.poll(() => pausedAtMs(tab)).not.toBeNull();
   let answered = false;
@@ -118,25 +118,25 @@ test('pause() stops all clocks and messages, and resume() continues them', async
   });
   // The control plane is not paused: a guest can still join and receives each node's state.
   const guest = await openTab(context, `${server.url}/?room=${await first.code()}&watch=1`);
-  const told = (id: string) =>
+  const lastSpeedEvent = (id: string) =>
     guest.page.evaluate(
       (node) => window.quorate.trace().findLast((event) => event.type === 'pace' && event.node === node),
       id,
     );
   for (const tab of tabs) {
     const id = await tab.id();
-    await expect.poll(() => told(id)).toMatchObject({ paused: true });
-    expect((await told(id))?.atMs).toBe(await pausedAtMs(tab));
+    await expect.poll(() => lastSpeedEvent(id)).toMatchObject({ paused: true });
+    expect((await lastSpeedEvent(id))?.atMs).toBe(await pausedAtMs(tab));
   }
   expect(answered).toBe(false);
   await guest.close();
   await first.page.evaluate(() => window.quorate.resume());
   expect(await pending).toMatchObject({ ok: true });
-  expect((await first.status()).reign).toBe(reign);
+  expect((await first.status()).epoch).toBe(epoch);
 });
 
 test('slow motion slows cluster time and adds a transit delay to every message', async () => {
-  const first = host(tabs);
+  const first = hostTab(tabs);
   await first.page.evaluate(() => window.quorate.pace.set(10));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
   const id = await first.id();
@@ -147,7 +147,7 @@ test('slow motion slows cluster time and adds a transit delay to every message',
       // The page learns of the new speed before the node's trace reports it, so ignore earlier speed changes.
       const since = events.findLastIndex((event) => event.type === 'pace');
       const change = events[since];
-      const isSlow = change?.type === 'pace' && change.pace === 0.1;
+      const isSlow = change?.type === 'pace' && change.timeScale === 0.1;
       const last = isSlow ? events.slice(since + 1).at(-1) : undefined;
       return last === undefined ? null : { atMs: last.atMs, wallMs: last.wallMs };
     }, id);
@@ -174,20 +174,20 @@ test('slow motion slows cluster time and adds a transit delay to every message',
 });
 
 test('at a tenth of the speed, a follower waits for the full election timeout in cluster time @full', async () => {
-  const leader = await leaderOf(tabs);
-  const [others, id] = [without(tabs, leader), await leader.id()];
-  const { reign } = await leader.status();
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(0.1));
+  const leader = await waitForLeader(tabs);
+  const [others, id] = [tabsExcept(tabs, leader), await leader.id()];
+  const { epoch } = await leader.status();
+  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(0.1));
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().pace === 0.1);
   await setFaults([{ kind: 'cut', from: id, to: '*' }]);
-  const next = await leaderOf(others);
-  expect((await next.status()).reign).toBeGreaterThan(reign);
+  const next = await waitForLeader(others);
+  expect((await next.status()).epoch).toBeGreaterThan(epoch);
   const waited = await next.page.evaluate((old) => {
     const self = window.quorate.nodeId();
     const own = window.quorate.trace().filter((event) => event.node === self && event.instance === 'server');
     const elected = own.findLast((event) => event.type === 'role' && event.role === 'leader');
-    const heard = own.findLast((event) => event.type === 'delivered' && event.from === old);
-    return elected === undefined || heard === undefined ? null : elected.atMs - heard.atMs;
+    const lastReceived = own.findLast((event) => event.type === 'delivered' && event.from === old);
+    return elected === undefined || lastReceived === undefined ? null : elected.atMs - lastReceived.atMs;
   }, id);
   expect(waited).toBeGreaterThan(600);
 });
@@ -195,8 +195,8 @@ test('at a tenth of the speed, a follower waits for the full election timeout in
 for (const kind of ['drop', 'delay', 'duplicate'] as const) {
   const tag = kind === 'drop' ? '' : ' @full';
   test(`a ${kind} fault affects messages in its direction and is traced, and the cluster keeps working${tag}`, async () => {
-    const leader = await leaderOf(tabs);
-    const follower = nth(without(tabs, leader), 0);
+    const leader = await waitForLeader(tabs);
+    const follower = nth(tabsExcept(tabs, leader), 0);
     const [from, to] = [await leader.id(), await follower.id()];
     const fault: Fault =
       kind === 'delay'
@@ -217,13 +217,13 @@ for (const kind of ['drop', 'delay', 'duplicate'] as const) {
     await expect
       .poll(async () => {
         await put(leader, `/${kind}`, 1);
-        return (await touched(host(tabs))).length;
+        return (await touched(hostTab(tabs))).length;
       })
       .toBeGreaterThan(3);
-    expect(new Set(await touched(host(tabs)))).toEqual(new Set([kind]));
+    expect(new Set(await touched(hostTab(tabs)))).toEqual(new Set([kind]));
     expect(await follower.submit({ op: 'get', path: `/${kind}` })).toMatchObject({ value: 1 });
-    await host(tabs).page.evaluate(() => window.quorate.faults.clear());
-    await agreed(tabs);
+    await hostTab(tabs).page.evaluate(() => window.quorate.faults.clear());
+    await waitForAgreement(tabs);
   });
 }
 
@@ -280,7 +280,7 @@ test('trace(offset) returns the events from that offset onwards', async () => {
 });
 
 test('a spectator tab sees the room and the run but is not a node', async ({ server }) => {
-  const code = await host(tabs).code();
+  const code = await hostTab(tabs).code();
   const watching = await openTab(context, `${server.url}/?room=${code}&watch=1`);
   await watching.page.waitForFunction(
     () =>
@@ -288,9 +288,9 @@ test('a spectator tab sees the room and the run but is not a node', async ({ ser
       window.quorate.trace().some((event) => event.type === 'state'),
   );
   expect(await watching.status()).toMatchObject({ running: true, role: null });
-  expect(await watching.seen(await watching.id())).toMatchObject({ watching: true, self: true });
+  expect(await watching.tabInfo(await watching.id())).toMatchObject({ watching: true, self: true });
   for (const call of [`quorate.submit({ op: 'get', path: '/a' })`, 'quorate.crash()', 'quorate.restart()'])
-    expect(await watching.codeOf(call)).toBe('watching');
-  expect((await host(tabs).status()).voters).not.toContain(await watching.id());
+    expect(await watching.errorCodeOf(call)).toBe('watching');
+  expect((await hostTab(tabs).status()).voters).not.toContain(await watching.id());
   await watching.close();
 });

@@ -1,27 +1,27 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { quiet, test } from './support/live.js';
-import { host, nth, openRoom, type Tab } from './support/tabs.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { hostTab, nth, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
 
 test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
 });
 
 test.afterAll(() => context.close());
 
 test.afterEach(async () => {
-  const { page } = host(tabs);
-  await page.evaluate(() => window.quorate.calm());
+  const { page } = hostTab(tabs);
+  await page.evaluate(() => window.quorate.clearFaults());
   await page.evaluate(() => window.quorate.stop());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
 });
 
 /** Selects a protocol in the host's lobby and starts it with all four tabs. */
-async function startByHand(name: string): Promise<Page> {
-  const { page } = host(tabs);
+async function startFromLobby(name: string): Promise<Page> {
+  const { page } = hostTab(tabs);
   await page.getByRole('button', { name: 'Room', exact: true }).click();
   await page.getByRole('button', { name }).first().click();
   await page.getByRole('checkbox').last().check();
@@ -37,14 +37,14 @@ function column(page: Page, name: string): Promise<string[]> {
   return panel.locator('ol .delivery > .clip').allInnerTexts();
 }
 
-async function say(page: Page, text: string): Promise<void> {
+async function sendMessage(page: Page, text: string): Promise<void> {
   await page.getByPlaceholder('Hello everybody').fill(text);
   await page.getByRole('button', { name: 'Send' }).click();
 }
 
 test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
-  const page = await startByHand('Best-effort broadcast');
-  await say(page, 'good morning');
+  const page = await startFromLobby('Best-effort broadcast');
+  await sendMessage(page, 'good morning');
   for (const name of ['ada', 'jun', 'minji', 'sora'])
     await expect.poll(() => column(page, name)).toEqual(['good morning']);
   await expect(page.getByText('the same everywhere')).toBeVisible();
@@ -57,20 +57,20 @@ test('best-effort broadcast: when the sender crashes midway, the cluster view sh
 });
 
 test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
-  const page = await startByHand('Reliable broadcast');
+  const page = await startFromLobby('Reliable broadcast');
   await page.getByRole('button', { name: 'Crash half way' }).click();
   await expect(page.getByRole('button', { name: 'Come back' })).toBeVisible();
   // The run pauses automatically while a node lacks the message, so that the class can be polled.
-  const goOn = async (): Promise<void> => {
+  const resumeIfPaused = async (): Promise<void> => {
     const { paused } = await page.evaluate(() => window.quorate.status());
     if (paused) await page.evaluate(() => window.quorate.resume());
   };
   for (const name of ['jun', 'minji', 'sora'])
-    await expect.poll(() => goOn().then(() => column(page, name))).toEqual(['hello']);
+    await expect.poll(() => resumeIfPaused().then(() => column(page, name))).toEqual(['hello']);
 });
 
 test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
-  const page = await startByHand('Best-effort broadcast');
+  const page = await startFromLobby('Best-effort broadcast');
   const [first, second, listener] = [nth(tabs, 1), nth(tabs, 2), nth(tabs, 3)];
   const [from, to] = [await first.id(), await listener.id()];
   await page.evaluate(
@@ -89,7 +89,7 @@ test('best-effort broadcast: a node with a delayed link delivers two messages in
 });
 
 test('broadcasts through Raft appear in the same order on every node, without duplicates after a restart @full', async () => {
-  const page = await startByHand('Raft');
+  const page = await startFromLobby('Raft');
   await expect.poll(() => page.evaluate(() => window.quorate.status().leader)).not.toBeNull();
   await page.getByText('Type it yourself').click();
   const field = page.getByPlaceholder('put /class/a 42');

@@ -1,20 +1,20 @@
 import { type Browser, test as base, chromium, expect } from '@playwright/test';
-import type { Harness } from './pages/disk/harness.js';
+import type { DiskHarness } from './pages/disk/harness.js';
 import { startFirefox } from './support/firefox.js';
 import {
-  type Calls,
-  callOn,
-  type Evaluates,
+  type HarnessCaller,
+  createHarnessCaller,
+  type ScriptablePage,
   type HarnessServer,
-  plainHostArg,
+  insecureHostnameArg,
   serveHarness,
 } from './support/harness.js';
 
 let server: HarnessServer;
-const test = base.extend<{ call: Calls<Harness> }>({
+const test = base.extend<{ call: HarnessCaller<DiskHarness> }>({
   call: async ({ page }, use) => {
     await page.goto(server.url);
-    await use(callOn<Harness>(page));
+    await use(createHarnessCaller<DiskHarness>(page));
   },
 });
 
@@ -24,8 +24,8 @@ test.beforeAll(async () => {
 test.afterAll(() => server.close());
 
 /** Runs the disk acceptance suite in a page and returns the cases that failed. */
-async function runAll(page: Evaluates, kind: 'opfs' | 'indexeddb'): Promise<readonly string[]> {
-  const call = callOn<Harness>(page);
+async function runAll(page: ScriptablePage, kind: 'opfs' | 'indexeddb'): Promise<readonly string[]> {
+  const call = createHarnessCaller<DiskHarness>(page);
   const cases = await call('cases');
   expect(cases.length).toBeGreaterThan(10);
   const failures: string[] = [];
@@ -51,12 +51,12 @@ test('falls back to the IndexedDB disk on plain HTTP, where it passes the accept
 }) => {
   const browser: Browser = await chromium.launch({
     ...launchOptions,
-    args: [...(launchOptions.args ?? []), plainHostArg],
+    args: [...(launchOptions.args ?? []), insecureHostnameArg],
   });
   try {
     const page = await browser.newPage();
     await page.goto(server.plainUrl);
-    expect(await callOn<Harness>(page)('hold', 1, 'any', 'node', null)).toBe('indexeddb created');
+    expect(await createHarnessCaller<DiskHarness>(page)('hold', 1, 'any', 'node', null)).toBe('indexeddb created');
     expect(await runAll(page, 'indexeddb')).toEqual([]);
   } finally {
     await browser.close();
@@ -150,9 +150,9 @@ test('an IndexedDB disk rejects writes from a holder that a newer generation has
   expect(await call('hold', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
   expect(await call('set', 1, 'before')).toBe('ok');
   expect(await call('hold', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
-  expect(await call('set', 1, 'late')).toBe('succeeded');
+  expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 1, 'later')).toBe('broken');
-  expect(await call('hold', 3, 'indexeddb', 'node', 4)).toBe('succeeded');
+  expect(await call('hold', 3, 'indexeddb', 'node', 4)).toBe('superseded');
   expect(await call('set', 2, 'after')).toBe('ok');
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
@@ -162,6 +162,6 @@ test('an IndexedDB disk rejects writes from a replaced worker of the same genera
 }) => {
   await call('hold', 1, 'indexeddb', 'node', 4);
   await call('hold', 2, 'indexeddb', 'node', 4);
-  expect(await call('set', 1, 'late')).toBe('succeeded');
+  expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 2, 'k')).toBe('ok');
 });

@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
-import { root } from './support/root.js';
-import { soloClass } from './support/solo.js';
+import { repositoryRoot } from './support/root.js';
+import { useSimulatedRoom } from './support/solo.js';
 
-const open = soloClass();
-const offlineFile = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
+const open = useSimulatedRoom();
+const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;
 
 test('a failed action shows its reason on every screen and above a dialog', async ({ page }) => {
   await open(page, 'tabs=3&case=leads');

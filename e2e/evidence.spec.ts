@@ -2,9 +2,9 @@ import { createHash, createPublicKey, verify } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { Evidence, SignedEvidence } from '../client/src/api/types.js';
-import { quiet, test } from './support/live.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { entered, host, nth, openRoom, startRaft, type Tab, without } from './support/tabs.js';
+import { waitForJoin, hostTab, nth, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
@@ -12,7 +12,7 @@ const hex = (text: string): Buffer => Buffer.from(text, 'hex');
  * Verifies evidence as described in docs/evidence.md: the sender's key must have signed two different
  * statements.
  */
-function isProven({ sender, publicKey, statements }: SignedEvidence): boolean {
+function verifyEvidence({ sender, publicKey, statements }: SignedEvidence): boolean {
   const id = createHash('sha256').update(hex(publicKey)).digest().subarray(0, 16);
   const der = Buffer.concat([hex('302a300506032b6570032100'), hex(publicKey)]);
   const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
@@ -29,13 +29,13 @@ function base32(bytes: Buffer): string {
 }
 
 /** Makes a node equivocate, through the host's API. */
-async function equivocates(tabs: readonly Tab[], liar: string): Promise<void> {
-  const lie = JSON.stringify([{ kind: 'byzantine', node: liar, strategy: 'equivocating' }]);
-  expect(await host(tabs).codeOf(`quorate.faults.set(${lie})`)).toBe('ok');
+async function makeEquivocate(tabs: readonly Tab[], byzantineNode: string): Promise<void> {
+  const faults = JSON.stringify([{ kind: 'byzantine', node: byzantineNode, strategy: 'equivocating' }]);
+  expect(await hostTab(tabs).errorCodeOf(`quorate.faults.set(${faults})`)).toBe('ok');
 }
 
 /** Waits until the tab has evidence against the given node, and returns it. */
-async function evidenceAt(tab: Tab, against: string): Promise<Evidence> {
+async function waitForEvidence(tab: Tab, against: string): Promise<Evidence> {
   const handle = await tab.page.waitForFunction(
     (sender) => window.quorate.evidence().find((each) => each.sender === sender),
     against,
@@ -49,7 +49,7 @@ async function evidenceAt(tab: Tab, against: string): Promise<Evidence> {
  * Submits `count` writes and ignores their results, because a cluster with a Byzantine node may never
  * respond.
  */
-async function ask(tab: Tab, count: number): Promise<void> {
+async function submitWrites(tab: Tab, count: number): Promise<void> {
   await tab.page.evaluate((n) => {
     for (let i = 0; i < n; i++)
       window.quorate.submit({ op: 'put', path: `/k${i}`, value: i }).catch(() => undefined);
@@ -58,7 +58,7 @@ async function ask(tab: Tab, count: number): Promise<void> {
 
 let context: BrowserContext;
 test.beforeEach(async ({ browser }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
 });
 test.afterEach(() => context.close());
 
@@ -67,33 +67,33 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const [ada = '', liar = '', ...rest] = ids;
-  await host(tabs).page.evaluate((given) => window.quorate.start(given), {
+  const [ada = '', byzantineNode = '', ...rest] = ids;
+  await hostTab(tabs).page.evaluate((given) => window.quorate.start(given), {
     protocol: 'pbft',
     // The first voter is the primary of view 0.
-    voters: [liar, ada, ...rest],
+    voters: [byzantineNode, ada, ...rest],
     options: { viewTimeoutMs: 4_000, statusMs: 300 },
   });
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
   expect(await nth(tabs, 2).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   expect(await nth(tabs, 2).page.evaluate(() => window.quorate.evidence())).toEqual([]);
 
-  await equivocates(tabs, liar);
-  for (const tab of without(tabs, nth(tabs, 1))) await ask(tab, 3);
+  await makeEquivocate(tabs, byzantineNode);
+  for (const tab of tabsExcept(tabs, nth(tabs, 1))) await submitWrites(tab, 3);
   for (const tab of tabs) {
-    const found = await evidenceAt(tab, liar);
+    const found = await waitForEvidence(tab, byzantineNode);
     if (found.kind !== 'signed') throw new Error(`Expected signed evidence, but got ${found.kind} evidence.`);
-    expect(isProven(found)).toBe(true);
+    expect(verifyEvidence(found)).toBe(true);
     const [first, second] = found.statements;
-    const { digest, ...place } = first.says.body as { readonly digest: string };
-    expect(second.says.body).toMatchObject(place);
-    expect(second.says.body).not.toMatchObject({ digest });
+    const { digest, ...place } = first.decoded.body as { readonly digest: string };
+    expect(second.decoded.body).toMatchObject(place);
+    expect(second.decoded.body).not.toMatchObject({ digest });
     const others = await tab.page.evaluate(() => window.quorate.evidence().map(({ sender }) => sender));
-    expect(new Set(others)).toEqual(new Set([liar]));
+    expect(new Set(others)).toEqual(new Set([byzantineNode]));
   }
 
   // The culprit's name is hidden at first, so that the class can guess.
-  const { page } = host(tabs);
+  const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
   await expect(panel).toContainText('Somebody’s own signatures prove a lie');
@@ -112,8 +112,8 @@ test('PBFT: every tab obtains verifiable signed evidence against an equivocating
   // A reloaded tab loses its evidence and receives it again from the others.
   const last = nth(tabs, 3);
   await last.page.reload();
-  await entered(last.page);
-  expect((await evidenceAt(last, liar)).kind).toBe('signed');
+  await waitForJoin(last.page);
+  expect((await waitForEvidence(last, byzantineNode)).kind).toBe('signed');
 });
 
 test("Raft: an equivocating leader is detected from two followers' unsigned claims, which prove nothing @full", async ({
@@ -121,18 +121,18 @@ test("Raft: an equivocating leader is detected from two followers' unsigned clai
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
-  const liar = await leader.id();
-  await equivocates(tabs, liar);
-  await ask(nth(without(tabs, leader), 0), 6);
+  const byzantineNode = await leader.id();
+  await makeEquivocate(tabs, byzantineNode);
+  await submitWrites(nth(tabsExcept(tabs, leader), 0), 6);
   for (const tab of tabs) {
-    const found = await evidenceAt(tab, liar);
+    const found = await waitForEvidence(tab, byzantineNode);
     if (found.kind !== 'unsigned') throw new Error('Expected unsigned claims, because Raft does not sign messages.');
-    const [first, second] = found.hearings;
-    expect(first.by).not.toBe(second.by);
-    expect(first.what).not.toBe(second.what);
+    const [first, second] = found.claims;
+    expect(first.reportedBy).not.toBe(second.reportedBy);
+    expect(first.value).not.toBe(second.value);
     expect(found.slot).toMatch(/^entry /);
   }
-  const { page } = host(tabs);
+  const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
   await expect(panel).toContainText('Somebody told two nodes different things');

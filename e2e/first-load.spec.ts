@@ -1,35 +1,35 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { entered, openTab } from './support/tabs.js';
+import { waitForJoin, openTab } from './support/tabs.js';
 
 /**
  * Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. See
  * docs/benchmarks.md for measurements.
  */
-const firstLoadBytesMax = 200_000;
+const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks. Joining must work even if they fail to load. */
-const laterParts = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
+const lazyChunks = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
 
 test('a phone joins a room within the size budget and without the lazily loaded chunks', async ({ context, server }) => {
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
   const page = await context.newPage();
-  await page.route(laterParts, (route) => route.abort());
+  await page.route(lazyChunks, (route) => route.abort());
   const sizes = new Map<string, number>();
   page.on('response', (response) => {
     if (response.url().includes('/assets/'))
       sizes.set(response.url(), Number(response.headers()['content-length']));
   });
   await page.goto(`${server.url}/?room=${await host.code()}&name=Jun`);
-  await entered(page);
+  await waitForJoin(page);
   // The measured assets include the node worker.
   expect([...sizes.keys()].filter((url) => url.includes('/assets/lab-'))).toHaveLength(1);
   const bytes = [...sizes.values()].reduce((sum, size) => sum + size);
   console.log(`first load: ${bytes} bytes`);
-  expect(bytes).toBeLessThan(firstLoadBytesMax);
+  expect(bytes).toBeLessThan(maxFirstLoadBytes);
 
   await page.getByRole('button', { name: 'Stage' }).click();
   await expect(page.getByRole('main').getByRole('alert')).toContainText('reload this tab');
-  await page.unroute(laterParts);
+  await page.unroute(lazyChunks);
   await page.reload();
   await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
 });

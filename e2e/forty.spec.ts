@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import type { Browser, Page } from 'puppeteer-core';
-import { hide, launchWithBackground, openInRoom } from './support/background.js';
-import { cutBetween, fingerprints, keepConnections } from './support/connections.js';
+import { hidePages, launchWithBackground, openInRoom } from './support/background.js';
+import { closeConnectionBetween, dtlsFingerprints, trackPeerConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import { nth } from './support/tabs.js';
@@ -19,19 +19,19 @@ const batch = 4;
  * real-time speed, because slow motion animates every message in all forty tabs, which alone would saturate
  * the cores.
  */
-const veryPatient = {
+const longTimeouts = {
   electionTimeoutMinMs: 6_000,
   electionTimeoutMaxMs: 12_000,
   heartbeatMs: 1_500,
 } as const;
 /** Maximum number of links of a non-voter, which has only its overlay links. */
-const overlayLinksMax = 8;
+const maxOverlayLinks = 8;
 /** Polling options for steps that are slow because all forty tabs share one machine. */
-const patience = { timeout: 180_000, intervals: [250, 500, 1_000] };
+const pollOptions = { timeout: 180_000, intervals: [250, 500, 1_000] };
 
 /** Opens forty tabs in one room and moves them all to the background, behind an empty tab. */
 async function openForty(browser: Browser, origin: string): Promise<Page[]> {
-  const open = (query: string) => openInRoom(browser, `${origin}/?${query}`, keepConnections);
+  const open = (query: string) => openInRoom(browser, `${origin}/?${query}`, trackPeerConnections);
   const pages = [await open('host=1&name=tab0')];
   const code = await nth(pages, 0).evaluate(() => window.quorate.room().code);
   while (pages.length < tabCount) {
@@ -41,18 +41,18 @@ async function openForty(browser: Browser, origin: string): Promise<Page[]> {
     );
     pages.push(...(await Promise.all(names.map((name) => open(`room=${code}&name=tab${name}`)))));
   }
-  await hide(browser, pages);
+  await hidePages(browser, pages);
   return pages;
 }
 
 /** Waits until `predicate` is true for each of the pages. */
-async function all(pages: readonly Page[], look: (page: Page) => Promise<boolean>): Promise<void> {
-  for (const page of pages) await expect.poll(() => look(page), patience).toBe(true);
+async function waitForAll(pages: readonly Page[], predicate: (page: Page) => Promise<boolean>): Promise<void> {
+  for (const page of pages) await expect.poll(() => predicate(page), pollOptions).toBe(true);
 }
 
 const idOf = (page: Page) => page.evaluate(() => window.quorate.nodeId());
-const leaderFor = (page: Page) => page.evaluate(() => window.quorate.status().leader ?? '');
-const hereFor = (page: Page) =>
+const leaderSeenBy = (page: Page) => page.evaluate(() => window.quorate.status().leader ?? '');
+const presentTabCount = (page: Page) =>
   page.evaluate(() => window.quorate.room().tabs.filter(({ presence }) => presence === 'here').length);
 /** Returns the IDs of the tabs that this page has an open link to. */
 const linkedTo = (page: Page) =>
@@ -64,7 +64,7 @@ const linkedTo = (page: Page) =>
   );
 
 /** Counts the tabs that can be reached from the first one over the links that the tabs report. */
-async function reachedFromFirst(pages: readonly Page[]): Promise<number> {
+async function countReachableFromFirst(pages: readonly Page[]): Promise<number> {
   const links = new Map<string, readonly string[]>();
   for (const page of pages) links.set(await idOf(page), await linkedTo(page));
   const reached = new Set([...links.keys()].slice(0, 1));
@@ -76,38 +76,38 @@ async function reachedFromFirst(pages: readonly Page[]): Promise<number> {
  * Waits until every tab knows the current links of every other tab. Tabs gossip their links, so this shows
  * that a room broadcast from any tab reaches all of them.
  */
-async function allHearAll(pages: readonly Page[]): Promise<void> {
-  const told = (page: Page) =>
+async function waitForGossipConvergence(pages: readonly Page[]): Promise<void> {
+  const knownLinks = (page: Page) =>
     page.evaluate(() =>
       window.quorate.room().tabs.map(({ id, links = [] }) => [id, [...links].sort().join()] as const),
     );
-  const notHeard = async (): Promise<number> => {
+  const countOutdated = async (): Promise<number> => {
     const words = new Map<string, string>();
     for (const page of pages) words.set(await idOf(page), (await linkedTo(page)).sort().join());
-    const heard = (await Promise.all(pages.map(told))).flat();
-    return heard.filter(([id, word]) => words.has(id) && words.get(id) !== word).length;
+    const received = (await Promise.all(pages.map(knownLinks))).flat();
+    return received.filter(([id, word]) => words.has(id) && words.get(id) !== word).length;
   };
-  await expect.poll(notHeard, patience).toBe(0);
+  await expect.poll(countOutdated, pollOptions).toBe(0);
 }
 
 /**
  * Picks four of the pages, including one voter. Each takes about ten seconds to connect to the voters, so
  * using all forty would take minutes.
  */
-const someOf = (pages: readonly Page[]): Page[] =>
+const sampleOfFour = (pages: readonly Page[]): Page[] =>
   [0, 1, 2, 3].map((quarter) => nth(pages, 1 + Math.floor((quarter * (pages.length - 1)) / 4)));
 
 /**
  * Broadcasts one message through the log from each page in `from`, then waits until each page in `to` has a
  * commit index that covers them.
  */
-async function sayAll(from: readonly Page[], about: string, to: readonly Page[]): Promise<void> {
+async function broadcastFromAll(from: readonly Page[], about: string, to: readonly Page[]): Promise<void> {
   const words = from.map((_, i) => `${about} ${i}.`);
   let last = 0;
-  const isTaken = async (page: Page, word: string): Promise<boolean> => {
+  const isCommitted = async (page: Page, word: string): Promise<boolean> => {
     const index = await page.evaluate(
-      (said) =>
-        window.quorate.broadcast(said).then(
+      (output) =>
+        window.quorate.broadcast(output).then(
           ({ sequence }) => sequence,
           () => 0,
         ),
@@ -117,14 +117,14 @@ async function sayAll(from: readonly Page[], about: string, to: readonly Page[])
     return index > 0;
   };
   // A broadcast fails while there is no leader, so retry it with the same text.
-  const say = (page: Page, i: number) => expect.poll(() => isTaken(page, nth(words, i)), patience).toBe(true);
+  const say = (page: Page, i: number) => expect.poll(() => isCommitted(page, nth(words, i)), pollOptions).toBe(true);
   for (let i = 0; i < from.length; i += batch)
     await Promise.all(from.slice(i, i + batch).map((page, k) => say(page, i + k)));
-  await all(to, (page) => page.evaluate((index) => window.quorate.status().commitIndex >= index, last));
+  await waitForAll(to, (page) => page.evaluate((index) => window.quorate.status().commitIndex >= index, last));
 }
 
 /** Prints the number of seconds between the steps of a test. */
-class Figures {
+class StepTimer {
   #sinceMs = performance.now();
 
   add(what: string): void {
@@ -138,39 +138,39 @@ test('@full forty tabs with five voters stay connected when the server is killed
   launchOptions,
 }) => {
   test.setTimeout(20 * 60_000);
-  const figures = new Figures();
+  const timer = new StepTimer();
   const server = await startServer();
   const browser = await launchWithBackground(launchOptions);
   try {
     const pages = await openForty(browser, server.url);
-    figures.add('opened');
-    await all(pages, async (page) => (await hereFor(page)) === tabCount);
-    figures.add('every tab sees all tabs');
+    timer.add('opened');
+    await waitForAll(pages, async (page) => (await presentTabCount(page)) === tabCount);
+    timer.add('every tab sees all tabs');
 
     const voters = pages.slice(0, voterCount);
     const watchers = pages.slice(voterCount);
     const voting = await Promise.all(voters.map(idOf));
     await nth(pages, 0).evaluate(
       (text) => window.quorate.start(JSON.parse(text)),
-      JSON.stringify({ protocol: 'raft', voters: voting, options: veryPatient }),
+      JSON.stringify({ protocol: 'raft', voters: voting, options: longTimeouts }),
     );
-    await all(pages, async (page) => voting.includes(await leaderFor(page)));
-    figures.add('every tab sees a Raft leader');
-    await all(watchers, async (page) => (await linkedTo(page)).length <= overlayLinksMax);
-    figures.add('surplus links are closed');
-    expect(await reachedFromFirst(pages)).toBe(tabCount);
-    await sayAll(someOf(pages), 'with the server', pages);
-    figures.add('four broadcasts reach all tabs');
+    await waitForAll(pages, async (page) => voting.includes(await leaderSeenBy(page)));
+    timer.add('every tab sees a Raft leader');
+    await waitForAll(watchers, async (page) => (await linkedTo(page)).length <= maxOverlayLinks);
+    timer.add('surplus links are closed');
+    expect(await countReachableFromFirst(pages)).toBe(tabCount);
+    await broadcastFromAll(sampleOfFour(pages), 'with the server', pages);
+    timer.add('four broadcasts reach all tabs');
 
     await server.stop();
-    await all(pages, (page) => page.evaluate(() => window.quorate.room().server === 'offline'));
-    figures.add('every tab sees the server offline');
-    await allHearAll(pages);
-    figures.add('gossip converges without the server');
-    await sayAll(watchers.slice(0, 1), 'without the server', pages);
-    figures.add('a non-voter’s broadcast reaches all tabs');
+    await waitForAll(pages, (page) => page.evaluate(() => window.quorate.room().server === 'offline'));
+    timer.add('every tab sees the server offline');
+    await waitForGossipConvergence(pages);
+    timer.add('gossip converges without the server');
+    await broadcastFromAll(watchers.slice(0, 1), 'without the server', pages);
+    timer.add('a non-voter’s broadcast reaches all tabs');
 
-    const leader = await leaderFor(nth(pages, 0));
+    const leader = await leaderSeenBy(nth(pages, 0));
     const follower = nth(
       voters,
       voting.findLastIndex((id) => id !== leader),
@@ -178,28 +178,28 @@ test('@full forty tabs with five voters stay connected when the server is killed
     const closed = [follower, ...watchers.filter((_, i) => i % 3 === 2)].slice(0, closedCount);
     await Promise.all(closed.map((page) => page.close()));
     const left = pages.filter((page) => !closed.includes(page));
-    figures.add('ten closed');
-    await sayAll(someOf(left), 'after ten have gone', left);
-    figures.add('four broadcasts reach the thirty remaining tabs');
-    await all(left, async (page) => (await hereFor(page)) === left.length);
-    figures.add('every tab knows which tabs remain');
-    expect(await reachedFromFirst(left)).toBe(left.length);
-    await allHearAll(left);
-    figures.add('gossip converges among the thirty tabs');
+    timer.add('ten closed');
+    await broadcastFromAll(sampleOfFour(left), 'after ten have gone', left);
+    timer.add('four broadcasts reach the thirty remaining tabs');
+    await waitForAll(left, async (page) => (await presentTabCount(page)) === left.length);
+    timer.add('every tab knows which tabs remain');
+    expect(await countReachableFromFirst(left)).toBe(left.length);
+    await waitForGossipConvergence(left);
+    timer.add('gossip converges among the thirty tabs');
 
     const [one, other] = voters.filter((page) => page !== follower);
     if (one === undefined || other === undefined) throw new Error('Expected two remaining voters.');
     const [ofOne, ofOther] = [await idOf(one), await idOf(other)];
-    const before = new Set(await fingerprints(one, 'own'));
-    await cutBetween(one, other);
-    const isAgain = async () =>
+    const before = new Set(await dtlsFingerprints(one, 'own'));
+    await closeConnectionBetween(one, other);
+    const isRelinked = async () =>
       (await linkedTo(one)).includes(ofOther) &&
       (await linkedTo(other)).includes(ofOne) &&
-      (await fingerprints(one, 'own')).some((own) => !before.has(own));
-    await expect.poll(isAgain, patience).toBe(true);
-    figures.add('the lost link is restored');
-    await sayAll(someOf(left), 'over the link that is new', left);
-    figures.add('four broadcasts reach all tabs');
+      (await dtlsFingerprints(one, 'own')).some((own) => !before.has(own));
+    await expect.poll(isRelinked, pollOptions).toBe(true);
+    timer.add('the lost link is restored');
+    await broadcastFromAll(sampleOfFour(left), 'over the link that is new', left);
+    timer.add('four broadcasts reach all tabs');
   } finally {
     await browser.close();
     await server.stop();

@@ -2,15 +2,15 @@ import { type BrowserContext, expect } from '@playwright/test';
 import type { GroupInfo } from '../client/src/api/types.js';
 import { test } from './support/live.js';
 import {
-  agreed,
-  host,
-  leaderOf,
+  waitForAgreement,
+  hostTab,
+  waitForLeader,
   nth,
   openRoom,
   openTab,
-  patient,
+  tolerantTimeouts,
   type Tab,
-  without,
+  tabsExcept,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tiger', 'sora', 'otter'];
@@ -20,10 +20,10 @@ type Groups = { readonly tabs: readonly Tab[]; readonly one: readonly Tab[]; rea
 /** Opens a room with six tabs and splits it into two groups of three. The host is in the first group. */
 async function openGroups(context: BrowserContext, origin: string): Promise<Groups> {
   const tabs = await openRoom(context, origin, names);
-  await planByHand(host(tabs));
-  const runs = await host(tabs).page.evaluate(
+  await checkGroupPlanner(hostTab(tabs));
+  const runs = await hostTab(tabs).page.evaluate(
     (text) => window.quorate.groups.split(3, { options: JSON.parse(text) }),
-    JSON.stringify(patient),
+    JSON.stringify(tolerantTimeouts),
   );
   expect(runs).toHaveLength(2);
   const [one, two] = await Promise.all(runs.map((run) => membersOf(tabs, run)));
@@ -32,7 +32,7 @@ async function openGroups(context: BrowserContext, origin: string): Promise<Grou
 }
 
 /** Checks that the lobby previews the group assignment and lets the host change it. */
-async function planByHand({ page }: Tab): Promise<void> {
+async function checkGroupPlanner({ page }: Tab): Promise<void> {
   const lines = page.getByRole('region', { name: 'Groups' }).getByRole('listitem');
   await page.getByRole('button', { name: 'Groups of 3' }).click();
   await expect(lines).toHaveText([/^Group 1ada/, /^Group 2/]);
@@ -46,7 +46,7 @@ async function planByHand({ page }: Tab): Promise<void> {
 }
 
 /** Checks the overview of all groups, then opens the second group's cluster view. */
-async function lookAround({ page }: Tab, stranger: string): Promise<void> {
+async function checkOverview({ page }: Tab, stranger: string): Promise<void> {
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await expect(page.getByRole('button', { name: /^Group 1 yours/ })).toHaveAttribute('aria-current', 'true');
   await page.getByRole('button', { name: 'Overview' }).click();
@@ -89,8 +89,8 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   server,
 }) => {
   const { tabs, one, two } = await openGroups(context, server.url);
-  const first = host(tabs);
-  const [leaderOne, leaderTwo] = await Promise.all([leaderOf(one), leaderOf(two)]);
+  const first = hostTab(tabs);
+  const [leaderOne, leaderTwo] = await Promise.all([waitForLeader(one), waitForLeader(two)]);
   const [runOne, runTwo] = [(await leaderOne.status()).run ?? '', (await leaderTwo.status()).run ?? ''];
   expect((await leaderTwo.status()).group).toBe('Group 2');
 
@@ -100,10 +100,10 @@ test('two groups have separate leaders and stores, and faults in one do not affe
     nth(two, 1).submit({ op: 'put', path: '/mine', value: 'two' }),
   ]);
   expect(await Promise.all([read(nth(one, 2), '/mine'), read(nth(two, 2), '/mine')])).toEqual(['one', 'two']);
-  await expect(async () => expect(await agreed(one)).not.toBe(await agreed(two))).toPass();
+  await expect(async () => expect(await waitForAgreement(one)).not.toBe(await waitForAgreement(two))).toPass();
 
-  const { name: stranger } = (await first.seen(await leaderTwo.id())) ?? { name: '' };
-  await lookAround(first, stranger);
+  const { name: stranger } = (await first.tabInfo(await leaderTwo.id())) ?? { name: '' };
+  await checkOverview(first, stranger);
 
   // Partition and pause group 1. Group 2 keeps running.
   await first.page.evaluate(async (run) => {
@@ -119,11 +119,11 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   await nth(two, 0).submit({ op: 'put', path: '/mine', value: 'still two' });
   expect(await leaderTwo.status()).toMatchObject({ run: runTwo, paused: false });
   expect(await nth(one, 1).status()).toMatchObject({ run: runOne, paused: true });
-  await first.page.evaluate((run) => window.quorate.calm(run), runOne);
+  await first.page.evaluate((run) => window.quorate.clearFaults(run), runOne);
   expect(await read(nth(one, 1), '/mine')).toBe('one');
 
   // A tab of group 2 closes and rejoins the same group.
-  const follower = nth(without(two, leaderTwo), 0);
+  const follower = nth(tabsExcept(two, leaderTwo), 0);
   const address = follower.page.url();
   const id = await follower.id();
   await follower.close();
@@ -131,8 +131,8 @@ test('two groups have separate leaders and stores, and faults in one do not affe
   expect(await back.id()).toBe(id);
   await back.page.waitForFunction((run) => window.quorate.status().run === run, runTwo);
   expect(await read(back, '/mine')).toBe('still two');
-  const twoAgain = [...without(two, follower), back];
-  await agreed(twoAgain);
+  const twoAgain = [...tabsExcept(two, follower), back];
+  await waitForAgreement(twoAgain);
 
   // A member of one group can view the other group, and control it if permitted.
   const seen = await groupsAt(first);
@@ -141,17 +141,17 @@ test('two groups have separate leaders and stores, and faults in one do not affe
     ['Group 2', false],
   ]);
   expect(await first.status()).toMatchObject({ run: runTwo, isMember: false, role: null });
-  const heir = await nth(without(twoAgain, await leaderOf(twoAgain)), 0).id();
-  await first.page.evaluate((to) => window.quorate.transferLeadership(to), heir);
-  await first.page.waitForFunction((to) => window.quorate.status().leader === to, heir);
-  expect(await first.codeOf(`quorate.reconfigure([${JSON.stringify(await first.id())}])`)).toBe(
+  const successor = await nth(tabsExcept(twoAgain, await waitForLeader(twoAgain)), 0).id();
+  await first.page.evaluate((to) => window.quorate.transferLeadership(to), successor);
+  await first.page.waitForFunction((to) => window.quorate.status().leader === to, successor);
+  expect(await first.errorCodeOf(`quorate.reconfigure([${JSON.stringify(await first.id())}])`)).toBe(
     'in-another-group',
   );
 
   // Move a node from group 2 to group 1 while both are running.
-  const mover = nth(without(twoAgain, await leaderOf(twoAgain)), 0);
+  const mover = nth(tabsExcept(twoAgain, await waitForLeader(twoAgain)), 0);
   const idsOf = (members: readonly Tab[]): Promise<string[]> => Promise.all(members.map((tab) => tab.id()));
-  const twoLeft = await idsOf(without(twoAgain, mover));
+  const twoLeft = await idsOf(tabsExcept(twoAgain, mover));
   await first.page.evaluate((voters) => window.quorate.reconfigure(voters), twoLeft);
   await mover.page.waitForFunction(() => !window.quorate.groups.list().some((group) => group.own));
   const oneMore = [...(await idsOf(one)), await mover.id()];
@@ -163,8 +163,8 @@ test('two groups have separate leaders and stores, and faults in one do not affe
 
   // Stopping group 2 does not affect group 1.
   await first.page.evaluate(() => window.quorate.stop());
-  const left = nth(without(twoAgain, mover), 0);
+  const left = nth(tabsExcept(twoAgain, mover), 0);
   await left.page.waitForFunction(() => window.quorate.groups.list().length === 1);
-  expect(await left.codeOf(`quorate.submit({ op: 'get', path: '/mine' })`)).toBe('watching');
+  expect(await left.errorCodeOf(`quorate.submit({ op: 'get', path: '/mine' })`)).toBe('watching');
   expect(await read(nth(one, 2), '/mine')).toBe('one');
 });

@@ -1,11 +1,11 @@
 import { expect, type JSHandle, type Page, test } from '@playwright/test';
-import { openCase, type Seat } from './support/cases.js';
-import { soloClass } from './support/solo.js';
+import { openCase, type ViewerRole } from './support/cases.js';
+import { useSimulatedRoom } from './support/solo.js';
 
-const open = soloClass();
+const open = useSimulatedRoom();
 
 /** All user-supplied texts that occur in the demo cases. */
-const written = [
+const userTexts = [
   'kimbap',
   'tea',
   'pizza',
@@ -20,19 +20,19 @@ const written = [
 ];
 
 /** Matches the app's own input hint, which contains one of those texts but is not user content. */
-const help = /say hello(?=: to all|$)/;
+const helpText = /say hello(?=: to all|$)/;
 
 /** Hides all user-supplied texts and waits until this page has received the change. */
 async function hideAll(page: Page): Promise<void> {
   await page.evaluate(async (words) => {
-    const { lesson } = window.solo;
-    for (const word of words) await lesson.answer(lesson.host.quorate.hideWord(word));
-  }, written);
-  await page.waitForFunction((count) => window.solo.room.value?.hiddenWords.length === count, written.length);
+    const { sim } = window.solo;
+    for (const word of words) await sim.waitFor(sim.host.quorate.hideWord(word));
+  }, userTexts);
+  await page.waitForFunction((count) => window.solo.room.value?.hiddenWords.length === count, userTexts.length);
 }
 
 /** Waits for two animation frames, so that the last input has been rendered. */
-function drawn(page: Page): Promise<unknown> {
+function waitForRender(page: Page): Promise<unknown> {
   return page.evaluate(
     () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(null)))),
   );
@@ -49,8 +49,8 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
           const texts = [...element.childNodes].filter((node) => node instanceof Text);
           // Placeholders are the app's own text too.
           const attributes = [...element.attributes].filter(({ name }) => name !== 'placeholder');
-          const said = [...texts, ...attributes].map(({ nodeValue }) => nodeValue?.replace(own, '') ?? '');
-          if (said.some((each) => word.test(each))) found.add(element.outerHTML.slice(0, 300));
+          const shown = [...texts, ...attributes].map(({ nodeValue }) => nodeValue?.replace(own, '') ?? '');
+          if (shown.some((each) => word.test(each))) found.add(element.outerHTML.slice(0, 300));
         }
       };
       look();
@@ -58,40 +58,40 @@ function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<st
       new MutationObserver(look).observe(document.body, changes);
       return found;
     },
-    { all: words, own: help },
+    { all: words, own: helpText },
   );
 }
 
 /** Visits every screen and panel, the past of the timeline, the projector view and the poll. */
-async function lookAround(page: Page): Promise<void> {
+async function visitAllScreens(page: Page): Promise<void> {
   for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
     await page.keyboard.press(key);
-    await drawn(page);
+    await waitForRender(page);
   }
   const ways = page.locator('.record .views button, .panel-buttons button');
   for (const way of await ways.all()) {
     await way.click();
-    await drawn(page);
+    await waitForRender(page);
   }
   await page.keyboard.press('Escape');
   const ask = page.getByRole('button', { name: /^Ask the class/ });
   if ((await ask.count()) === 0) return;
   await ask.click();
   await page.keyboard.press('w');
-  await drawn(page);
+  await waitForRender(page);
 }
 
 /** Returns the elements that still show a hidden word in the given case, for each of the given roles. */
-async function leaksIn(page: Page, name: string, seats: readonly Seat[]): Promise<readonly string[]> {
+async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {
   const leaks: string[] = [];
-  for (const seat of seats) {
-    await openCase(open, page, name, seat);
-    if (seat === 'host') await page.setViewportSize({ width: 1440, height: 900 });
+  for (const role of roles) {
+    await openCase(open, page, name, role);
+    if (role === 'host') await page.setViewportSize({ width: 1440, height: 900 });
     await hideAll(page);
-    await drawn(page);
-    const found = await watchFor(page, written);
-    await lookAround(page);
-    for (const html of await found.evaluate((all) => [...all])) leaks.push(`${name}, ${seat}: ${html}`);
+    await waitForRender(page);
+    const found = await watchFor(page, userTexts);
+    await visitAllScreens(page);
+    for (const html of await found.evaluate((all) => [...all])) leaks.push(`${name}, ${role}: ${html}`);
   }
   return leaks;
 }
@@ -122,11 +122,11 @@ test("only user-supplied text can be hidden, not the app's own text or a poll's 
 }) => {
   await openCase(open, page, 'question', 'host');
   await page.evaluate(async () => {
-    const { lesson } = window.solo;
-    const { quorate } = lesson.host;
-    await lesson.answer(quorate.hideWord('nobody'));
-    await lesson.answer(quorate.questions.close());
-    await lesson.answer(quorate.questions.tell(4));
+    const { sim } = window.solo;
+    const { quorate } = sim.host;
+    await sim.waitFor(quorate.hideWord('nobody'));
+    await sim.waitFor(quorate.polls.close());
+    await sim.waitFor(quorate.polls.reveal(4));
   });
   const heading = page.locator('.headline h1');
   await expect(heading).toContainText(/nobody\.$/i);
@@ -134,7 +134,7 @@ test("only user-supplied text can be hidden, not the app's own text or a poll's 
 });
 
 test("hidden words appear on none of the host's screens in the case with two leaders", async ({ page }) => {
-  expect(await leaksIn(page, 'two-lead', ['host'])).toEqual([]);
+  expect(await findLeaks(page, 'two-lead', ['host'])).toEqual([]);
 });
 
 test('hidden words appear on no screen in any demo case @full', async ({ page }) => {
@@ -142,6 +142,6 @@ test('hidden words appear on no screen in any demo case @full', async ({ page })
   await open(page, 'page=front');
   const leaks: string[] = [];
   for (const name of await page.evaluate(() => window.soloCases))
-    leaks.push(...(await leaksIn(page, name, ['host', 'voter', 'client'])));
+    leaks.push(...(await findLeaks(page, name, ['host', 'voter', 'client'])));
   expect(leaks).toEqual([]);
 });

@@ -1,18 +1,18 @@
 import { expect } from '@playwright/test';
 import type { Page } from 'puppeteer-core';
-import { hide, launchWithBackground, openInRoom } from './support/background.js';
+import { hidePages, launchWithBackground, openInRoom } from './support/background.js';
 import { test } from './support/live.js';
 
 /**
  * How long the hidden tabs are observed, in milliseconds of cluster time. A hidden page gets only five timer
  * callbacks in that time.
  */
-const watchedMs = 5_000;
+const observedMs = 5_000;
 
 const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
 
 /** Returns the cluster time of the last event that the node's server received. */
-const labMs = (page: Page) =>
+const clusterMs = (page: Page) =>
   page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
 
 test('a leader in a hidden tab stays leader, and hidden followers commit @full', async ({
@@ -26,7 +26,7 @@ test('a leader in a hidden tab stays leader, and hidden followers commit @full',
     const pages = [first];
     for (const name of ['jun', 'minji'])
       pages.push(await openInRoom(browser, `${server.url}/?room=${code}&name=${name}`));
-    await hide(browser, pages);
+    await hidePages(browser, pages);
     for (const page of pages) {
       await page.waitForFunction(
         () => window.quorate.room().tabs.filter((tab) => tab.link === 'direct').length === 2,
@@ -42,11 +42,11 @@ test('a leader in a hidden tab stays leader, and hidden followers commit @full',
       }),
     );
     await expect.poll(async () => (await statusOf(first)).leader).not.toBeNull();
-    const { leader, reign } = await statusOf(first);
+    const { leader, epoch } = await statusOf(first);
     const ids = await Promise.all(pages.map((page) => page.evaluate(() => window.quorate.nodeId())));
     const leading = pages[ids.indexOf(leader ?? '')] ?? first;
     const following = pages.find((page) => page !== leading) ?? first;
-    const beganMs = await labMs(leading);
+    const beganMs = await clusterMs(leading);
     for (let i = 0; i < 10; i += 1) {
       const result = await following.evaluate(
         (value) => window.quorate.submit({ op: 'put', path: '/a', value }),
@@ -54,10 +54,10 @@ test('a leader in a hidden tab stays leader, and hidden followers commit @full',
       );
       expect(result).toMatchObject({ ok: true, version: i + 1 });
     }
-    await expect.poll(() => labMs(leading)).toBeGreaterThan(beganMs + watchedMs);
+    await expect.poll(() => clusterMs(leading)).toBeGreaterThan(beganMs + observedMs);
     for (const page of pages) {
       expect(await page.evaluate(() => document.visibilityState)).toBe('hidden');
-      expect(await statusOf(page)).toMatchObject({ leader, reign });
+      expect(await statusOf(page)).toMatchObject({ leader, epoch });
     }
   } finally {
     await browser.close();

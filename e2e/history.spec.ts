@@ -3,15 +3,15 @@ import process from 'node:process';
 import { type BrowserContext, expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
 import { nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
-import type { PlainCommand } from '@quorate/shared/store';
+import type { BasicCommand } from '@quorate/shared/store';
 import type { Json } from '../client/src/api/types.js';
 import { test } from './support/live.js';
-import { Recorder } from './support/recorder.js';
+import { HistoryRecorder } from './support/recorder.js';
 import {
-  agreed,
-  host,
-  leaderOf,
-  meshed,
+  waitForAgreement,
+  hostTab,
+  waitForLeader,
+  waitForFullMesh,
   nth,
   openRoom,
   openTab,
@@ -22,20 +22,20 @@ import {
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
 const paths = ['/h/a', '/h/b', '/h/c'];
 /** Number of commands that must be acknowledged between two rounds of kills. */
-const answeredBetween = 40;
+const commandsBetweenKills = 40;
 
 /** A client that submits commands one at a time in a tab, until the tab is killed or the test ends. */
-class Seat {
+class WorkloadClient {
   readonly #context: BrowserContext;
-  readonly #recorder: Recorder;
+  readonly #recorder: HistoryRecorder;
   readonly #random: RandomState;
   readonly #name: string;
-  #life = 0;
-  #over = false;
+  #incarnation = 0;
+  #stopped = false;
   #client: Promise<void> = Promise.resolve();
   tab: Tab;
 
-  constructor(context: BrowserContext, recorder: Recorder, name: string, tab: Tab, seed: number) {
+  constructor(context: BrowserContext, recorder: HistoryRecorder, name: string, tab: Tab, seed: number) {
     this.#context = context;
     this.#recorder = recorder;
     this.#random = seedRandom(seed, name);
@@ -48,16 +48,16 @@ class Seat {
    * not appear in the history again.
    */
   start(): void {
-    this.#life += 1;
-    const [life, tab] = [`${this.#name} ${this.#life}`, this.tab];
-    this.#client = this.#run(life, tab);
+    this.#incarnation += 1;
+    const [incarnation, tab] = [`${this.#name} ${this.#incarnation}`, this.tab];
+    this.#client = this.#run(incarnation, tab);
   }
 
-  async #run(life: string, tab: Tab): Promise<void> {
+  async #run(incarnation: string, tab: Tab): Promise<void> {
     let seen: Json = null;
-    for (let i = 0; !this.#over; i += 1) {
-      const command = this.#draw(`${life}.${i}`, seen);
-      const result = await this.#recorder.submit(tab, life, command);
+    for (let i = 0; !this.#stopped; i += 1) {
+      const command = this.#randomCommand(`${incarnation}.${i}`, seen);
+      const result = await this.#recorder.submit(tab, incarnation, command);
       if (result === null) return;
       if (result.ok && result.op === 'get') seen = result.value;
     }
@@ -67,7 +67,7 @@ class Seat {
    * Samples a random command. Every written value is unique, so each read identifies the write that it
    * observed.
    */
-  #draw(value: string, seen: Json): PlainCommand {
+  #randomCommand(value: string, seen: Json): BasicCommand {
     const path = pick(this.#random, paths);
     const kind = nextInt(this.#random, 0, 9);
     if (kind < 4) return { op: 'get', path };
@@ -103,51 +103,51 @@ class Seat {
   }
 
   async end(): Promise<void> {
-    this.#over = true;
+    this.#stopped = true;
     await this.#client;
   }
 }
 
 /** Runs clients in five tabs while killing one or two tabs per round, and returns the recorded history. */
-async function storm(context: BrowserContext, url: string, seed: number, rounds: number): Promise<Recorder> {
+async function runWithKills(context: BrowserContext, url: string, seed: number, rounds: number): Promise<HistoryRecorder> {
   const random = seedRandom(seed, 'kills');
-  const recorder = new Recorder();
+  const recorder = new HistoryRecorder();
   const tabs = await openRoom(context, url, names);
   await startRaft(tabs);
-  const seats = tabs.map((tab, i) => new Seat(context, recorder, names[i] ?? '', tab, seed));
-  for (const seat of seats) seat.start();
-  const more = async (): Promise<void> => {
-    const until = recorder.acknowledged + answeredBetween;
+  const clients = tabs.map((tab, i) => new WorkloadClient(context, recorder, names[i] ?? '', tab, seed));
+  for (const client of clients) client.start();
+  const waitForProgress = async (): Promise<void> => {
+    const until = recorder.acknowledged + commandsBetweenKills;
     await expect.poll(() => recorder.acknowledged, { timeout: 45_000 }).toBeGreaterThan(until);
   };
-  await more();
+  await waitForProgress();
   for (let round = 0; round < rounds; round += 1) {
-    const leader = await leaderOf(seats.map((seat) => seat.tab));
+    const leader = await waitForLeader(clients.map((client) => client.tab));
     const first =
-      nextInt(random, 0, 1) === 0 ? seats.findIndex(({ tab }) => tab === leader) : nextInt(random, 0, 4);
+      nextInt(random, 0, 1) === 0 ? clients.findIndex(({ tab }) => tab === leader) : nextInt(random, 0, 4);
     const second = nextInt(random, 0, 4);
-    const victims = [...new Set([first, second])].flatMap((i) => seats[i] ?? []);
+    const victims = [...new Set([first, second])].flatMap((i) => clients[i] ?? []);
     const addresses = victims.map(({ tab }) => tab.page.url());
     for (const victim of victims) await victim.kill(pick(random, ['close', 'crash']));
-    await more();
+    await waitForProgress();
     await Promise.all(victims.map((victim, i) => victim.reopen(addresses[i] ?? '')));
-    await meshed(seats.map(({ tab }) => tab));
-    await more();
+    await waitForFullMesh(clients.map(({ tab }) => tab));
+    await waitForProgress();
   }
-  await Promise.all(seats.map((seat) => seat.end()));
-  const all = seats.map(({ tab }) => tab);
-  await agreed(all);
+  await Promise.all(clients.map((client) => client.end()));
+  const all = clients.map(({ tab }) => tab);
+  await waitForAgreement(all);
   for (const [i, path] of paths.entries()) {
     const read = await recorder.submit(nth(all, i), `last ${i}`, { op: 'get', path });
     expect(read).toMatchObject({ ok: true });
   }
   expect(new Set(await Promise.all(all.map((tab) => tab.id())))).toEqual(
-    new Set((await host(all).status()).voters),
+    new Set((await hostTab(all).status()).voters),
   );
   return recorder;
 }
 
-async function expectLinearizable({ lines }: Recorder, file: string): Promise<void> {
+async function expectLinearizable({ lines }: HistoryRecorder, file: string): Promise<void> {
   const verdict = checkLinearizability(lines);
   if (verdict.verdict !== 'linearizable')
     await writeFile(file, lines.map((line) => JSON.stringify(line)).join('\n'));
@@ -162,7 +162,7 @@ test('the history is linearizable after 15 rounds of random tab kills @full', as
   info.annotations.push({ type: 'seed', description: String(seed) });
   console.log(`repeat with QUORATE_SEED=${seed}`);
   test.slow();
-  const recorder = await storm(context, server.url, seed, 15);
+  const recorder = await runWithKills(context, server.url, seed, 15);
   console.log(`${recorder.lines.length} lines, ${recorder.acknowledged} operations acknowledged`);
   await expectLinearizable(recorder, info.outputPath('history.jsonl'));
 });

@@ -1,26 +1,26 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { counterMax } from '@quorate/shared/core';
-import { encodeFrame, encodeValue, type Frame, frameBytesMax, frameVersion } from '@quorate/shared/wire';
-import { systemVersion } from '../client/src/room/news/messages.js';
+import { maxCounter } from '@quorate/shared/core';
+import { encodeFrame, encodeValue, type Frame, maxFrameBytes, frameVersion } from '@quorate/shared/wire';
+import { controlPlaneVersion } from '../client/src/room/news/messages.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { host, meshed, openRoom, startRaft, type Tab } from './support/tabs.js';
+import { hostTab, waitForFullMesh, openRoom, startRaft, type Tab } from './support/tabs.js';
 
-const tooMuch = Number.MAX_SAFE_INTEGER;
+const hugeNumber = Number.MAX_SAFE_INTEGER;
 
 /** Opens a room with two correct tabs and one hostile tab, whose links the test writes to directly. */
 async function openWithHostile(context: BrowserContext, origin: string) {
-  const honest = await openRoom(context, origin, ['ada', 'jun']);
-  const code = await host(honest).code();
+  const correct = await openRoom(context, origin, ['ada', 'jun']);
+  const code = await hostTab(correct).code();
   const eve = await HostileTab.open(context, `${origin}/?room=${code}&name=eve`);
-  const tabs = [...honest, eve.tab];
-  await meshed(tabs);
-  return { honest: host(honest), tabs, eve };
+  const tabs = [...correct, eve.tab];
+  await waitForFullMesh(tabs);
+  return { correct: hostTab(correct), tabs, eve };
 }
 
 /** Waits until the sender's console logs that a message on `plane` was dropped with the error `code`. */
-async function learns(eve: HostileTab, plane: string, code: string): Promise<void> {
-  await expect.poll(() => eve.said.filter((line) => line.includes(`(${plane}, ${code})`))).not.toEqual([]);
+async function expectRejectionLogged(eve: HostileTab, plane: string, code: string): Promise<void> {
+  await expect.poll(() => eve.consoleLines.filter((line) => line.includes(`(${plane}, ${code})`))).not.toEqual([]);
 }
 
 const message: Frame = {
@@ -29,7 +29,7 @@ const message: Frame = {
   from: 'server',
   to: 'server',
   message: 1,
-  life: 1,
+  incarnation: 1,
   clock: 1,
   body: null,
 };
@@ -40,27 +40,27 @@ test('the sender of an invalid data plane frame receives the reason, and a versi
 }) => {
   const { eve } = await openWithHostile(context, server.url);
   await eve.send('protocol', new Uint8Array([frameVersion, 0xc1]));
-  await learns(eve, 'lab', 'malformed');
-  await eve.send('protocol', new Uint8Array(frameBytesMax + 1).fill(1));
-  await learns(eve, 'lab', 'oversized');
+  await expectRejectionLogged(eve, 'lab', 'malformed');
+  await eve.send('protocol', new Uint8Array(maxFrameBytes + 1).fill(1));
+  await expectRejectionLogged(eve, 'lab', 'oversized');
   await expect(eve.page.getByRole('alert')).toHaveCount(0);
   await eve.send('protocol', new Uint8Array([frameVersion + 1, ...encodeFrame(message).subarray(1)]));
-  await learns(eve, 'lab', 'wrong-version');
+  await expectRejectionLogged(eve, 'lab', 'wrong-version');
   await expect(eve.page.getByRole('alert')).toContainText('older or newer');
 });
 
 test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({ context, server }) => {
   const { eve } = await openWithHostile(context, server.url);
-  await eve.sendSystem({ type: 'explode' });
-  await learns(eve, 'system', 'malformed');
+  await eve.sendControlMessage({ type: 'explode' });
+  await expectRejectionLogged(eve, 'system', 'malformed');
   await eve.send(
     'control',
-    encodeValue([systemVersion, { type: 'ordered', id: 1, error: 'x'.repeat(300_000) }]),
+    encodeValue([controlPlaneVersion, { type: 'commandReply', id: 1, error: 'x'.repeat(300_000) }]),
   );
-  await learns(eve, 'system', 'oversized');
+  await expectRejectionLogged(eve, 'system', 'oversized');
   await expect(eve.page.getByRole('alert')).toHaveCount(0);
-  await eve.sendSystem({ type: 'wantSummaries' }, systemVersion - 1);
-  await learns(eve, 'system', 'wrong-version');
+  await eve.sendControlMessage({ type: 'wantSummaries' }, controlPlaneVersion - 1);
+  await expectRejectionLogged(eve, 'system', 'wrong-version');
   await expect(eve.page.getByRole('alert')).toContainText('older or newer');
 });
 
@@ -68,14 +68,14 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
   context,
   server,
 }) => {
-  const { honest, tabs, eve } = await openWithHostile(context, server.url);
+  const { correct, tabs, eve } = await openWithHostile(context, server.url);
   await startRaft(tabs);
-  const { run } = await honest.status();
+  const { run } = await correct.status();
   const node = await eve.tab.id();
-  await honest.page.getByRole('button', { name: 'Stage' }).click();
+  await correct.page.getByRole('button', { name: 'Stage' }).click();
   const envelope = {
     node,
-    life: 1,
+    incarnation: 1,
     count: 9,
     run,
     instance: 'server',
@@ -83,7 +83,7 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     atMs: 1,
     wallMs: Date.now(),
   };
-  const observation = { role: 'leader', reign: 1, leader: node, firstIndex: 1, lastIndex: 3, commitIndex: 1 };
+  const observation = { role: 'leader', epoch: 1, leader: node, firstIndex: 1, lastIndex: 3, commitIndex: 1 };
   const events = [
     { ...envelope, seq: 1, type: 'state', timers: null },
     {
@@ -95,45 +95,45 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
     },
     { ...envelope, seq: 3, type: 'note', code: 'a-note', data: null },
     { ...envelope, seq: 4, type: 'suspected', by: 'a newer tab' },
-    { ...envelope, seq: tooMuch, type: 'stopped' },
+    { ...envelope, seq: hugeNumber, type: 'stopped' },
     null,
     { ...envelope, seq: 5, type: 'note', code: 'still-shown', data: {} },
   ];
-  await honest.page.getByRole('button', { name: 'Events', exact: true }).click();
+  await correct.page.getByRole('button', { name: 'Events', exact: true }).click();
   await expect(async () => {
     // Retry, because trace events are ignored between one response and the next request.
     await eve.sendTrace(events);
-    await expect(honest.page.getByText('still-shown')).toBeVisible({ timeout: 1_000 });
+    await expect(correct.page.getByText('still-shown')).toBeVisible({ timeout: 1_000 });
   }).toPass();
-  await learns(eve, 'system', 'malformed');
+  await expectRejectionLogged(eve, 'system', 'malformed');
   await expect
-    .poll(() => eve.said.filter((line) => line.includes('5 of 7 trace events')).length)
+    .poll(() => eve.consoleLines.filter((line) => line.includes('5 of 7 trace events')).length)
     .toBeGreaterThanOrEqual(2);
-  expect(await honest.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+  expect(await correct.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   // The event after the invalid ones was rendered, and new events still are.
-  await expect(honest.page.getByRole('heading', { name: 'What just happened' })).toBeVisible();
-  await expect.poll(() => appliedOf(honest)).toBeGreaterThan(0);
+  await expect(correct.page.getByRole('heading', { name: 'What just happened' })).toBeVisible();
+  await expect.poll(() => appliedOf(correct)).toBeGreaterThan(0);
 });
 
 test('a frame with the maximum logical clock value does not stop nodes from sending @full', async ({ context, server }) => {
-  const { honest, tabs, eve } = await openWithHostile(context, server.url);
+  const { correct, tabs, eve } = await openWithHostile(context, server.url);
   await startRaft(tabs);
-  const { run } = await honest.status();
+  const { run } = await correct.status();
   const late = {
     ...message,
     run: run ?? '',
     body: { type: 'requestVoteResponse', term: 0, voteGranted: false },
   };
-  await eve.send('protocol', encodeFrame({ ...late, clock: tooMuch }));
-  await learns(eve, 'lab', 'malformed');
-  await eve.send('protocol', encodeFrame({ ...late, clock: counterMax }));
+  await eve.send('protocol', encodeFrame({ ...late, clock: hugeNumber }));
+  await expectRejectionLogged(eve, 'lab', 'malformed');
+  await eve.send('protocol', encodeFrame({ ...late, clock: maxCounter }));
   const latestClock = () =>
-    honest.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock ?? 0);
+    correct.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock ?? 0);
   // One message advances a Lamport clock by at most 2^32, so it cannot exhaust the counter.
   await expect.poll(latestClock).toBeGreaterThan(2 ** 32);
   expect(await latestClock()).toBeLessThan(2 ** 33);
   for (let value = 0; value < 3; value += 1)
-    expect(await honest.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
+    expect(await correct.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
 });
 
 async function appliedOf(tab: Tab): Promise<number> {

@@ -1,36 +1,36 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { agreed, entered, host, meshed, nth, openRoom, openTab, startRaft } from './support/tabs.js';
+import { waitForAgreement, waitForJoin, hostTab, waitForFullMesh, nth, openRoom, openTab, startRaft } from './support/tabs.js';
 
 test('two tabs with the same name and a duplicated tab are three distinct voters @full', async ({
   context,
   server,
 }) => {
-  const first = host(await openRoom(context, server.url, ['tiger']));
+  const first = hostTab(await openRoom(context, server.url, ['tiger']));
   const second = await openTab(context, first.page.url());
   // A duplicated tab has the original's URL and a copy of its session storage.
   const opening = context.waitForEvent('page');
   await second.page.evaluate(() => window.open(location.href));
-  const third = await entered(await opening);
+  const third = await waitForJoin(await opening);
   const tabs = [first, second, third];
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   expect(new Set(ids).size).toBe(3);
   const named = tabs.map((tab) => new URL(tab.page.url()).searchParams.get('name'));
   expect(named).toEqual(['tiger', 'tiger 2', 'tiger 3']);
-  await meshed(tabs);
+  await waitForFullMesh(tabs);
   await startRaft(tabs);
   expect(await third.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   expect((await first.status()).voters).toHaveLength(3);
   await second.page.reload();
-  expect(await (await entered(second.page)).id()).toBe(ids[1]);
-  await agreed(tabs);
+  expect(await (await waitForJoin(second.page)).id()).toBe(ids[1]);
+  await waitForAgreement(tabs);
 });
 
 test('opening a room rewrites the URL so that it restores the same node', async ({
   context,
   server,
 }) => {
-  const first = host(await openRoom(context, server.url, ['ada']));
+  const first = hostTab(await openRoom(context, server.url, ['ada']));
   const [id, code] = [await first.id(), await first.code()];
   const address = new URL(first.page.url());
   expect(Object.fromEntries(address.searchParams)).toEqual({ room: code, name: 'ada', key: id.slice(0, 16) });
@@ -46,7 +46,7 @@ test('the home page offers to rejoin under the names stored in this browser', as
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const [first, second] = [host(tabs), nth(tabs, 1)];
+  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
   const [code, id] = [await first.code(), await second.id()];
   await second.close();
   const page = await context.newPage();
@@ -54,30 +54,30 @@ test('the home page offers to rejoin under the names stored in this browser', as
   const kept = page.getByRole('region', { name: 'Come back' });
   await expect(kept.getByRole('button')).toHaveCount(2);
   await kept.getByRole('button', { name: `jun in ${code}` }).click();
-  const back = await entered(page);
+  const back = await waitForJoin(page);
   expect(await back.id()).toBe(id);
-  await meshed([first, back]);
-  expect(await first.seen(id)).toMatchObject({ name: 'jun', presence: 'here' });
+  await waitForFullMesh([first, back]);
+  expect(await first.tabInfo(id)).toMatchObject({ name: 'jun', presence: 'here' });
 });
 
 test('Back goes from a room to the home page, and Forward rejoins as the same node @full', async ({
   context,
   server,
 }) => {
-  const first = host(await openRoom(context, server.url, ['ada']));
+  const first = hostTab(await openRoom(context, server.url, ['ada']));
   const code = await first.code();
   const page = await context.newPage();
   await page.goto(server.url);
   await page.getByLabel('Code or link').fill(code);
   await page.locator('#join-name').fill('jun');
   await page.keyboard.press('Enter');
-  const id = await (await entered(page)).id();
+  const id = await (await waitForJoin(page)).id();
   await page.goBack();
   await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
   expect(new URL(page.url()).search).toBe('');
   await page.goForward();
-  expect(await (await entered(page)).id()).toBe(id);
-  await meshed([first, await entered(page)]);
+  expect(await (await waitForJoin(page)).id()).toBe(id);
+  await waitForFullMesh([first, await waitForJoin(page)]);
 });
 
 test('an unknown room code is shown in the error, and Back returns to the home page @full', async ({ page, server }) => {
@@ -92,12 +92,12 @@ test('an unknown room code is shown in the error, and Back returns to the home p
 
 test('a tab that clicks Leave is shown as left, and a closed tab as crashed @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const [first, leaving, closing] = [host(tabs), nth(tabs, 1), nth(tabs, 2)];
+  const [first, leaving, closing] = [hostTab(tabs), nth(tabs, 1), nth(tabs, 2)];
   const [left, closed] = [await leaving.id(), await closing.id()];
   await leaving.page.getByRole('button', { name: 'Leave' }).click();
   await closing.close();
-  await expect.poll(async () => (await first.seen(left))?.presence).toBe('left');
-  await expect.poll(async () => (await first.seen(closed))?.presence).toBe('crashed');
+  await expect.poll(async () => (await first.tabInfo(left))?.presence).toBe('left');
+  await expect.poll(async () => (await first.tabInfo(closed))?.presence).toBe('crashed');
   await expect(leaving.page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
 });
 
@@ -113,6 +113,6 @@ test("a link without a name, like the QR code's, fills in the room code and focu
   await expect(page.locator('#join-name')).toBeFocused();
   await page.keyboard.type('Minji');
   await page.keyboard.press('Enter');
-  const joined = await entered(page);
+  const joined = await waitForJoin(page);
   expect(await joined.code()).toBe(code);
 });

@@ -1,25 +1,25 @@
 import { expect, type Page } from '@playwright/test';
 import { startFirefox } from './support/firefox.js';
 import { test } from './support/live.js';
-import { lieTo } from './support/lying-server.js';
-import { Middle } from './support/middle.js';
-import { entered, host, meshed, openRoom, openTab, type Tab } from './support/tabs.js';
+import { interceptSignaling } from './support/lying-server.js';
+import { ManInTheMiddle } from './support/middle.js';
+import { waitForJoin, hostTab, waitForFullMesh, openRoom, openTab, type Tab } from './support/tabs.js';
 
 test('a man-in-the-middle attack by the server is detected and reported, and the two tabs connect through a third @full', async ({
   context,
   server,
 }) => {
-  const honest = await openRoom(context, server.url, ['ada', 'minji']);
-  const ada = host(honest);
+  const correct = await openRoom(context, server.url, ['ada', 'minji']);
+  const ada = hostTab(correct);
   const adaId = await ada.id();
-  const middle = await Middle.open(context);
+  const middle = await ManInTheMiddle.open(context);
   const page = await context.newPage();
-  await lieTo(
+  await interceptSignaling(
     page,
     middle.between(() => adaId),
   );
   await page.goto(`${server.url}/?room=${await ada.code()}&name=jun`);
-  const jun = await entered(page);
+  const jun = await waitForJoin(page);
   const junId = await jun.id();
   for (const [tab, other] of [
     [ada, junId],
@@ -32,10 +32,10 @@ test('a man-in-the-middle attack by the server is detected and reported, and the
     await expect(alertOf(tab.page)).toContainText('the signaling server');
   }
   // The attacker did terminate both data channels, but could not forge the tabs' signatures.
-  expect(await middle.passed()).toBeGreaterThan(3);
-  const tabs = [...honest, jun];
-  await meshed(tabs);
-  expect(await Promise.all(honest.slice(1).map(unprovenOf))).toEqual([[]]);
+  expect(await middle.countForwarded()).toBeGreaterThan(3);
+  const tabs = [...correct, jun];
+  await waitForFullMesh(tabs);
+  expect(await Promise.all(correct.slice(1).map(unprovenOf))).toEqual([[]]);
   await ada.page.getByRole('alert').getByRole('button').click();
   await expect(alertOf(ada.page)).toHaveCount(0);
 });
@@ -46,18 +46,18 @@ test('both tabs detect and report a server that substitutes one tab for another 
 }) => {
   const page = await context.newPage();
   const ids = { eve: '', made: '' };
-  await lieTo(page, (said, to) => {
-    const { name, nodeId } = said.body;
-    if (said.event === 'memberJoined' && name === 'eve' && typeof nodeId === 'string') {
+  await interceptSignaling(page, (message, to) => {
+    const { name, nodeId } = message.body;
+    if (message.event === 'memberJoined' && name === 'eve' && typeof nodeId === 'string') {
       ids.eve = nodeId;
       ids.made = nodeId.slice(0, -1) + (nodeId.endsWith('a') ? 'e' : 'a');
     }
-    if (ids.eve === '') return said;
+    if (ids.eve === '') return message;
     const [from, by] = to === 'page' ? [ids.eve, ids.made] : [ids.made, ids.eve];
-    return { event: said.event, body: JSON.parse(JSON.stringify(said.body).replaceAll(from, by)) };
+    return { event: message.event, body: JSON.parse(JSON.stringify(message.body).replaceAll(from, by)) };
   });
   await page.goto(`${server.url}/?host=1&name=ada`);
-  const ada = await entered(page);
+  const ada = await waitForJoin(page);
   const eve = await openTab(context, `${server.url}/?room=${await ada.code()}&name=eve`);
   await expect
     .poll(() => unprovenOf(ada))
@@ -78,7 +78,7 @@ test('tabs with and without WebCrypto authenticate each other @full', async ({ p
   const lea = await openTab(context, `${server.plainUrl}${query}&watch=1`);
   const hasSubtle = (tab: Tab) => tab.page.evaluate(() => 'subtle' in crypto);
   expect([await hasSubtle(ada), await hasSubtle(jun)]).toEqual([true, false]);
-  await meshed([ada, jun, lea]);
+  await waitForFullMesh([ada, jun, lea]);
   for (const tab of [ada, jun, lea]) expect(await unprovenOf(tab)).toEqual([]);
 });
 
@@ -119,7 +119,7 @@ test('Firefox tabs authenticate with Chromium tabs and with each other @full', a
 });
 
 async function unprovenOf(tab: Tab) {
-  return (await tab.room()).unproven;
+  return (await tab.room()).authFailures;
 }
 
 function alertOf(page: Page) {

@@ -1,18 +1,18 @@
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
-import type { Harness } from './pages/identity/harness.js';
-import { freeze, launchWithBackground } from './support/background.js';
-import { callOn, type HarnessServer, plainHostArg, serveHarness } from './support/harness.js';
-import { Profile } from './support/profile.js';
+import type { IdentityHarness } from './pages/identity/harness.js';
+import { freezePage, launchWithBackground } from './support/background.js';
+import { createHarnessCaller, type HarnessServer, insecureHostnameArg, serveHarness } from './support/harness.js';
+import { BrowserProfile } from './support/profile.js';
 
 type Origin = 'a secure origin' | 'plain http';
 const origins: readonly Origin[] = ['a secure origin', 'plain http'];
 
 let server: HarnessServer;
 
-const test = base.extend<{ profile: Profile }>({
+const test = base.extend<{ profile: BrowserProfile }>({
   profile: async ({ launchOptions }, use) => {
-    const args = [...(launchOptions.args ?? []), plainHostArg];
-    const profile = await Profile.create({ ...launchOptions, args });
+    const args = [...(launchOptions.args ?? []), insecureHostnameArg];
+    const profile = await BrowserProfile.create({ ...launchOptions, args });
     await use(profile);
     await profile.close();
   },
@@ -30,10 +30,10 @@ const addressOf = (origin: Origin, room: string, name: string): string =>
 async function open(context: BrowserContext, origin: Origin, name: string, room = 'maple-otter-42') {
   const page = await context.newPage();
   await page.goto(addressOf(origin, room, name));
-  return { page, me: await callOn<Harness>(page)('me') };
+  return { page, me: await createHarnessCaller<IdentityHarness>(page)('me') };
 }
 
-const meOf = (page: Page) => callOn<Harness>(page)('me');
+const meOf = (page: Page) => createHarnessCaller<IdentityHarness>(page)('me');
 
 for (const origin of origins) {
   /**
@@ -46,14 +46,14 @@ for (const origin of origins) {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
       expect(me).toMatchObject({ name: 'tiger', origin: 'new', disk: expect.stringContaining('created') });
       expect(me.nodeId).toMatch(/^[a-z2-7]{26}$/);
-      expect(await callOn<Harness>(page)('hasLocks')).toBe(origin === 'a secure origin');
-      expect(await callOn<Harness>(page)('signs')).toBe(true);
+      expect(await createHarnessCaller<IdentityHarness>(page)('hasLocks')).toBe(origin === 'a secure origin');
+      expect(await createHarnessCaller<IdentityHarness>(page)('signs')).toBe(true);
       await page.reload();
       const again = await meOf(page);
       expect(again).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning', waited: 0 });
       expect(again.disk).toContain('found');
       expect(again.generation).toBeGreaterThan(me.generation);
-      expect(await callOn<Harness>(page)('signs')).toBe(true);
+      expect(await createHarnessCaller<IdentityHarness>(page)('signs')).toBe(true);
     });
 
     test(`a second or duplicated tab with the same name becomes a new node with a numbered name${slow}`, async ({
@@ -114,7 +114,7 @@ for (const origin of origins) {
 
     test(`the same link restores the same node after the browser was killed${slow}`, async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
-      expect(await callOn<Harness>(page)('write')).toBe('null');
+      expect(await createHarnessCaller<IdentityHarness>(page)('write')).toBe('null');
       await profile.kill();
       const back = await open(await profile.context(), origin, 'tiger');
       expect(back.me).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
@@ -123,8 +123,8 @@ for (const origin of origins) {
 
     test(`a node whose disk is lost returns as a new node with the same name${slow}`, async ({ profile }) => {
       const { page, me } = await open(await profile.context(), origin, 'tiger');
-      await callOn<Harness>(page)('leave');
-      await callOn<Harness>(page)('removeDisk', me.nodeId);
+      await createHarnessCaller<IdentityHarness>(page)('leave');
+      await createHarnessCaller<IdentityHarness>(page)('removeDisk', me.nodeId);
       await page.reload();
       const back = await meOf(page);
       expect(back).toMatchObject({
@@ -141,7 +141,7 @@ for (const origin of origins) {
       const context = await profile.context();
       const page = await context.newPage();
       await page.goto(origin === 'plain http' ? server.plainUrl : server.url);
-      const opened = await callOn<Harness>(page)('open', 'maple-otter-42', 'teacher');
+      const opened = await createHarnessCaller<IdentityHarness>(page)('open', 'maple-otter-42', 'teacher');
       expect(opened).toMatchObject({ name: 'teacher', origin: 'new', nodeId: opened.fresh });
       await page.goto(addressOf(origin, 'maple-otter-42', 'teacher'));
       expect(await meOf(page)).toMatchObject({ nodeId: opened.nodeId, origin: 'returning' });
@@ -153,10 +153,10 @@ for (const origin of origins) {
       const context = await profile.context();
       const tiger = await open(context, origin, 'tiger');
       const otter = await open(context, origin, 'otter');
-      const call = callOn<Harness>(otter.page);
+      const call = createHarnessCaller<IdentityHarness>(otter.page);
       expect((await call('kept')).map(({ name }) => name)).toEqual(['otter', 'tiger']);
       expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('held');
-      await callOn<Harness>(tiger.page)('leave');
+      await createHarnessCaller<IdentityHarness>(tiger.page)('leave');
       expect(await call('forget', 'maple-otter-42', 'tiger')).toBe('ok');
       expect((await call('kept')).map(({ name }) => name)).toEqual(['otter']);
       await tiger.page.reload();
@@ -170,24 +170,24 @@ for (const origin of origins) {
 test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot write after it resumes @full', async ({
   launchOptions,
 }) => {
-  const browser = await launchWithBackground(launchOptions, [plainHostArg]);
+  const browser = await launchWithBackground(launchOptions, [insecureHostnameArg]);
   try {
     const former = await browser.newPage();
     await former.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));
-    const me = await callOn<Harness>(former)('me');
-    expect(await callOn<Harness>(former)('write')).toBe('null');
+    const me = await createHarnessCaller<IdentityHarness>(former)('me');
+    expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('null');
     const page = await browser.newPage();
     await page.bringToFront();
     await former.waitForFunction(() => document.visibilityState === 'hidden', { polling: 50 });
-    const thaw = await freeze(former);
+    const thaw = await freezePage(former);
     await page.goto(addressOf('plain http', 'maple-otter-42', 'tiger'));
-    const successor = await callOn<Harness>(page)('me');
+    const successor = await createHarnessCaller<IdentityHarness>(page)('me');
     expect(successor).toMatchObject({ nodeId: me.nodeId, name: 'tiger', origin: 'returning' });
     expect(successor.waited).toBeGreaterThan(0);
     await thaw();
-    expect(await callOn<Harness>(former)('write')).toBe('succeeded');
-    await expect.poll(() => callOn<Harness>(former)('succeeded')).toBe(true);
-    expect(await callOn<Harness>(page)('write')).toBe('null');
+    expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('superseded');
+    await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('superseded')).toBe(true);
+    expect(await createHarnessCaller<IdentityHarness>(page)('write')).toBe('null');
   } finally {
     await browser.close();
   }

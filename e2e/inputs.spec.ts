@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test';
-import { type InputRecording, replay } from '@quorate/shared/host';
+import { type InputRecording, replayInputs } from '@quorate/shared/host';
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeValue } from '@quorate/shared/wire';
 import { test } from './support/live.js';
-import { agreed, openRoom, startRaft, type Tab, without } from './support/tabs.js';
+import { waitForAgreement, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];
 
@@ -26,13 +26,13 @@ async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> 
 }
 
 /** Replays the recorded inputs in Node and compares the result with what happened in the tab. */
-async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<void> {
+async function expectReplayMatches(tab: Tab, instance: 'server' | 'client'): Promise<void> {
   const process = findProtocol('raft')?.instances[instance]?.process;
   if (process === undefined) throw new Error('Raft is not in the protocol registry.');
   const recording = await recordingOf(tab, instance);
   const applied: number[] = [];
   const written = new Set<number>();
-  const state = replay(process, recording, (_event, effects) => {
+  const state = replayInputs(process, recording, (_event, effects) => {
     for (const effect of effects) {
       if (effect.type === 'commit') applied.push(...effect.entries.map(({ index }) => index));
       if (effect.type === 'persist') written.add(effect.write);
@@ -46,8 +46,8 @@ async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<v
   expect(reported).toEqual(applied);
   for (const event of recording.events)
     if (event.type === 'persisted') expect(written).toContain(event.write);
-  const heard = recording.events.filter(({ type }) => type === 'deliver').length;
-  expect(heard).toBeGreaterThan(0);
+  const received = recording.events.filter(({ type }) => type === 'deliver').length;
+  expect(received).toBeGreaterThan(0);
   if (instance === 'server') expect(applied.length).toBeGreaterThan(20);
 }
 
@@ -62,16 +62,16 @@ test('replaying the recorded inputs of each live node reproduces its state byte 
       expect(await tab.submit({ op: 'put', path: `/inputs/${i}`, value })).toMatchObject({ ok: true });
   }
   // A new incarnation's recording starts from the contents of its disk.
-  const [restarted] = without(tabs, leader);
+  const [restarted] = tabsExcept(tabs, leader);
   if (restarted === undefined) throw new Error('Expected at least one follower.');
   await restarted.page.evaluate(() => window.quorate.crash());
-  expect(await restarted.codeOf('quorate.inputs()')).toBe('crashed');
+  expect(await restarted.errorCodeOf('quorate.inputs()')).toBe('crashed');
   await restarted.page.evaluate(() => window.quorate.restart());
   expect(await restarted.submit({ op: 'get', path: '/inputs/0' })).toMatchObject({ value: 4 });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
   for (const tab of tabs) {
-    await expectRepeats(tab, 'server');
-    await expectRepeats(tab, 'client');
+    await expectReplayMatches(tab, 'server');
+    await expectReplayMatches(tab, 'client');
   }
-  expect(await leader.codeOf("quorate.inputs('detector')")).toBe('not-running');
+  expect(await leader.errorCodeOf("quorate.inputs('detector')")).toBe('not-running');
 });

@@ -1,15 +1,15 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { host, openRoom, patient, startRun } from './support/tabs.js';
+import { hostTab, openRoom, tolerantTimeouts, startRun } from './support/tabs.js';
 
 test('Multi-Paxos: a leader with a slow clock serves a stale read, which triggers a poll and is explained on screen @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const holder = await startRun(tabs, 'multi-paxos', patient);
-  const { page } = host(tabs);
+  const holder = await startRun(tabs, 'multi-paxos', tolerantTimeouts);
+  const { page } = hostTab(tabs);
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   await page.getByText('Try something else').click();
   await page.getByRole('button', { name: 'Slow the leader’s clock' }).click();

@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import type { Entry, Harness } from './pages/mesh/harness.js';
+import type { MeshLogEntry, MeshHarness } from './pages/mesh/harness.js';
 
-export type { Entry, Harness } from './pages/mesh/harness.js';
+export type { MeshLogEntry, MeshHarness } from './pages/mesh/harness.js';
 
 /** A browser tab that runs the mesh test harness. */
 export class MeshTab {
@@ -20,10 +20,10 @@ export class MeshTab {
   }
 
   /** Calls a function of the harness in this tab's page. */
-  call<Name extends Exclude<keyof Harness, 'log'>>(
+  call<Name extends Exclude<keyof MeshHarness, 'log'>>(
     name: Name,
-    ...args: Parameters<Harness[Name]>
-  ): Promise<Awaited<ReturnType<Harness[Name]>>> {
+    ...args: Parameters<MeshHarness[Name]>
+  ): Promise<Awaited<ReturnType<MeshHarness[Name]>>> {
     return this.page.evaluate(
       ([called, given]) => {
         const target: Record<string, (...parameters: readonly unknown[]) => unknown> = Reflect.get(
@@ -33,19 +33,19 @@ export class MeshTab {
         return target[called]?.(...given);
       },
       [name, args] as const,
-    ) as Promise<Awaited<ReturnType<Harness[Name]>>>;
+    ) as Promise<Awaited<ReturnType<MeshHarness[Name]>>>;
   }
 
-  log(): Promise<readonly Entry[]> {
+  log(): Promise<readonly MeshLogEntry[]> {
     return this.page.evaluate(() => Reflect.get(Reflect.get(globalThis, 'harness'), 'log'));
   }
 
-  async entries<What extends Entry['what']>(what: What): Promise<readonly Extract<Entry, { what: What }>[]> {
-    return (await this.log()).filter((entry): entry is Extract<Entry, { what: What }> => entry.what === what);
+  async entries<What extends MeshLogEntry['what']>(what: What): Promise<readonly Extract<MeshLogEntry, { what: What }>[]> {
+    return (await this.log()).filter((entry): entry is Extract<MeshLogEntry, { what: What }> => entry.what === what);
   }
 
   /** Returns the sorted IDs of the peers that this tab has a direct link to. */
-  async connected(): Promise<readonly string[]> {
+  async connectedPeers(): Promise<readonly string[]> {
     const links = await this.call('links');
     return links
       .filter(({ state }) => state === 'direct')

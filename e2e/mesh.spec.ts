@@ -18,7 +18,7 @@ async function openMesh(context: BrowserContext, ids: readonly string[]): Promis
 }
 
 const expectLinks = (tab: MeshTab, ids: readonly string[]): Promise<void> =>
-  expect.poll(() => tab.connected()).toEqual(ids.filter((id) => id !== tab.id));
+  expect.poll(() => tab.connectedPeers()).toEqual(ids.filter((id) => id !== tab.id));
 
 async function openPair(context: BrowserContext): Promise<readonly [MeshTab, MeshTab]> {
   const [first, second] = await openMesh(context, ['a', 'b']);

@@ -1,18 +1,18 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { cutBetween, fingerprints, recordConnections } from './support/connections.js';
+import { closeConnectionBetween, dtlsFingerprints, recordConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { hasHeard, host, nth, openTab, type Tab } from './support/tabs.js';
+import { hasDelivered, hostTab, nth, openTab, type Tab } from './support/tabs.js';
 
 const voterCount = 5;
 /**
  * Timeouts long enough that CPU load does not cause elections with this many tabs. The test runs at real-time
  * speed, because slow motion renders more frames and all tabs share one machine.
  */
-const veryPatient = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 750 } as const;
+const longTimeouts = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 750 } as const;
 /** Maximum number of overlay links per tab. A voter also has links to the other voters. */
-const overlayLinksMax = 6;
-const overlayLinksMin = 4;
+const maxOverlayLinks = 6;
+const minOverlayLinks = 4;
 
 /**
  * Opens a room with `tabCount` tabs and waits until the host knows of all of them, whether or not it is
@@ -25,11 +25,11 @@ async function openLargeRoom(context: BrowserContext, origin: string, tabCount: 
     openTab(context, `${origin}/?room=${code}&name=tab${i + 1}`),
   );
   const tabs = [first, ...(await Promise.all(others))];
-  await expect.poll(() => hereFor(first)).toBe(tabCount);
+  await expect.poll(() => presentTabCount(first)).toBe(tabCount);
   return tabs;
 }
 
-async function hereFor(tab: Tab): Promise<number> {
+async function presentTabCount(tab: Tab): Promise<number> {
   return (await tab.room()).tabs.filter(({ presence }) => presence === 'here').length;
 }
 
@@ -37,36 +37,36 @@ async function hereFor(tab: Tab): Promise<number> {
  * Waits until each tab has more links than the test closes tabs. A tab that lost all its links could not
  * reconnect without the server.
  */
-async function settle(tabs: readonly Tab[]): Promise<void> {
+async function waitForEnoughLinks(tabs: readonly Tab[]): Promise<void> {
   const openLinks = async (tab: Tab): Promise<number> =>
     (await tab.room()).tabs.filter(({ link }) => link === 'direct').length;
   for (const tab of tabs)
-    await expect.poll(() => openLinks(tab), { timeout: 40_000 }).toBeGreaterThanOrEqual(overlayLinksMin);
+    await expect.poll(() => openLinks(tab), { timeout: 40_000 }).toBeGreaterThanOrEqual(minOverlayLinks);
 }
 
-async function linksOf(tab: Tab): Promise<number> {
+async function linkCount(tab: Tab): Promise<number> {
   return (await tab.room()).tabs.filter(({ link }) => !['self', 'indirect', 'closed'].includes(link)).length;
 }
 
 /** Breaks the link between two tabs and waits until they have a new one. */
 async function loseLink(one: Tab, other: Tab): Promise<void> {
-  const before = await fingerprints(one.page, 'own');
+  const before = await dtlsFingerprints(one.page, 'own');
   const [ofOne, ofOther] = [await one.id(), await other.id()];
-  await cutBetween(one.page, other.page);
-  const isAgain = async () =>
-    (await one.seen(ofOther))?.link === 'direct' &&
-    (await other.seen(ofOne))?.link === 'direct' &&
-    (await fingerprints(one.page, 'own')).some((own) => !before.includes(own));
-  await expect.poll(isAgain).toBe(true);
+  await closeConnectionBetween(one.page, other.page);
+  const isRelinked = async () =>
+    (await one.tabInfo(ofOther))?.link === 'direct' &&
+    (await other.tabInfo(ofOne))?.link === 'direct' &&
+    (await dtlsFingerprints(one.page, 'own')).some((own) => !before.includes(own));
+  await expect.poll(isRelinked).toBe(true);
 }
 
 /** Broadcasts one message from each tab concurrently and waits until every tab has delivered all of them. */
-async function sayAll(tabs: readonly Tab[]): Promise<void> {
+async function broadcastFromAll(tabs: readonly Tab[]): Promise<void> {
   const words = tabs.map((_, i) => `word ${i}.`);
   await Promise.all(
-    tabs.map((tab, i) => expect.poll(() => tab.codeOf(`quorate.broadcast('${words[i]}')`)).toBe('ok')),
+    tabs.map((tab, i) => expect.poll(() => tab.errorCodeOf(`quorate.broadcast('${words[i]}')`)).toBe('ok')),
   );
-  for (const { page } of tabs) await expect.poll(() => page.evaluate(hasHeard, words)).toBe(true);
+  for (const { page } of tabs) await expect.poll(() => page.evaluate(hasDelivered, words)).toBe(true);
 }
 
 test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops, a link is lost and tabs close @full', async ({
@@ -78,32 +78,32 @@ test('broadcasts reach all tabs of a thirteen-tab overlay after the server stops
   const voting = tabs.slice(0, voterCount);
   const watchers = tabs.slice(voterCount);
   const voters = await Promise.all(voting.map((tab) => tab.id()));
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(1));
-  await host(tabs).page.evaluate(
+  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await hostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
-    JSON.stringify({ protocol: 'raft', voters, options: veryPatient }),
+    JSON.stringify({ protocol: 'raft', voters, options: longTimeouts }),
   );
   // Each tab opens its session when the run starts and keeps its links to the voters for another minute.
   for (const tab of watchers)
-    await expect.poll(() => linksOf(tab), { timeout: 100_000 }).toBeLessThanOrEqual(overlayLinksMax);
+    await expect.poll(() => linkCount(tab), { timeout: 100_000 }).toBeLessThanOrEqual(maxOverlayLinks);
   // Every tab sees a voter as the leader, even without a link to it.
   for (const tab of tabs)
     await expect.poll(async () => voters.includes((await tab.status()).leader ?? '')).toBe(true);
 
-  await settle(tabs);
+  await waitForEnoughLinks(tabs);
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
   await loseLink(nth(voting, 1), nth(voting, 2));
 
-  const { leader } = await host(tabs).status();
+  const { leader } = await hostTab(tabs).status();
   const follower = nth(voting, voters.lastIndexOf(voters.findLast((id) => id !== leader) ?? ''));
   const closed = [follower, nth(watchers, 1), nth(watchers, 2)];
   const left = tabs.filter((tab) => !closed.includes(tab));
   await Promise.all(closed.map((tab) => tab.close()));
-  for (const tab of left) await expect.poll(() => hereFor(tab)).toBe(left.length);
-  await sayAll(left);
+  for (const tab of left) await expect.poll(() => presentTabCount(tab)).toBe(left.length);
+  await broadcastFromAll(left);
   // The host's remote command reaches a node that it may not be linked to.
   const far = await nth(left, left.length - 1).id();
-  await host(tabs).page.evaluate((node) => window.quorate.crash(node), far);
-  for (const tab of left) await expect.poll(async () => (await tab.seen(far))?.lab).toBe('crashed');
+  await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), far);
+  for (const tab of left) await expect.poll(async () => (await tab.tabInfo(far))?.nodeState).toBe('crashed');
 });

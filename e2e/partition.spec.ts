@@ -1,17 +1,17 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { browserIn, type LaunchOptions } from './support/browser-in.js';
+import { launchInNamespace, type LaunchOptions } from './support/browser-in.js';
 import { test } from './support/live.js';
-import { canMakeNamespaces, Namespaces } from './support/namespaces.js';
+import { canCreateNetworkNamespaces, NetworkNamespaces } from './support/namespaces.js';
 import type { RunningServer } from './support/server.js';
-import { broadcast, haveAll, type Messages, sayApart, together } from './support/sides.js';
-import { agreed, leaderOf, meshed, nth, openTab, patient, type Tab } from './support/tabs.js';
+import { broadcast, expectDelivered, type MessagesBySide, broadcastOnBothSides, mergeSides } from './support/sides.js';
+import { waitForAgreement, waitForLeader, waitForFullMesh, nth, openTab, tolerantTimeouts, type Tab } from './support/tabs.js';
 
 type Room = {
   /** The two tabs on the machine that stays connected. The host is first. */
   readonly few: readonly Tab[];
   /** The three tabs on the machine that gets disconnected. */
   readonly many: readonly Tab[];
-  readonly namespaces: Namespaces;
+  readonly namespaces: NetworkNamespaces;
 };
 
 /**
@@ -23,8 +23,8 @@ async function onTwoMachines(
   launchOptions: LaunchOptions,
   use: (room: Room) => Promise<void>,
 ): Promise<void> {
-  const namespaces = await Namespaces.create(2);
-  const browsers = await Promise.all([0, 1].map((index) => browserIn(namespaces, index, launchOptions)));
+  const namespaces = await NetworkNamespaces.create(2);
+  const browsers = await Promise.all([0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)));
   try {
     const [left, right] = browsers.map(({ context }) => context);
     if (left === undefined || right === undefined) throw new Error('Expected two browsers.');
@@ -35,7 +35,7 @@ async function onTwoMachines(
       openTab(context, `${origin}/?room=${code}&name=${name}`);
     const few = [first, await join(left, 'jun')];
     const many = [await join(right, 'minji'), await join(right, 'tiger'), await join(right, 'sora')];
-    await meshed([...few, ...many]);
+    await waitForFullMesh([...few, ...many]);
     await use({ few, many, namespaces });
   } finally {
     for (const browser of browsers) await browser.close();
@@ -51,7 +51,7 @@ async function start(tab: Tab, protocol: string, options: object): Promise<void>
 }
 
 /** Waits until the browsers have closed every link between the two sides. */
-async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
+async function waitUntilDisconnected(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
   for (const [side, others] of [
     [few, many],
     [many, few],
@@ -73,7 +73,7 @@ async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
 
 // Network namespaces need root. Otherwise, partitions are only tested through injected faults
 // (controls.spec.ts, broadcast.spec.ts).
-if (canMakeNamespaces()) {
+if (canCreateNetworkNamespaces()) {
   for (const protocol of ['raft', 'multi-paxos'])
     test(`${protocol}: in a real network partition the majority keeps committing, and all nodes agree after it heals @full`, async ({
       server,
@@ -81,13 +81,13 @@ if (canMakeNamespaces()) {
     }) => {
       await onTwoMachines(server, launchOptions, async ({ few, many, namespaces }) => {
         const tabs = [...few, ...many];
-        await start(nth(few, 0), protocol, patient);
-        await leaderOf(tabs);
+        await start(nth(few, 0), protocol, tolerantTimeouts);
+        await waitForLeader(tabs);
         await nth(few, 1).submit({ op: 'put', path: '/before', value: 1 });
-        await agreed(tabs);
+        await waitForAgreement(tabs);
 
-        await namespaces.cut(1);
-        const leader = await leaderOf(many);
+        await namespaces.disconnect(1);
+        const leader = await waitForLeader(many);
         expect(await leader.submit({ op: 'put', path: '/majority', value: 2 })).toMatchObject({ ok: true });
         let isAnswered = false;
         const waiting = nth(few, 1)
@@ -95,14 +95,14 @@ if (canMakeNamespaces()) {
           .finally(() => {
             isAnswered = true;
           });
-        await agreed(many);
+        await waitForAgreement(many);
         expect(isAnswered).toBe(false);
 
-        await namespaces.join(1);
+        await namespaces.reconnect(1);
         expect(await waiting).toMatchObject({ ok: true });
-        await meshed(tabs);
-        await leaderOf(tabs);
-        await agreed(tabs);
+        await waitForFullMesh(tabs);
+        await waitForLeader(tabs);
+        await waitForAgreement(tabs);
         const get = { op: 'get', path: '/majority' } as const;
         expect(await nth(few, 1).submit(get)).toMatchObject({ value: 2 });
       });
@@ -118,21 +118,21 @@ if (canMakeNamespaces()) {
         await start(nth(few, 0), protocol, {});
         for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
         await broadcast(nth(many, 2), 'together');
-        await haveAll(tabs, ['together']);
-        const before: Messages = [['together'], ['together']];
+        await expectDelivered(tabs, ['together']);
+        const before: MessagesBySide = [['together'], ['together']];
 
-        await namespaces.cut(1);
+        await namespaces.disconnect(1);
         // The early messages are queued in links that are still open, and are lost when those close. The late
         // ones are sent without links.
-        const early = await sayApart([few, many], before, 'cable pulled');
-        await apart(few, many);
-        const late = await sayApart([few, many], early, 'links gone');
+        const early = await broadcastOnBothSides([few, many], before, 'cable pulled');
+        await waitUntilDisconnected(few, many);
+        const late = await broadcastOnBothSides([few, many], early, 'links gone');
 
-        await namespaces.join(1);
-        await meshed(tabs);
-        await haveAll(tabs, together(late));
+        await namespaces.reconnect(1);
+        await waitForFullMesh(tabs);
+        await expectDelivered(tabs, mergeSides(late));
         await broadcast(nth(few, 1), 'together again');
-        await haveAll(tabs, [...together(late), 'together again']);
+        await expectDelivered(tabs, [...mergeSides(late), 'together again']);
       });
     });
   }

@@ -1,24 +1,24 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import type { Choice } from '../client/src/api/types.js';
-import { quiet, test } from './support/live.js';
+import type { ChosenValue } from '../client/src/api/types.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { host, nth, openRoom, type Tab } from './support/tabs.js';
+import { hostTab, nth, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;
 
 test.beforeEach(async ({ browser }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
 });
 
 test.afterEach(() => context.close());
 
 async function start(tabs: readonly Tab[]): Promise<void> {
-  await host(tabs).page.evaluate(() => window.quorate.start({ protocol: 'paxos' }));
+  await hostTab(tabs).page.evaluate(() => window.quorate.start({ protocol: 'paxos' }));
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
 }
 
-function propose({ page }: Tab, value: string): Promise<Choice> {
+function propose({ page }: Tab, value: string): Promise<ChosenValue> {
   return page.evaluate((given) => window.quorate.propose(given), value);
 }
 
@@ -37,10 +37,10 @@ test('concurrent proposers get the same chosen value, a restarted node learns it
   expect(chosen?.value).toBe(`wish ${ids.indexOf(chosen?.by ?? '')}`);
   await away.page.evaluate(() => window.quorate.restart());
   await expect.poll(() => propose(away, 'too late').catch(String)).toEqual(chosen);
-  expect(await away.codeOf("quorate.submit({ op: 'get', path: '/x' })")).toBe('unsupported');
-  expect(await away.codeOf("quorate.broadcast('x')")).toBe('unsupported');
+  expect(await away.errorCodeOf("quorate.submit({ op: 'get', path: '/x' })")).toBe('unsupported');
+  expect(await away.errorCodeOf("quorate.broadcast('x')")).toBe('unsupported');
 
-  const { page } = host(tabs);
+  const { page } = hostTab(tabs);
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
   const panel = page.getByRole('region', { name: 'Ballots' });
   await expect(panel.getByRole('status')).toHaveText(
@@ -60,14 +60,14 @@ test('an equivocating proposer gets two values chosen, and correct nodes detect 
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await start(tabs);
-  const liar = nth(tabs, 1);
-  const node = await liar.id();
-  await host(tabs).page.evaluate(
+  const byzantineNode = nth(tabs, 1);
+  const node = await byzantineNode.id();
+  await hostTab(tabs).page.evaluate(
     (of) => window.quorate.faults.set([{ kind: 'byzantine', node: of, strategy: 'equivocating' }]),
     node,
   );
-  await propose(liar, 'meet at 4');
-  const { page } = host(tabs);
+  await propose(byzantineNode, 'meet at 4');
+  const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const broken = page.getByRole('region', { name: 'Safety' }).getByRole('listitem');
   await expect(broken.filter({ hasText: 'One value chosen is broken' })).toBeVisible();

@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
-import { countConnections, cutConnection, recordConnections } from './support/connections.js';
+import { countConnections, closeOneConnection, recordConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { agreed, host, meshed, nth, openRoom, openTab, startRaft } from './support/tabs.js';
+import { waitForAgreement, hostTab, waitForFullMesh, nth, openRoom, openTab, startRaft } from './support/tabs.js';
 
 test('with the server killed, a lost link is restored by signaling through other tabs, and commits continue @full', async ({
   context,
@@ -11,13 +11,13 @@ test('with the server killed, a lost link is restored by signaling through other
   await recordConnections(context);
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'tomas']);
   await startRaft(tabs);
-  await host(tabs).submit({ op: 'put', path: '/a', value: 1 });
+  await hostTab(tabs).submit({ op: 'put', path: '/a', value: 1 });
   await server.stop();
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
   // The link is restored whether the offering or the answering side loses it.
   for (const { page } of [nth(tabs, 0), nth(tabs, 3), nth(tabs, 1)]) {
     const { made } = await countConnections(page);
-    await cutConnection(page);
+    await closeOneConnection(page);
     await expect
       .poll(async () => {
         const now = await countConnections(page);
@@ -25,10 +25,10 @@ test('with the server killed, a lost link is restored by signaling through other
       })
       .toBe(3);
   }
-  await meshed(tabs);
+  await waitForFullMesh(tabs);
   expect(await nth(tabs, 2).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
   expect(await nth(tabs, 3).submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
 });
 
 test('with signaling stopped, commits continue, lost links are restored and pages are served, but new tabs wait @full', async ({
@@ -38,18 +38,18 @@ test('with signaling stopped, commits continue, lost links are restored and page
   await recordConnections(context);
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   await startRaft(tabs);
-  expect(await nth(tabs, 1).codeOf('quorate.stopIntroductions()')).toBe('not-host');
-  const stop = host(tabs).page.getByRole('button', { name: 'Unplug the server' });
-  await host(tabs).page.getByText('Try something else').click();
+  expect(await nth(tabs, 1).errorCodeOf('quorate.stopIntroductions()')).toBe('not-host');
+  const stop = hostTab(tabs).page.getByRole('button', { name: 'Unplug the server' });
+  await hostTab(tabs).page.getByText('Try something else').click();
   await stop.click();
   for (const tab of tabs) {
     await expect.poll(() => tab.room()).toMatchObject({ server: 'offline', signalingEnabled: false });
     await expect(tab.page.getByText('The server introduces nobody now; the cluster goes on.')).toBeVisible();
   }
-  const newcomer = await openTab(context, `${server.url}/?room=${await host(tabs).code()}&name=lea`);
+  const newcomer = await openTab(context, `${server.url}/?room=${await hostTab(tabs).code()}&name=lea`);
   const { page } = nth(tabs, 2);
   const { made } = await countConnections(page);
-  await cutConnection(page);
+  await closeOneConnection(page);
   await expect
     .poll(async () => {
       const now = await countConnections(page);
@@ -57,16 +57,16 @@ test('with signaling stopped, commits continue, lost links are restored and page
     })
     .toBe(2);
   expect(await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
   expect(await newcomer.room()).toMatchObject({ server: 'online', tabs: [{ self: true }] });
 
-  expect(await nth(tabs, 1).codeOf('quorate.resumeIntroductions()')).toBe('not-host');
-  await host(tabs).page.getByText('Try something else').click();
-  await host(tabs).page.getByRole('button', { name: 'Plug the server in' }).click();
-  await meshed([...tabs, newcomer]);
+  expect(await nth(tabs, 1).errorCodeOf('quorate.resumeIntroductions()')).toBe('not-host');
+  await hostTab(tabs).page.getByText('Try something else').click();
+  await hostTab(tabs).page.getByRole('button', { name: 'Plug the server in' }).click();
+  await waitForFullMesh([...tabs, newcomer]);
   for (const tab of [...tabs, newcomer])
     await expect.poll(() => tab.room()).toMatchObject({ server: 'online', signalingEnabled: true });
-  await expect(host(tabs).page.getByText('The server introduces nobody now')).toHaveCount(0);
+  await expect(hostTab(tabs).page.getByText('The server introduces nobody now')).toHaveCount(0);
 });
 
 test('@full with signaling stopped, a host that closed its tab can rejoin its room', async ({
@@ -74,10 +74,10 @@ test('@full with signaling stopped, a host that closed its tab can rejoin its ro
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const [address, id] = [host(tabs).page.url(), await host(tabs).id()];
-  await host(tabs).page.evaluate(() => window.quorate.stopIntroductions());
+  const [address, id] = [hostTab(tabs).page.url(), await hostTab(tabs).id()];
+  await hostTab(tabs).page.evaluate(() => window.quorate.stopSignaling());
   for (const tab of tabs) await expect.poll(async () => (await tab.room()).server).toBe('offline');
-  await host(tabs).close();
+  await hostTab(tabs).close();
   const others = tabs.slice(1);
   // Only the host can resume signaling, so the other tabs reconnect to the server while the host is
   // unreachable.
@@ -85,12 +85,12 @@ test('@full with signaling stopped, a host that closed its tab can rejoin its ro
     await expect.poll(async () => (await tab.room()).server, { timeout: 40_000 }).toBe('online');
   const back = await openTab(context, address);
   expect(await back.id()).toBe(id);
-  await meshed([back, ...others]);
+  await waitForFullMesh([back, ...others]);
   for (const tab of [back, ...others])
     await expect
       .poll(() => tab.room(), { timeout: 20_000 })
       .toMatchObject({ server: 'offline', signalingEnabled: false });
-  await back.page.evaluate(() => window.quorate.resumeIntroductions());
+  await back.page.evaluate(() => window.quorate.resumeSignaling());
   for (const tab of [back, ...others])
     await expect.poll(async () => (await tab.room()).server).toBe('online');
 });

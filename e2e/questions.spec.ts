@@ -13,7 +13,7 @@ const phone = { width: 390, height: 844 };
  * Waits until the headline names a leader. An overloaded machine may cause another election, which is slow
  * with two nodes in slow motion.
  */
-const somebodyLeads = async (page: Page): Promise<void> =>
+const expectLeaderHeadline = async (page: Page): Promise<void> =>
   expect(headingOf(page)).toHaveText(/^(?!Nobody).* leads\.$/, { timeout: 60_000 });
 const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
 
@@ -34,58 +34,58 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   server,
 }) => {
   const tabs = await openRoom(context, server.url, names);
-  const [host, ...class_] = tabs;
+  const [host, ...students] = tabs;
   if (host === undefined) throw new Error('Expected a host tab.');
   const { code } = await host.room();
-  for (const { page } of class_.slice(-5)) await page.setViewportSize(phone);
-  const wall = await openTab(context, `${server.url}/?room=${code}&watch=1`);
+  for (const { page } of students.slice(-5)) await page.setViewportSize(phone);
+  const projector = await openTab(context, `${server.url}/?room=${code}&watch=1`);
 
   // A warm-up poll tests every phone and whether the last row can read the projector.
   await press(host.page, 'Ask something…');
   await press(host.page, 'Which word is on the wall?');
-  const word = await wall.page.locator('.on-the-wall').innerText();
-  for (const each of class_) await press(each.page, word);
-  await expect(wall.page.getByText(`${class_.length} / ${class_.length}`)).toBeVisible();
+  const word = await projector.page.locator('.on-the-wall').innerText();
+  for (const each of students) await press(each.page, word);
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
   await press(host.page, 'Close', true);
   await press(host.page, 'Done');
 
   const { page } = host;
   await press(page, 'Start Raft');
-  await somebodyLeads(page);
-  const led = (await headingOf(page).innerText()).replace(/ leads\.$/, '');
+  await expectLeaderHeadline(page);
+  const oldLeader = (await headingOf(page).innerText()).replace(/ leads\.$/, '');
 
   await press(page, 'Crash the leader');
-  await expect(headingOf(page)).toHaveText(`${led} has crashed, and nobody leads.`);
+  await expect(headingOf(page)).toHaveText(`${oldLeader} has crashed, and nobody leads.`);
   await press(page, 'Ask the class: Who leads next?');
 
-  await expect(headingOf(wall.page)).toHaveText('Who leads next?');
-  for (const each of class_) {
+  await expect(headingOf(projector.page)).toHaveText('Who leads next?');
+  for (const each of students) {
     await expect(headingOf(each.page)).toHaveText('Who leads next?');
     await press(each.page, /^A/);
   }
-  await expect(wall.page.getByText(`${class_.length} / ${class_.length}`)).toBeVisible();
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
   await press(page, 'Let them talk');
-  const { page: first } = nth(class_, 0);
+  const { page: first } = nth(students, 0);
   await press(first, /^B/);
   await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
   await press(page, 'Go on, and see');
 
   // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.
-  await expect(headingOf(wall.page)).toHaveText(new RegExp(`^Who leads next\\? (?!${led}).+\\.$`), {
+  await expect(headingOf(projector.page)).toHaveText(new RegExp(`^Who leads next\\? (?!${oldLeader}).+\\.$`), {
     timeout: 60_000,
   });
-  const next = ((await headingOf(wall.page).innerText()).match(/\? (.*)\.$/) ?? [])[1] ?? '';
-  for (const each of class_) await expect(each.page.getByRole('definition').first()).toHaveText(next);
+  const next = ((await headingOf(projector.page).innerText()).match(/\? (.*)\.$/) ?? [])[1] ?? '';
+  for (const each of students) await expect(each.page.getByRole('definition').first()).toHaveText(next);
 
   // The projector view follows the host's replay.
   await press(page, 'Done');
   await press(page, 'Replay slowly');
   // The replay of a long election shows only its end.
-  await expect(headingOf(wall.page)).toHaveText(crashed);
-  for (const each of class_)
+  await expect(headingOf(projector.page)).toHaveText(crashed);
+  for (const each of students)
     await expect(each.page.getByText('The wall shows what was before.')).toBeVisible();
   await press(page, 'Back to now', true);
-  await somebodyLeads(wall.page);
+  await expectLeaderHeadline(projector.page);
 
   // It also follows a co-host's phone that acts as a remote control.
   const remote = first;
@@ -96,28 +96,28 @@ test('after the leader crashes, the run pauses for a poll on the next leader, an
   await press(remote, 'Stage', true);
   // Retry, because the phone learns of its new permission a moment later.
   await expect(async () => {
-    await press(remote, `${led} crashed`, true);
-    await expect(headingOf(wall.page)).toHaveText(crashed, { timeout: 1_000 });
+    await press(remote, `${oldLeader} crashed`, true);
+    await expect(headingOf(projector.page)).toHaveText(crashed, { timeout: 1_000 });
   }).toPass();
   // A projector view that is opened during the replay shows the same moment.
-  await wall.page.reload();
-  await expect(headingOf(wall.page)).toHaveText(crashed);
+  await projector.page.reload();
+  await expect(headingOf(projector.page)).toHaveText(crashed);
   await press(remote, 'Back to now', true);
-  await somebodyLeads(wall.page);
+  await expectLeaderHeadline(projector.page);
 
   // The host can show the room code in large type for latecomers.
   await page.keyboard.press('q');
-  await expect(wall.page.getByRole('dialog')).toContainText(code.replaceAll('-', ' '));
+  await expect(projector.page.getByRole('dialog')).toContainText(code.replaceAll('-', ' '));
   await page.keyboard.press('q');
-  await expect(wall.page.getByRole('dialog')).toBeHidden();
+  await expect(projector.page.getByRole('dialog')).toBeHidden();
 
   // A tab that joins now can still go back to the crash.
   const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
   await press(late.page, 'Stage', true);
-  await somebodyLeads(late.page);
+  await expectLeaderHeadline(late.page);
   // Retry, because the new tab fetches the earlier trace one node at a time.
   await expect(async () => {
-    await press(late.page, `${led} crashed`, true);
+    await press(late.page, `${oldLeader} crashed`, true);
     await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
   }).toPass();
 });

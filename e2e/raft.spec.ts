@@ -2,17 +2,17 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  agreed,
-  host,
-  leaderOf,
-  meshed,
+  waitForAgreement,
+  hostTab,
+  waitForLeader,
+  waitForFullMesh,
   nth,
   openRoom,
   openTab,
-  patient,
+  tolerantTimeouts,
   startRaft,
   startRun,
-  without,
+  tabsExcept,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
@@ -31,7 +31,7 @@ test('five tabs with the default timeouts elect one leader and agree on a digest
   expect(await nth(tabs, 3).submit({ op: 'list', path: '/class' })).toMatchObject({
     paths: ['/class/0', '/class/1', '/class/2', '/class/3', '/class/4'],
   });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
 });
 
 for (const protocol of ['raft', 'multi-paxos'])
@@ -40,18 +40,18 @@ for (const protocol of ['raft', 'multi-paxos'])
     server,
   }) => {
     const tabs = await openRoom(context, server.url, names);
-    const leader = await startRun(tabs, protocol, patient);
+    const leader = await startRun(tabs, protocol, tolerantTimeouts);
     for (const tab of tabs) await tab.submit({ op: 'put', path: '/a', value: 1 });
-    await agreed(tabs);
+    await waitForAgreement(tabs);
     const [leaderId, address] = [await leader.id(), leader.page.url()];
     await leader.close();
-    const others = without(tabs, leader);
-    const next = await leaderOf(others);
+    const others = tabsExcept(tabs, leader);
+    const next = await waitForLeader(others);
     expect(await next.id()).not.toBe(leaderId);
-    expect(await host(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
+    expect(await hostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
     const back = await openTab(context, address);
     expect(await back.id()).toBe(leaderId);
-    await agreed([...others, back]);
+    await waitForAgreement([...others, back]);
     expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
   });
 
@@ -62,7 +62,7 @@ test('nothing commits with two of five voters left, and the pending command comp
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
   await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
-  await agreed(tabs);
+  await waitForAgreement(tabs);
   const [first, second, third] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
   const address = third.page.url();
   for (const tab of tabs.slice(2)) await tab.close();
@@ -79,7 +79,7 @@ test('nothing commits with two of five voters left, and the pending command comp
   expect(answered).toBe(false);
   const back = await openTab(context, address);
   expect(await pending).toMatchObject({ ok: true });
-  await agreed([first, second, back]);
+  await waitForAgreement([first, second, back]);
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 'after' });
 });
 
@@ -90,16 +90,16 @@ test('commits continue while the signaling server is down, and a new tab can joi
   try {
     const tabs = await openRoom(context, server.url, names.slice(0, 3));
     await startRaft(tabs);
-    const code = await host(tabs).code();
+    const code = await hostTab(tabs).code();
     await server.stop();
-    await host(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
+    await hostTab(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
     expect(await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
     server = await startServer(server.port);
     await Promise.all(
       tabs.map((tab) => tab.page.waitForFunction(() => window.quorate.room().server === 'online')),
     );
     const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
-    await meshed([...tabs, late]);
+    await waitForFullMesh([...tabs, late]);
     expect(await late.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
   } finally {
     await server.stop();
@@ -141,7 +141,7 @@ test('the default voters are the tabs in the order in which they joined, regardl
   const late = await openTab(context, `${server.url}/?room=${code}&name=jun`);
   const last = await openTab(context, `${server.url}/?room=${code}&name=minji`);
   const tabs = [ada, late, last];
-  await meshed(tabs);
+  await waitForFullMesh(tabs);
   await startRaft(tabs);
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   expect((await ada.status()).voters).toEqual(ids);

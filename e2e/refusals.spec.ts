@@ -1,21 +1,21 @@
 import { type Browser, chromium, expect, type LaunchOptions } from '@playwright/test';
-import { plainHost, plainHostArg } from './support/harness.js';
-import { quiet, test } from './support/live.js';
-import { type Refusal, refuse } from './support/refusals.js';
-import { entered, openTab } from './support/tabs.js';
+import { insecureHostname, insecureHostnameArg } from './support/harness.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { type BrowserApiFailure, injectApiFailure } from './support/refusals.js';
+import { waitForJoin, openTab } from './support/tabs.js';
 
 /**
  * Browser APIs that a node cannot work without. If one fails, the page explains what to do. All other APIs
  * have fallbacks.
  */
-const needed = [
+const requiredApis = [
   'IDBFactory.prototype.open',
   'IDBDatabase.prototype.transaction',
   'IDBObjectStore.prototype.get',
   'IDBObjectStore.prototype.put',
   'Worker',
 ];
-const sparable = [
+const optionalApis = [
   'localStorage',
   'LockManager.prototype.request',
   'LockManager.prototype.query',
@@ -37,40 +37,40 @@ const workerApis = [
   'SubtleCrypto.prototype.sign',
   'SubtleCrypto.prototype.verify',
 ];
-const ways = ['once', 'always', 'never'] as const;
+const failureModes = ['once', 'always', 'never'] as const;
 /** Number of cases that run concurrently. Each case starts a new browser context. */
-const atOnce = 2;
+const concurrency = 2;
 
 function withPlainHost(options: LaunchOptions): LaunchOptions {
-  return { ...options, args: [...(options.args ?? []), plainHostArg] };
+  return { ...options, args: [...(options.args ?? []), insecureHostnameArg] };
 }
 
 /** Returns the expected outcome when a required API fails. */
-function failureOf({ call, way }: Refusal): RegExp {
-  if (way === 'never') return /^still waiting$/;
+function failureOf({ call, mode }: BrowserApiFailure): RegExp {
+  if (mode === 'never') return /^still waiting$/;
   return call === 'Worker' ? /^This tab’s node could not st$/ : /^This browser refuses[^,]+$/;
 }
 
 /** Opens a room while one API fails, and returns the outcome that the user sees. */
-async function outcomeOf(browser: Browser, url: string, refusal: Refusal): Promise<string> {
-  const context = await browser.newContext({ ...quiet, bypassCSP: true });
+async function outcomeOf(browser: Browser, url: string, refusal: BrowserApiFailure): Promise<string> {
+  const context = await browser.newContext({ ...reducedMotionOptions, bypassCSP: true });
   const errors: string[] = [];
   context.on('weberror', (error) => errors.push(error.error().message));
   try {
-    await refuse(context, refusal);
+    await injectApiFailure(context, refusal);
     const page = await context.newPage();
     await page.goto(url);
     const isOver = page.waitForFunction(
       () => {
-        const said = document.querySelector('main [role=alert]')?.textContent ?? '';
-        if (said !== '') return said.slice(0, 28);
+        const alertText = document.querySelector('main [role=alert]')?.textContent ?? '';
+        if (alertText !== '') return alertText.slice(0, 28);
         // A call that never returns is indistinguishable from a slow one. The timeouts of all fallbacks have
         // passed by now.
         const status = document.querySelector('main [role=status]')?.textContent ?? '';
         if (status.includes('longer than usual') && performance.now() > 30_000) return 'still waiting';
         try {
           const { tabs } = window.quorate.room();
-          return tabs.find((tab) => tab.self)?.lab === 'idle' ? 'in the room' : false;
+          return tabs.find((tab) => tab.self)?.nodeState === 'idle' ? 'in the room' : false;
         } catch {
           return false;
         }
@@ -92,25 +92,25 @@ for (const isPlain of [false, true])
     test.setTimeout(20 * 60_000);
     const browser = await chromium.launch(withPlainHost(launchOptions));
     const address = new URL('/?host=1&name=ada', server.url);
-    if (isPlain) address.hostname = plainHost;
-    const refusals: Refusal[] = ways.flatMap((way) => [
-      ...[...needed, ...sparable].map((call) => ({ call, way })),
-      ...workerApis.map((call) => ({ call, way, inWorker: true })),
+    if (isPlain) address.hostname = insecureHostname;
+    const refusals: BrowserApiFailure[] = failureModes.flatMap((mode) => [
+      ...[...requiredApis, ...optionalApis].map((call) => ({ call, mode })),
+      ...workerApis.map((call) => ({ call, mode, inWorker: true })),
     ]);
     const next = refusals[Symbol.iterator]();
     const wrong: string[] = [];
     const tryNext = async (): Promise<void> => {
       for (const refusal of next) {
-        const { call, way } = refusal;
-        const isNeeded = way !== 'once' && refusal.inWorker !== true && needed.includes(call);
-        const isDisk = isPlain && way !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
+        const { call, mode } = refusal;
+        const isNeeded = mode !== 'once' && refusal.inWorker !== true && requiredApis.includes(call);
+        const isDisk = isPlain && mode !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
         const expected = isNeeded || isDisk ? failureOf(refusal) : /^in the room$/;
         const outcome = await outcomeOf(browser, address.href, refusal);
         if (!expected.test(outcome))
-          wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${way}: ${outcome}`);
+          wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${mode}: ${outcome}`);
       }
     };
-    await Promise.all(Array.from({ length: atOnce }, tryNext));
+    await Promise.all(Array.from({ length: concurrency }, tryNext));
     await browser.close();
     expect(wrong).toEqual([]);
   });
@@ -121,9 +121,9 @@ test('a browser that blocks storage can join as a spectator, and explains what t
   server,
 }) => {
   const host = await openTab(context, `${server.url}/?host=1&name=kim`);
-  const blocked = await browser.newContext(quiet);
+  const blocked = await browser.newContext(reducedMotionOptions);
   for (const call of ['localStorage', 'IDBFactory.prototype.open', 'BroadcastChannel'])
-    await refuse(blocked, { call, way: 'always' });
+    await injectApiFailure(blocked, { call, mode: 'always' });
   const page = await blocked.newPage();
   await page.goto(server.url);
   await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
@@ -134,7 +134,7 @@ test('a browser that blocks storage can join as a spectator, and explains what t
   await page.getByRole('link', { name: 'To the front page' }).click();
   await page.getByLabel('Code or link').fill(await host.code());
   await page.getByRole('button', { name: 'Only watch' }).click();
-  await entered(page);
+  await waitForJoin(page);
   await blocked.close();
 });
 
@@ -144,12 +144,12 @@ test('a node loses no data when IndexedDB transactions abort, as they do when a 
 }) => {
   const browser = await chromium.launch(withPlainHost(launchOptions));
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-  const context = await browser.newContext({ ...quiet, ...phone, bypassCSP: true });
+  const context = await browser.newContext({ ...reducedMotionOptions, ...phone, bypassCSP: true });
   const call = 'IDBDatabase.prototype.transaction';
   // In the worker, the failing transaction is a log write.
-  await refuse(context, { call, way: 'once', spared: 12, inWorker: true });
+  await injectApiFailure(context, { call, mode: 'once', skipCalls: 12, inWorker: true });
   const address = new URL('/?host=1&name=kim', server.url);
-  address.hostname = plainHost;
+  address.hostname = insecureHostname;
   const { page } = await openTab(context, address.href);
   await page.evaluate(() => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }));
   await page.getByRole('button', { name: 'My node' }).click();
@@ -169,7 +169,7 @@ test('a node loses no data when IndexedDB transactions abort, as they do when a 
   });
   expect(await put(21)).toMatchObject({ ok: true });
   await page.reload();
-  await entered(page);
+  await waitForJoin(page);
   await expect(async () => {
     const read = await page.evaluate(() => window.quorate.submit({ op: 'get', path: '/a' }));
     expect(read).toMatchObject({ value: 21 });
@@ -206,10 +206,10 @@ test('the room is still stored after the browser has closed the database connect
   const { page } = await openTab(context, `${server.url}/?host=1&name=kim`);
   await page.evaluate('closeDatabases()');
   const before = await page.evaluate(savedAtMs);
-  await page.evaluate(() => window.quorate.permit('everything'));
+  await page.evaluate(() => window.quorate.setStudentPermissions('everything'));
   await expect(async () => expect(await page.evaluate(savedAtMs)).toBeGreaterThan(before)).toPass();
   const address = page.url();
   await page.close();
   const back = await openTab(context, address);
-  expect((await back.room()).students).toBe('everything');
+  expect((await back.room()).studentPermissions).toBe('everything');
 });

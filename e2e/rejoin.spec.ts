@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { host, nth, openRoom } from './support/tabs.js';
+import { hostTab, nth, openRoom } from './support/tabs.js';
 
 test('a node that was crashed at Stop takes part in the next run, although its protocols load slowly @full', async ({
   context,
@@ -14,7 +14,7 @@ test('a node that was crashed at Stop takes part in the next run, although its p
     await route.continue();
   });
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
-  const { page } = host(tabs);
+  const { page } = hostTab(tabs);
   const start = async (): Promise<void> => {
     await page.getByRole('button', { name: 'Reliable broadcast' }).first().click();
     await page.getByRole('button', { name: 'Start Reliable broadcast' }).click();
@@ -25,7 +25,7 @@ test('a node that was crashed at Stop takes part in the next run, although its p
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   const crashed = nth(tabs, ids.indexOf(nth(ids.toSorted(), 0)));
   await crashed.page.evaluate(() => window.quorate.crash());
-  await page.waitForFunction(() => window.quorate.room().tabs.some(({ lab }) => lab === 'crashed'));
+  await page.waitForFunction(() => window.quorate.room().tabs.some(({ nodeState }) => nodeState === 'crashed'));
   isSlow = true;
   await page.getByRole('button', { name: 'Room', exact: true }).click();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();

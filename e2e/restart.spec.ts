@@ -2,15 +2,15 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  agreed,
-  entered,
-  host,
-  leaderOf,
-  meshed,
+  waitForAgreement,
+  waitForJoin,
+  hostTab,
+  waitForLeader,
+  waitForFullMesh,
   nth,
   openRoom,
   openTab,
-  patient,
+  tolerantTimeouts,
   startRaft,
   startRun,
   type Tab,
@@ -28,23 +28,23 @@ async function write(tabs: readonly Tab[]): Promise<void> {
 }
 
 /** Reopens all URLs and checks that the nodes, the run and the written values are the same as before. */
-async function expectBack(
+async function expectRecovered(
   context: BrowserContext,
   addresses: readonly string[],
   before: { readonly ids: readonly string[]; readonly run: string | null },
 ): Promise<void> {
   const tabs = await Promise.all(addresses.map((address) => openTab(context, address)));
   expect(await Promise.all(tabs.map((tab) => tab.id()))).toEqual(before.ids);
-  expect((await host(tabs).room()).host).toBe(true);
-  await meshed(tabs);
-  await leaderOf(tabs);
-  const status = await host(tabs).status();
+  expect((await hostTab(tabs).room()).host).toBe(true);
+  await waitForFullMesh(tabs);
+  await waitForLeader(tabs);
+  const status = await hostTab(tabs).status();
   expect(status).toMatchObject({ run: before.run, running: true });
   expect([...status.voters].sort()).toEqual([...before.ids].sort());
   for (const i of written) {
     expect(await nth(tabs, i % 3).submit({ op: 'get', path: `/kept/${i}` })).toMatchObject({ value: i });
   }
-  await agreed(tabs);
+  await waitForAgreement(tabs);
 }
 
 for (const protocol of ['raft', 'multi-paxos']) {
@@ -53,13 +53,13 @@ for (const protocol of ['raft', 'multi-paxos']) {
     server,
   }) => {
     const tabs = await openRoom(await profile.context(), server.url, names);
-    await startRun(tabs, protocol, patient);
+    await startRun(tabs, protocol, tolerantTimeouts);
     const ids = await Promise.all(tabs.map((tab) => tab.id()));
-    const { run } = await host(tabs).status();
+    const { run } = await hostTab(tabs).status();
     const addresses = tabs.map((tab) => tab.page.url());
     await write(tabs);
     await profile.kill();
-    await expectBack(await profile.context(), addresses, { ids, run });
+    await expectRecovered(await profile.context(), addresses, { ids, run });
   });
 
   test(`${protocol}: on plain HTTP, the room and all acknowledged writes survive killing both the browser and the server @full`, async ({
@@ -68,16 +68,16 @@ for (const protocol of ['raft', 'multi-paxos']) {
     let server = await startServer();
     try {
       const tabs = await openRoom(await profile.context(), server.plainUrl, names);
-      expect(await host(tabs).page.evaluate(() => window.isSecureContext)).toBe(false);
-      await startRun(tabs, protocol, patient);
+      expect(await hostTab(tabs).page.evaluate(() => window.isSecureContext)).toBe(false);
+      await startRun(tabs, protocol, tolerantTimeouts);
       const ids = await Promise.all(tabs.map((tab) => tab.id()));
-      const { run } = await host(tabs).status();
+      const { run } = await hostTab(tabs).status();
       const addresses = tabs.map((tab) => tab.page.url());
       await write(tabs);
       await profile.kill();
       await server.stop();
       server = await startServer(server.port);
-      await expectBack(await profile.context(), addresses, { ids, run });
+      await expectRecovered(await profile.context(), addresses, { ids, run });
     } finally {
       await server.stop();
     }
@@ -87,13 +87,13 @@ for (const protocol of ['raft', 'multi-paxos']) {
 test('the host is still the host of the same run after a reload @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
-  const [first, second] = [host(tabs), nth(tabs, 1)];
+  const [first, second] = [hostTab(tabs), nth(tabs, 1)];
   const id = await first.id();
   const { run } = await first.status();
   await second.submit({ op: 'put', path: '/a', value: 1 });
   await first.page.reload();
-  await entered(first.page);
-  await meshed(tabs);
+  await waitForJoin(first.page);
+  await waitForFullMesh(tabs);
   expect(await first.id()).toBe(id);
   expect((await first.room()).host).toBe(true);
   expect(await first.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });

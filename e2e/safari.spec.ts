@@ -2,26 +2,26 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { root } from './support/root.js';
-import { startSafari } from './support/safari.js';
-import { agreed, host, openRoom, patient } from './support/tabs.js';
+import { repositoryRoot } from './support/root.js';
+import { startWebKit } from './support/safari.js';
+import { waitForAgreement, hostTab, openRoom, tolerantTimeouts } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
 test("no chunk imports the node worker's entry script, which WebKit would execute twice", () => {
-  const folder = path.join(root, 'client/dist/assets');
+  const folder = path.join(repositoryRoot, 'client/dist/assets');
   const scripts = readdirSync(folder).filter((name) => name.endsWith('.js'));
-  const [lab, ...others] = scripts.filter((name) => /^lab-.{8}\.js$/.test(name));
-  expect([lab, others]).toEqual([expect.any(String), []]);
+  const [workerScript, ...others] = scripts.filter((name) => /^lab-.{8}\.js$/.test(name));
+  expect([workerScript, others]).toEqual([expect.any(String), []]);
   expect(
-    scripts.filter((name) => readFileSync(path.join(folder, name), 'utf8').includes(`./${lab}`)),
+    scripts.filter((name) => readFileSync(path.join(folder, name), 'utf8').includes(`./${workerScript}`)),
   ).toEqual([]);
 });
 
 test('WebKit opens a room at phone size and is the same node with the same disk after a reload @full', async ({
   server,
 }) => {
-  const safari = await startSafari(phone.width, phone.height);
+  const safari = await startWebKit(phone.width, phone.height);
   const heading = (): string | undefined => document.querySelector('h1')?.textContent;
   const size = () => ({ width: document.documentElement.scrollWidth, height: innerHeight });
   const nodeId = (): string | undefined => {
@@ -66,8 +66,8 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'lea']);
-  const ada = host(tabs);
-  const safari = await startSafari(phone.width, phone.height);
+  const ada = hostTab(tabs);
+  const safari = await startWebKit(phone.width, phone.height);
   try {
     await safari.goto(`${server.url}/?room=${await ada.code()}&name=kim`);
     expect(await safari.run(() => typeof RTCPeerConnection)).toBe('undefined');
@@ -78,7 +78,7 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
         })
         .toBe('relayed');
     const kim = await safari.run(() => window.quorate.nodeId());
-    const options = { ...patient, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };
+    const options = { ...tolerantTimeouts, electionTimeoutMinMs: 2_000, electionTimeoutMaxMs: 4_000 };
     await ada.page.evaluate((given) => window.quorate.start({ protocol: 'raft', options: given }), options);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
 
@@ -97,7 +97,7 @@ test('a WebKit tab without WebRTC votes and becomes leader in a cluster with fou
       expect(await safari.run(() => window.quorate.status().role)).toBe('leader');
     }).toPass({ timeout: 60_000 });
     expect(await ada.submit({ op: 'cas', path: '/a', from: 2, to: 3 })).toMatchObject({ ok: true });
-    const digest = await agreed(tabs);
+    const digest = await waitForAgreement(tabs);
     await expect.poll(() => safari.run(() => window.quorate.status().digest)).toBe(digest);
     expect((await ada.status()).leader).toBe(kim);
   } finally {

@@ -1,21 +1,21 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
-import { quiet, test } from './support/live.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { host, leaderOf, nth, openRoom, patient, type Tab, without } from './support/tabs.js';
+import { hostTab, waitForLeader, nth, openRoom, tolerantTimeouts, type Tab, tabsExcept } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
 
 /** Timeouts that hold on a busy machine, so that the leader is still the leader when it turns Byzantine. */
-const options = { raft: patient, pbft: { viewTimeoutMs: 10_000 } } as const;
+const options = { raft: tolerantTimeouts, pbft: { viewTimeoutMs: 10_000 } } as const;
 
 async function start(protocol: 'raft' | 'pbft', names: readonly string[], browser: Browser, url: string) {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, url, [...names]);
   const given = { protocol, options: options[protocol] };
-  await host(tabs).page.evaluate((how) => window.quorate.start(how), given);
+  await hostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await hostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
 }
 
 test.afterEach(() => context.close());
@@ -30,11 +30,11 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
   for (const { page } of tabs) {
     await page.waitForFunction(() => {
       const { rules, missing } = window.quorate.safety() ?? { rules: [], missing: 1 };
-      const told = rules.filter(({ verdict }) => verdict === 'holds');
-      return missing === 0 && told.length === 5;
+      const holding = rules.filter(({ verdict }) => verdict === 'holds');
+      return missing === 0 && holding.length === 5;
     });
   }
-  const { page } = host(tabs);
+  const { page } = hostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
   await expect(panel.getByRole('status')).toHaveText(/All 5 rules hold/);
@@ -45,7 +45,7 @@ test('without Byzantine nodes, every tab reports that all Raft invariants hold @
  * Submits a few concurrent writes from each tab and ignores their results, because a cluster with a Byzantine
  * node may never respond.
  */
-async function ask(among: readonly Tab[]): Promise<void> {
+async function submitWrites(among: readonly Tab[]): Promise<void> {
   for (const { page } of among)
     await page.evaluate(() => {
       for (let i = 0; i < 3; i++)
@@ -54,10 +54,10 @@ async function ask(among: readonly Tab[]): Promise<void> {
 }
 
 /** Submits commands until each of these tabs shows `finding` in its Safety panel. */
-async function showsEverywhere(among: readonly Tab[], finding: RegExp): Promise<void> {
+async function expectFindingEverywhere(among: readonly Tab[], finding: RegExp): Promise<void> {
   for (const { page } of among) await openPanel(page, 'Safety');
   await expect(async () => {
-    await ask(among);
+    await submitWrites(among);
     for (const { page } of among)
       await expect(
         page.getByRole('region', { name: 'Safety' }).getByRole('listitem').filter({ hasText: finding }),
@@ -65,10 +65,10 @@ async function showsEverywhere(among: readonly Tab[], finding: RegExp): Promise<
   }).toPass();
 }
 
-const lie = (liars: readonly string[], strategy: 'colluding' | 'equivocating') =>
-  host(tabs).page.evaluate(
-    (given) => window.quorate.faults.set(given.map((liar) => ({ kind: 'byzantine', ...liar }))),
-    liars.map((node) => ({ node, strategy })),
+const makeByzantine = (byzantineNodes: readonly string[], strategy: 'colluding' | 'equivocating') =>
+  hostTab(tabs).page.evaluate(
+    (given) => window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
+    byzantineNodes.map((node) => ({ node, strategy })),
   );
 
 test('when two of four PBFT replicas collude, each correct tab shows the violation, its location and evidence against both @full', async ({
@@ -76,17 +76,17 @@ test('when two of four PBFT replicas collude, each correct tab shows the violati
   server,
 }) => {
   await start('pbft', ['ada', 'jun', 'minji', 'sora'], browser, server.url);
-  const primary = await (await leaderOf(tabs)).id();
-  const { voters } = await host(tabs).status();
-  const liars = voters.slice(0, 2);
-  expect(liars).toContain(primary);
-  await lie(liars, 'colluding');
+  const primary = await (await waitForLeader(tabs)).id();
+  const { voters } = await hostTab(tabs).status();
+  const byzantineNodes = voters.slice(0, 2);
+  expect(byzantineNodes).toContain(primary);
+  await makeByzantine(byzantineNodes, 'colluding');
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const honest = tabs.filter((_, i) => !liars.includes(nth(ids, i)));
-  await showsEverywhere(honest, /Agreement is broken: 2 of 4 are known to lie; PBFT survives 1/);
-  const { page } = nth(honest, 0);
+  const correct = tabs.filter((_, i) => !byzantineNodes.includes(nth(ids, i)));
+  await expectFindingEverywhere(correct, /Agreement is broken: 2 of 4 are known to lie; PBFT survives 1/);
+  const { page } = nth(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
-  expect([...(safety?.leftOut ?? [])].sort()).toEqual([...liars].sort());
+  expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
   // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
   const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.apart').first();
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);
@@ -105,16 +105,16 @@ test('an equivocating Raft leader violates state machine safety, and followers s
   server,
 }) => {
   await start('raft', ['ada', 'jun', 'minji'], browser, server.url);
-  const leader = await leaderOf(tabs);
-  const liar = await leader.id();
-  await lie([liar], 'equivocating');
-  const followers = without(tabs, leader);
-  await showsEverywhere(
+  const leader = await waitForLeader(tabs);
+  const byzantineNode = await leader.id();
+  await makeByzantine([byzantineNode], 'equivocating');
+  const followers = tabsExcept(tabs, leader);
+  await expectFindingEverywhere(
     followers,
     /State machine safety is broken: a node lied to others, or .+ reports are false/,
   );
-  await host(tabs).page.evaluate((node) => window.quorate.reveal(node), liar);
-  await showsEverywhere(
+  await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
+  await expectFindingEverywhere(
     followers,
     /State machine safety is broken: 1 of 3 is known to lie; Raft survives none/,
   );

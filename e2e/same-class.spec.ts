@@ -18,7 +18,7 @@ const seeds = [3, 18, 27].map((seed) => ({ seed, tabs: 4, steps: 40 }));
 
 let folder = '';
 let server: PreviewServer;
-let here: readonly string[] = [];
+let nodeFingerprints: readonly string[] = [];
 
 test.beforeAll(async () => {
   folder = await mkdtemp(path.join(tmpdir(), 'quorate-rooms-'));
@@ -35,7 +35,7 @@ test.beforeAll(async () => {
     preview: { port: 0, host: '127.0.0.1' },
   });
   const rooms: Rooms = await import(pathToFileURL(path.join(folder, 'rooms.mjs')).href);
-  here = await play(seeds, rooms);
+  nodeFingerprints = await simulateRooms(seeds, rooms);
 });
 
 test.afterAll(async () => {
@@ -44,7 +44,7 @@ test.afterAll(async () => {
 });
 
 /** Simulates a room for each seed in turn, and returns a fingerprint of each room's trace. */
-async function play(given: typeof seeds, rooms?: Rooms): Promise<readonly string[]> {
+async function simulateRooms(given: typeof seeds, rooms?: Rooms): Promise<readonly string[]> {
   // Inside a page, the module has to be imported by URL.
   const room: Rooms = rooms ?? (await import(`${location.origin}/rooms.mjs`));
   const fingerprints: string[] = [];
@@ -54,8 +54,8 @@ async function play(given: typeof seeds, rooms?: Rooms): Promise<readonly string
 
 test('a seed produces a byte-identical simulated room in Node and in Chromium', async ({ page }) => {
   await page.goto(`${server.resolvedUrls?.local[0]}rooms.mjs`);
-  expect(await page.evaluate(play, seeds)).toEqual(here);
-  expect(here.filter((each) => each.endsWith('whole'))).toHaveLength(seeds.length);
+  expect(await page.evaluate(simulateRooms, seeds)).toEqual(nodeFingerprints);
+  expect(nodeFingerprints.filter((each) => each.endsWith('whole'))).toHaveLength(seeds.length);
 });
 
 // Tagged @full because `npm test` can only rely on Chromium being installed.
@@ -64,7 +64,7 @@ test('a seed produces a byte-identical simulated room in Node and in Firefox @fu
   try {
     const page = await browser.newPage();
     await page.goto(`${server.resolvedUrls?.local[0]}rooms.mjs`);
-    expect(await page.evaluate(play, seeds)).toEqual(here);
+    expect(await page.evaluate(simulateRooms, seeds)).toEqual(nodeFingerprints);
   } finally {
     await browser.close();
   }

@@ -1,19 +1,19 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
-import { openCase, type Seat, seats } from './support/cases.js';
-import { soloClass } from './support/solo.js';
+import { openCase, type ViewerRole, viewerRoles } from './support/cases.js';
+import { useSimulatedRoom } from './support/solo.js';
 
-const open = soloClass();
+const open = useSimulatedRoom();
 
 /** Minimum font size in pixels. Smaller text cannot be read by a person sitting next to the laptop. */
-const smallestPx = 13;
+const minFontPx = 13;
 /**
  * Minimum font sizes as fractions of the projector's height: one for the headline, which the last row must
  * read, and one for all other text.
  */
-const lastRow = 1 / 24;
-const anything = 1 / 32;
-const wordsMax = 25;
+const minHeadlineFraction = 1 / 24;
+const minTextFraction = 1 / 32;
+const maxHeadlineWords = 25;
 
 /** Returns the distinct visible texts that are smaller than `leastPx`, with their sizes. */
 function smallText(page: Page, leastPx: number): Promise<readonly string[]> {
@@ -42,7 +42,7 @@ function smallText(page: Page, leastPx: number): Promise<readonly string[]> {
   }, leastPx);
 }
 
-async function faultsOf(page: Page, seat: Seat): Promise<readonly string[]> {
+async function problemsOnScreen(page: Page, role: ViewerRole): Promise<readonly string[]> {
   const { violations } = await new AxeBuilder({ page }).analyze();
   const serious = violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
@@ -50,7 +50,7 @@ async function faultsOf(page: Page, seat: Seat): Promise<readonly string[]> {
       nodes.map(({ html, failureSummary }) => `${id}: ${html.slice(0, 160)} ${failureSummary}`),
     );
   const height = page.viewportSize()?.height ?? 0;
-  const small = await smallText(page, seat === 'projector' ? height * anything : smallestPx);
+  const small = await smallText(page, role === 'projector' ? height * minTextFraction : minFontPx);
   return [...serious, ...small];
 }
 
@@ -58,38 +58,38 @@ async function faultsOf(page: Page, seat: Seat): Promise<readonly string[]> {
  * Returns the accessibility and legibility problems of a demo case. Checks every size and theme if
  * `isThorough`, and otherwise one screen per role.
  */
-async function faultsIn(page: Page, name: string, isThorough: boolean): Promise<readonly string[]> {
-  const faults = new Set<string>();
-  for (const seat of Object.keys(seats) as Seat[]) {
-    await openCase(open, page, name, seat);
-    for (const size of isThorough ? seats[seat].sizes : seats[seat].sizes.slice(-1)) {
+async function problemsInCase(page: Page, name: string, isThorough: boolean): Promise<readonly string[]> {
+  const problems = new Set<string>();
+  for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
+    await openCase(open, page, name, role);
+    for (const size of isThorough ? viewerRoles[role].sizes : viewerRoles[role].sizes.slice(-1)) {
       await page.setViewportSize(size);
       for (let theme = 0; theme < (isThorough ? 2 : 1); theme++) {
-        for (const fault of await faultsOf(page, seat))
-          faults.add(`${name}, ${seat} ${size.width}: ${fault}`);
+        for (const problem of await problemsOnScreen(page, role))
+          problems.add(`${name}, ${role} ${size.width}: ${problem}`);
         // Toggle the theme.
         await page.keyboard.press('t');
       }
     }
     const heading = page.locator('.wall h1');
-    if (seat !== 'projector' || (await heading.count()) === 0) continue;
+    if (role !== 'projector' || (await heading.count()) === 0) continue;
     const px = await heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-    if (px < seats.projector.sizes[0].height * lastRow) faults.add(`${name}: the headline is only ${px} px`);
+    if (px < viewerRoles.projector.sizes[0].height * minHeadlineFraction) problems.add(`${name}: the headline is only ${px} px`);
     const words = (await page.locator('.headline-words').innerText()).split(/\s+/);
-    if (words.length > wordsMax) faults.add(`${name}: ${words.length} words: ${words.join(' ')}`);
+    if (words.length > maxHeadlineWords) problems.add(`${name}: ${words.length} words: ${words.join(' ')}`);
   }
-  return [...faults];
+  return [...problems];
 }
 
 test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({ page }) => {
-  expect(await faultsIn(page, 'two-lead', false)).toEqual([]);
+  expect(await problemsInCase(page, 'two-lead', false)).toEqual([]);
 });
 
 test('every demo case is accessible and legible at all sizes and in both themes @full', async ({ page }) => {
   test.setTimeout(0);
   await open(page, 'page=front');
-  const faults: string[] = [];
+  const problems: string[] = [];
   for (const name of await page.evaluate(() => window.soloCases))
-    faults.push(...(await faultsIn(page, name, true)));
-  expect(faults).toEqual([]);
+    problems.push(...(await problemsInCase(page, name, true)));
+  expect(problems).toEqual([]);
 });

@@ -2,25 +2,25 @@ import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type APIRequestContext, expect } from '@playwright/test';
 import { test as base } from './support/live.js';
-import { Fuzzer } from './support/server-fuzzer/fuzzer.js';
-import { Target } from './support/server-fuzzer/target.js';
-import { agreed, entered, host, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
+import { ServerFuzzer } from './support/server-fuzzer/fuzzer.js';
+import { FuzzTargetServer } from './support/server-fuzzer/target.js';
+import { waitForAgreement, waitForJoin, hostTab, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
 
 const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
 const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);
-const residentBytesMax = 512 * 1024 * 1024;
+const maxResidentBytes = 512 * 1024 * 1024;
 
-const test = base.extend<{ serverArgs: string; target: Target; fuzzer: Fuzzer }>({
+const test = base.extend<{ serverArgs: string; target: FuzzTargetServer; fuzzer: ServerFuzzer }>({
   serverArgs: ['', { option: true }],
   target: async ({ serverArgs }, use) => {
-    const target = await Target.start(serverArgs.split(' ').filter(Boolean));
+    const target = await FuzzTargetServer.start(serverArgs.split(' ').filter(Boolean));
     await use(target);
     const { isRunning } = target;
     await target.stop();
     expect({ isRunning, errors: target.errors }).toEqual({ isRunning: true, errors: [] });
   },
   fuzzer: async ({ target }, use) => {
-    const fuzzer = new Fuzzer(target, seed);
+    const fuzzer = new ServerFuzzer(target, seed);
     await use(fuzzer);
     process.stdout.write(`${fuzzer.report()}\n`);
   },
@@ -45,9 +45,9 @@ const expectedKinds = [
   'websocket events outside a room',
 ];
 
-const missingKinds = ({ counts }: Fuzzer) => expectedKinds.filter((kind) => !counts.has(kind));
+const missingKinds = ({ counts }: ServerFuzzer) => expectedKinds.filter((kind) => !counts.has(kind));
 
-async function metric(request: APIRequestContext, { url }: Target, name: string): Promise<number> {
+async function metric(request: APIRequestContext, { url }: FuzzTargetServer, name: string): Promise<number> {
   const text = await (await request.get(`${url}/metrics`, { maxRetries: 1 })).text();
   return Number(new RegExp(`^${name} (.+)$`, 'm').exec(text)?.[1]);
 }
@@ -74,7 +74,7 @@ for (const [serverArgs, rounds, tag] of [
       // On a slow machine, more attacks time out, and it takes more rounds to see every kind of response.
       await fuzzer.run(() => fuzzer.rounds >= rounds && missingKinds(fuzzer).length === 0);
       expect(target.errors).toEqual([]);
-      expect(await metric(request, target, 'process_resident_memory_bytes')).toBeLessThan(residentBytesMax);
+      expect(await metric(request, target, 'process_resident_memory_bytes')).toBeLessThan(maxResidentBytes);
     });
   });
 }
@@ -91,7 +91,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   const tabs = await openRoom(context, target.url, ['ada', 'jun', 'minji', 'omar', 'sofia']);
   // The fuzzer takes much of the CPU, which must not cause elections.
   await startRaft(tabs, { electionTimeoutMinMs: 3000, electionTimeoutMaxMs: 6000, heartbeatMs: 500 });
-  const invitation = `${target.url}/?room=${await host(tabs).code()}`;
+  const invitation = `${target.url}/?room=${await hostTab(tabs).code()}`;
   const endMs = performance.now() + durationMs;
   const totals = { commits: 0, reloads: 0, joins: 0, peakResidentBytes: 0 };
   let isOver = false;
@@ -99,7 +99,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
   const commit = async () => {
     for (let turn = 0; !isOver; turn++) {
       // Only the host never reloads.
-      const result = await host(tabs).submit({ op: 'put', path: '/count', value: turn });
+      const result = await hostTab(tabs).submit({ op: 'put', path: '/count', value: turn });
       expect(result).toMatchObject({ ok: true });
       totals.commits += 1;
       await sleep(100);
@@ -109,7 +109,7 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
     do {
       const tab = nth(tabs, 1 + (totals.reloads % (tabs.length - 1)));
       await tab.page.reload();
-      await entered(tab.page);
+      await waitForJoin(tab.page);
       await linked(tab, tabs);
       await tab.page.waitForFunction(() => window.quorate.status().running);
       expect(await tab.submit({ op: 'put', path: '/reloads', value: ++totals.reloads })).toMatchObject({
@@ -131,9 +131,9 @@ test('a room keeps committing while tabs reload and join and the server is fuzze
 
   expect(target.errors).toEqual([]);
   expect(missingKinds(fuzzer)).toEqual([]);
-  expect(totals.peakResidentBytes).toBeLessThan(residentBytesMax);
+  expect(totals.peakResidentBytes).toBeLessThan(maxResidentBytes);
   expect(await metric(request, target, 'quorate_relay_packets_total')).toBeGreaterThan(0);
-  await agreed(tabs);
+  await waitForAgreement(tabs);
 
   // Abandoned sessions time out, and then the server holds nothing for the attackers.
   const eventually = (read: () => Promise<number>) => expect.poll(read, { timeout: 90_000 });

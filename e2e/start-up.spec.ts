@@ -1,15 +1,15 @@
 import { expect } from '@playwright/test';
-import { plainHostArg } from './support/harness.js';
-import { quiet, test } from './support/live.js';
-import { refuse } from './support/refusals.js';
-import { entered, openTab, type Tab } from './support/tabs.js';
+import { insecureHostnameArg } from './support/harness.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { injectApiFailure } from './support/refusals.js';
+import { waitForJoin, openTab, type Tab } from './support/tabs.js';
 
-const getDirectory = { call: 'StorageManager.prototype.getDirectory', way: 'always' } as const;
+const getDirectory = { call: 'StorageManager.prototype.getDirectory', mode: 'always' } as const;
 
 test.use({
   bypassCSP: true,
   launchOptions: async ({ launchOptions }, use) =>
-    use({ ...launchOptions, args: [...(launchOptions.args ?? []), plainHostArg] }),
+    use({ ...launchOptions, args: [...(launchOptions.args ?? []), insecureHostnameArg] }),
 });
 
 /** Starts a single-node Raft run and writes `/a`. */
@@ -49,7 +49,7 @@ test('start-up reports that storage is slow, keeps waiting, and joins when it re
   await page.clock.fastForward(11_000);
   await expect(page.getByRole('status')).toContainText('taking longer than usual');
   await page.evaluate('respond()');
-  await entered(page);
+  await waitForJoin(page);
 });
 
 test('start-up keeps trying to reach the server, and joins when it responds @full', async ({
@@ -64,12 +64,12 @@ test('start-up keeps trying to reach the server, and joins when it responds @ful
   await page.goto(`${server.url}/?host=1&name=kim`);
   await expect(page.getByRole('status')).toContainText('The server is not responding', { timeout: 30_000 });
   isDown = false;
-  await entered(page);
+  await waitForJoin(page);
 });
 
 test('without OPFS, a reloaded host is the same node with the same data', async ({ context, server }) => {
-  await refuse(context, getDirectory);
-  await refuse(context, { ...getDirectory, inWorker: true });
+  await injectApiFailure(context, getDirectory);
+  await injectApiFailure(context, { ...getDirectory, inWorker: true });
   const tab = await openTab(context, `${server.url}/?host=1&name=kim`);
   const id = await tab.id();
   await writeValue(tab);
@@ -89,11 +89,11 @@ test('a node whose OPFS disk is unavailable stays crashed, and recovers its data
   await first.close();
 
   const page = await context.newPage();
-  await refuse(page, { ...getDirectory, error: 'SecurityError' });
-  await refuse(page, { ...getDirectory, error: 'SecurityError', inWorker: true });
+  await injectApiFailure(page, { ...getDirectory, error: 'SecurityError' });
+  await injectApiFailure(page, { ...getDirectory, error: 'SecurityError', inWorker: true });
   await page.goto(address);
   await expect(page.getByRole('alert')).toContainText('disk is unreadable');
-  expect(await (await entered(page)).id()).toBe(id);
+  expect(await (await waitForJoin(page)).id()).toBe(id);
   await page.close();
 
   const back = await openTab(context, address);
@@ -106,7 +106,7 @@ test('an unreadable disk is reported, and its tab can join as a new node', async
   context,
   server,
 }) => {
-  const hostContext = await browser.newContext(quiet);
+  const hostContext = await browser.newContext(reducedMotionOptions);
   const host = await openTab(hostContext, `${server.plainUrl}/?host=1&name=kim`);
   const tab = await openTab(context, `${server.plainUrl}/?room=${await host.code()}&name=ada`);
   const [id, { page }] = [await tab.id(), tab];
@@ -124,9 +124,9 @@ test('an unreadable disk is reported, and its tab can join as a new node', async
     page.waitForEvent('load'),
     page.getByRole('button', { name: 'Join as a new node' }).click(),
   ]);
-  const newId = await (await entered(page)).id();
+  const newId = await (await waitForJoin(page)).id();
   expect(newId).not.toBe(id);
-  await expect.poll(() => host.seen(newId)).toMatchObject({ presence: 'here', nodeState: 'idle' });
+  await expect.poll(() => host.tabInfo(newId)).toMatchObject({ presence: 'here', nodeState: 'idle' });
   await expect(page.getByRole('alert')).toHaveCount(0);
   await hostContext.close();
 });

@@ -1,6 +1,6 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { quiet, test } from './support/live.js';
-import { agreed, host, leaderOf, nth, openRoom, startRaft, type Tab, without } from './support/tabs.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { waitForAgreement, hostTab, waitForLeader, nth, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
@@ -8,7 +8,7 @@ let leader: Tab;
 
 // All tests share one room. Each test clears its faults afterwards.
 test.beforeAll(async ({ browser, server }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   leader = await startRaft(tabs);
 });
@@ -16,20 +16,20 @@ test.beforeAll(async ({ browser, server }) => {
 test.afterAll(() => context.close());
 
 test.beforeEach(async () => {
-  leader = await leaderOf(tabs);
-  await host(tabs).page.evaluate(() => window.quorate.pause());
+  leader = await waitForLeader(tabs);
+  await hostTab(tabs).page.evaluate(() => window.quorate.pause());
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
 });
 
 test.afterEach(async () => {
-  await host(tabs).page.evaluate(() => window.quorate.calm());
-  await leaderOf(tabs);
-  await agreed(tabs);
+  await hostTab(tabs).page.evaluate(() => window.quorate.clearFaults());
+  await waitForLeader(tabs);
+  await waitForAgreement(tabs);
 });
 
 /** Returns the undelivered messages of a kind at a node, in arrival order, according to the host's trace. */
-function waiting(node: string, kind: string): Promise<string[]> {
-  return host(tabs).page.evaluate(
+function pendingMessages(node: string, kind: string): Promise<string[]> {
+  return hostTab(tabs).page.evaluate(
     ([id, wanted]) => {
       const events = window.quorate.trace().filter((event) => event.node === id);
       const gone = new Set(events.flatMap((event) => (event.type === 'delivered' ? [event.message] : [])));
@@ -44,25 +44,25 @@ function waiting(node: string, kind: string): Promise<string[]> {
 }
 
 const step = (next: unknown) =>
-  host(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
-const codeOfStep = (tab: Tab, next: unknown) => tab.codeOf(`quorate.step(${JSON.stringify(next)})`);
+  hostTab(tabs).page.evaluate((text) => window.quorate.step(JSON.parse(text)), JSON.stringify(next));
+const codeOfStep = (tab: Tab, next: unknown) => tab.errorCodeOf(`quorate.step(${JSON.stringify(next)})`);
 
 test('step() fires exactly one timer or delivers exactly one message', async () => {
-  const [stands, other] = without(tabs, leader);
-  if (stands === undefined || other === undefined) throw new Error('Expected three tabs.');
-  const [node, at] = [await stands.id(), await other.id()];
+  const [candidate, other] = tabsExcept(tabs, leader);
+  if (candidate === undefined || other === undefined) throw new Error('Expected three tabs.');
+  const [node, at] = [await candidate.id(), await other.id()];
   await step({ node, fire: 'election' });
-  await stands.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
+  await candidate.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
   for (const asked of [at, await leader.id()])
-    await expect.poll(() => waiting(asked, 'RequestPreVote')).toHaveLength(1);
-  const [message] = await waiting(at, 'RequestPreVote');
+    await expect.poll(() => pendingMessages(asked, 'RequestPreVote')).toHaveLength(1);
+  const [message] = await pendingMessages(at, 'RequestPreVote');
   await step({ node: at, deliver: message });
-  await expect.poll(() => waiting(at, 'RequestPreVote')).toEqual([]);
+  await expect.poll(() => pendingMessages(at, 'RequestPreVote')).toEqual([]);
   // The response is now pending too, and the leader has not received anything.
-  await expect.poll(() => waiting(node, 'RequestPreVoteResponse')).toHaveLength(1);
-  expect(await waiting(await leader.id(), 'RequestPreVote')).toHaveLength(1);
+  await expect.poll(() => pendingMessages(node, 'RequestPreVoteResponse')).toHaveLength(1);
+  expect(await pendingMessages(await leader.id(), 'RequestPreVote')).toHaveLength(1);
   expect((await leader.status()).role).toBe('leader');
-  expect(await codeOfStep(host(tabs), { node: at, deliver: message })).toBe('nothing-waits');
+  expect(await codeOfStep(hostTab(tabs), { node: at, deliver: message })).toBe('nothing-waits');
 });
 
 test('step() runs until the next commit and pauses again, and no command is lost after resuming', async () => {
@@ -72,12 +72,12 @@ test('step() runs until the next commit and pauses again, and no command is lost
   await step({ until: 'commit' });
   await leader.page.waitForFunction((index) => window.quorate.status().commitIndex > index, commitIndex);
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().paused);
-  await host(tabs).page.evaluate(() => window.quorate.resume());
+  await hostTab(tabs).page.evaluate(() => window.quorate.resume());
   for (const command of commands) expect(await command).toMatchObject({ ok: true });
 });
 
 test('step() is rejected for guests, while the run is not paused, and for events that are not pending', async () => {
-  const [first, student] = [host(tabs), nth(tabs, 1)];
+  const [first, student] = [hostTab(tabs), nth(tabs, 1)];
   const node = await student.id();
   expect(await codeOfStep(student, { until: 'vote' })).toBe('not-host');
   expect(await codeOfStep(first, { until: 'lunch' })).toBe('bad-step');
@@ -88,13 +88,13 @@ test('step() is rejected for guests, while the run is not paused, and for events
 });
 
 test('clicking a pending timer in the cluster view fires it @full', async () => {
-  const { page } = host(tabs);
-  const [stands] = without(tabs, leader);
-  if (stands === undefined) throw new Error('Expected three tabs.');
+  const { page } = hostTab(tabs);
+  const [candidate] = tabsExcept(tabs, leader);
+  if (candidate === undefined) throw new Error('Expected three tabs.');
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await page.locator(`g[data-node='${await stands.id()}'] .fill`).click();
+  await page.locator(`g[data-node='${await candidate.id()}'] .fill`).click();
   await page.getByTitle('Let the election fire now').click();
-  await stands.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
+  await candidate.page.waitForFunction(() => window.quorate.status().role === 'pre-candidate');
   // No command has been submitted, so the run continues until it is paused by hand.
   const stopWhen = page.getByRole('combobox', { name: 'Stop when' });
   await stopWhen.selectOption('commit');

@@ -1,14 +1,14 @@
 import { expect, test } from '@playwright/test';
-import { soloClass } from './support/solo.js';
+import { useSimulatedRoom } from './support/solo.js';
 
-const open = soloClass();
+const open = useSimulatedRoom();
 
 test('the headline names the leader and crashed nodes, and the timeline can go back to each event @full', async ({
   page,
 }) => {
   await open(page, 'slow=10&commands=0');
-  const story = page.getByRole('region', { name: 'The story' });
-  const headline = story.getByRole('heading');
+  const narration = page.getByRole('region', { name: 'The story' });
+  const headline = narration.getByRole('heading');
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
   await page.getByRole('button', { name: /^Resume/ }).click();
@@ -25,11 +25,11 @@ test('the headline names the leader and crashed nodes, and the timeline can go b
     'true',
   );
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
-  await story.getByRole('button', { name: 'Back to now' }).click();
+  await narration.getByRole('button', { name: 'Back to now' }).click();
   await expect(headline).toHaveText(leads);
   await expect(page.locator('.disc.leader')).toHaveCount(1);
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
-  await story.getByRole('button', { name: 'Replay slowly' }).click();
+  await narration.getByRole('button', { name: 'Replay slowly' }).click();
   await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
   await expect(headline).toHaveText(leads);
 });
@@ -40,32 +40,32 @@ test('during a partition, each side shows whether it has a quorum, and the histo
   await open(page, 'slow=5&commands=0&tabs=9&voters=5');
   await page.getByText('Try something else').click();
   await page.getByRole('button', { name: 'Leave the leader in a minority' }).click();
-  const islands = page.locator('.island');
-  await expect(islands).toHaveCount(2);
-  await expect(islands.filter({ hasText: '2 of 5: can’t decide' })).toContainText('+ 1 client');
-  await expect(islands.filter({ hasText: '3 of 5: can decide' })).toContainText('+ 3 clients');
-  const say = (tab: number, value: string) =>
+  const partitions = page.locator('.island');
+  await expect(partitions).toHaveCount(2);
+  await expect(partitions.filter({ hasText: '2 of 5: can’t decide' })).toContainText('+ 1 client');
+  await expect(partitions.filter({ hasText: '3 of 5: can decide' })).toContainText('+ 3 clients');
+  const submitValue = (tab: number, value: string) =>
     page.evaluate(
       ([at, word]) => {
-        const { quorate } = window.solo.lesson.tab(at);
+        const { quorate } = window.solo.sim.tab(at);
         quorate.submit({ op: 'put', path: '/lunch', value: word }).catch(() => undefined);
       },
       [tab, value] as const,
     );
   // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
   const resume = page.getByRole('button', { name: /^Resume/ });
-  await say(0, 'pizza');
+  await submitValue(0, 'pizza');
   await resume.click();
   const branches = page.locator('.branches > li');
   await expect(branches.filter({ hasText: 'pizza' })).toContainText('waits at Ada');
-  await say(4, 'bulgogi');
+  await submitValue(4, 'bulgogi');
   await expect(async () => {
     if (await resume.isVisible()) await resume.click();
     await expect(branches.filter({ hasText: 'bulgogi' })).toContainText('decided', { timeout: 1_000 });
   }).toPass();
   await expect(branches).toHaveCount(2);
   await page.getByRole('button', { name: 'Repair all' }).click();
-  await expect(islands).toHaveCount(0);
+  await expect(partitions).toHaveCount(0);
   await expect(branches).toHaveCount(0);
 });
 
@@ -101,6 +101,6 @@ test("the projector view shows the headline without controls, and a key toggles 
 test('the projector view shows the speed and whether the run is paused', async ({ page }) => {
   await open(page, 'slow=20&watch=1');
   await expect(page.getByText('20× slower')).toBeVisible();
-  await page.evaluate(() => window.solo.lesson.host.quorate.pause());
+  await page.evaluate(() => window.solo.sim.host.quorate.pause());
   await expect(page.getByRole('status').filter({ hasText: 'paused' })).toBeVisible();
 });

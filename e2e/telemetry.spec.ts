@@ -1,6 +1,6 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { host, nth, openRoom, openTab, startRaft, type Tab, without } from './support/tabs.js';
+import { hostTab, nth, openRoom, openTab, startRaft, type Tab, tabsExcept } from './support/tabs.js';
 
 /**
  * Returns, for each node, the sequence numbers of the reports that this tab has received in the current run,
@@ -30,16 +30,16 @@ test('a late spectator receives all invariant reports in order, including those 
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
   for (let value = 0; value < 30; value++) await leader.submit({ op: 'put', path: '/a', value });
-  const gone = nth(without(tabs, host(tabs)), 0);
+  const gone = nth(tabsExcept(tabs, hostTab(tabs)), 0);
   const nodes = await Promise.all(tabs.map((tab) => tab.id()));
-  const told = await reportsAt(host(tabs), nodes);
+  const reportsAtHost = await reportsAt(hostTab(tabs), nodes);
   await gone.close();
 
-  const watcher = await openWatcher(context, server.url, host(tabs));
+  const watcher = await openWatcher(context, server.url, hostTab(tabs));
   await expect(async () => {
     const late = await reportsAt(watcher, nodes);
     late.forEach((numbers, i) => {
-      expect(numbers.length).toBeGreaterThanOrEqual(told[i]?.length ?? 0);
+      expect(numbers.length).toBeGreaterThanOrEqual(reportsAtHost[i]?.length ?? 0);
       expect(numbers).toEqual(numbers.map((_, place) => place + 1));
     });
   }).toPass();

@@ -1,11 +1,11 @@
 import { expect, type Page, test } from '@playwright/test';
-import { strategies } from '@quorate/shared/faults';
-import { liesEn } from '../client/src/strings/lies.en.js';
-import { liesKo } from '../client/src/strings/lies.ko.js';
-import { soloClass } from './support/solo.js';
-import { openNode } from './support/stage.js';
+import { byzantineStrategies } from '@quorate/shared/faults';
+import { byzantineEn } from '../client/src/strings/lies.en.js';
+import { byzantineKo } from '../client/src/strings/lies.ko.js';
+import { useSimulatedRoom } from './support/solo.js';
+import { openNodeInspector } from './support/stage.js';
 
-const open = soloClass();
+const open = useSimulatedRoom();
 // These tests take as long as all other single-page tests together.
 test.describe.configure({ mode: 'parallel' });
 
@@ -35,7 +35,7 @@ test("the gossip overlay shows its links, the selected node's passive view and a
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
   const legend = page.locator('.cluster .legend');
-  const inReserve = page
+  const passiveView = page
     .locator('dl > *')
     .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
     .getByRole('definition');
@@ -44,7 +44,7 @@ test("the gossip overlay shows its links, the selected node's passive view and a
     await expect(legend.getByText(`passive view of ${name}`)).toBeVisible();
     // Retry, because the passive view changes from time to time.
     await expect(async () => {
-      const known = (await inReserve.innerText()).split(', ');
+      const known = (await passiveView.innerText()).split(', ');
       expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
     }).toPass();
   }
@@ -55,7 +55,7 @@ test("the gossip overlay shows its links, the selected node's passive view and a
 
 test('a cut is listed with the number of affected messages and can be removed from the list', async ({ page }) => {
   await open(page, 'slow=5');
-  await openNode(page, 'Ada');
+  await openNodeInspector(page, 'Ada');
   await page.getByRole('button', { name: 'Cut off', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeVisible();
   await expect(page.getByText(/touched \d+ messages/)).toBeVisible();
@@ -89,7 +89,7 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
   await page.keyboard.press('t');
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', before ?? '');
 
-  const isLeft = (key: string, ctrlKey: boolean) =>
+  const isUnhandled = (key: string, ctrlKey: boolean) =>
     page.evaluate(
       (given) =>
         document.body.dispatchEvent(
@@ -97,9 +97,9 @@ test('keyboard shortcuts pause the run and change the selected node, the languag
         ),
       { key, ctrlKey },
     );
-  expect(await isLeft('l', true)).toBe(true);
+  expect(await isUnhandled('l', true)).toBe(true);
   // macOS reports this character for the same key when Korean input is active.
-  expect(await isLeft('ㅣ', false)).toBe(false);
+  expect(await isUnhandled('ㅣ', false)).toBe(false);
   await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
 });
 
@@ -118,7 +118,7 @@ test('Space pauses after a click, activates a button focused with Tab, and types
   await page.keyboard.press(' ');
   await expect(resume).toBeVisible();
   const crashed = () =>
-    page.evaluate(() => window.quorate.room().tabs.filter(({ lab }) => lab === 'crashed').length);
+    page.evaluate(() => window.quorate.room().tabs.filter(({ nodeState }) => nodeState === 'crashed').length);
   await expect.poll(crashed).toBe(1);
 
   const jun = page.getByRole('button', { name: /^Jun, / });
@@ -147,7 +147,7 @@ test('Space pauses after a click, activates a button focused with Tab, and types
 });
 
 /** Counts how often this tab's node has been paused. */
-function pauses(page: Page): Promise<number> {
+function countPauses(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { quorate } = window;
     const self = quorate.nodeId();
@@ -166,7 +166,7 @@ test('a held key triggers its shortcut only once, except for the arrow keys @ful
   await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
-  expect(await pauses(page)).toBe(1);
+  expect(await countPauses(page)).toBe(1);
   await hold('ArrowRight');
   await expect(page.getByRole('button', { name: /^Lea, / })).toHaveAttribute('aria-pressed', 'true');
   await page.getByTitle('Language, theme, keys').click();
@@ -193,7 +193,7 @@ test('shortcuts are disabled while a dialog is open, except for the one that clo
     'page',
   );
   await expect(page.locator('html')).toHaveAttribute('data-theme', theme ?? '');
-  expect(await pauses(page)).toBe(0);
+  expect(await countPauses(page)).toBe(0);
 });
 
 test('a guest sees why buttons are disabled and can crash their own node', async ({ page }) => {
@@ -213,7 +213,7 @@ test('the command box and the buttons do not move while messages are in flight @
   await open(page, 'slow=5');
   await page.keyboard.press('c');
   await page.locator('#command').blur();
-  await openNode(page, 'Ada');
+  await openNodeInspector(page, 'Ada');
   const box = page.getByRole('textbox', { name: /Command/ });
   const cutOff = page.getByRole('button', { name: 'Cut off', exact: true });
   const tops = () =>
@@ -262,7 +262,7 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'host=0&page=lobby&tabs=6#mine');
   await page.evaluate(async () => {
-    const { host, tabs } = window.solo.lesson;
+    const { host, tabs } = window.solo.sim;
     const others = tabs.flatMap(({ id }) => (id === window.quorate.nodeId() ? [] : [id]));
     await host.quorate.start({ protocol: 'raft', voters: others.slice(0, 3) });
   });
@@ -277,10 +277,10 @@ test("a non-voter's phone shows the voters, submits a value with one tap and sho
       [alone, window.quorate.nodeId() ?? ''].map((from) => ({ kind: 'cut', from, to: other }) as const),
     );
     const back = others.map((from) => ({ kind: 'cut', from, to: alone }) as const);
-    await window.solo.lesson.host.quorate.faults.set([...cuts, ...back]);
+    await window.solo.sim.host.quorate.faults.set([...cuts, ...back]);
   });
   await expect(page.getByText(/^You are on .*: 1 of 3\. Your words wait\.$/)).toBeVisible();
-  await page.evaluate(() => window.solo.lesson.host.quorate.stop());
+  await page.evaluate(() => window.solo.sim.host.quorate.stop());
   await expect(page.getByRole('heading', { name: 'Nothing runs now' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
@@ -297,9 +297,9 @@ test('a tab that loses the lock is shown which fencing token has expired @full',
 
 test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
-  const calm = page.getByRole('button', { name: 'Repair all' });
-  await expect(calm).toHaveAttribute('title', /Gone: Tomás, Lea/);
-  await openNode(page, 'Ada');
+  const clearFaultsButton = page.getByRole('button', { name: 'Repair all' });
+  await expect(clearFaultsButton).toHaveAttribute('title', /Gone: Tomás, Lea/);
+  await openNodeInspector(page, 'Ada');
   await expect(page.getByRole('complementary').getByText(/Gone: Tomás, Lea/)).toBeVisible();
 });
 
@@ -315,12 +315,12 @@ test("guests see that the host is gone, and a guest with the host's name sees wh
   page,
 }) => {
   await open(page, 'page=lobby&host=0');
-  await page.evaluate(() => window.solo.lesson.host.close());
+  await page.evaluate(() => window.solo.sim.host.close());
   await expect(page.getByText('Ada, the host, is gone.')).toBeVisible({ timeout: 30_000 });
-  await page.evaluate(() => window.solo.lesson.host.open());
+  await page.evaluate(() => window.solo.sim.host.open());
   await expect(page.getByText('Ada, the host, is gone.')).toHaveCount(0);
   await page.evaluate(async () => {
-    const { host } = window.solo.lesson;
+    const { host } = window.solo.sim;
     await host.quorate.members.rename(
       host.id,
       window.solo.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
@@ -333,7 +333,7 @@ test("guests see that the host is gone, and a guest with the host's name sees wh
 
 test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
   await open(page, 'slow=5');
-  await openNode(page, 'Ada');
+  await openNodeInspector(page, 'Ada');
   const slow = page.getByRole('button', { name: 'Slow 120 ms' });
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'true');
@@ -356,17 +356,17 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
     await window.quorate.start({ protocol: 'pbft' });
     await window.quorate.pause();
   });
-  for (const strategy of strategies) {
+  for (const strategy of byzantineStrategies) {
     await page.evaluate(async (how) => {
       const { quorate } = window;
-      const lie = async (liar: string): Promise<void> => {
-        await quorate.lies.remove(liar);
-        await quorate.lies.add(liar, how);
-        await quorate.reveal(liar);
+      const makeByzantine = async (byzantineNode: string): Promise<void> => {
+        await quorate.byzantine.remove(byzantineNode);
+        await quorate.byzantine.add(byzantineNode, how);
+        await quorate.reveal(byzantineNode);
       };
-      await Promise.all(quorate.status().voters.map(lie));
+      await Promise.all(quorate.status().voters.map(makeByzantine));
     }, strategy);
-    for (const names of [liesEn.strategies, liesKo.strategies]) {
+    for (const names of [byzantineEn.strategies, byzantineKo.strategies]) {
       // The label may wrap onto several lines.
       const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
       await expect(page.locator('.ring .lying .label').filter({ hasText: words })).toHaveCount(4);

@@ -1,19 +1,19 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { openPanel } from './support/stage.js';
-import { host, nth, openRoom, startRun, without } from './support/tabs.js';
+import { hostTab, nth, openRoom, startRun, tabsExcept } from './support/tabs.js';
 
 /** Timeouts long enough that a slow machine is not mistaken for a failed leader. */
-const patient = { tickMs: 100, syncLimit: 20, initLimit: 100 };
+const longTimeouts = { tickMs: 100, syncLimit: 20, initLimit: 100 };
 
 test("an equivocating ZAB leader violates agreement, and the followers' claims reveal the equivocation @full", async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
-  const leader = await startRun(tabs, 'zab', patient);
-  const others = without(tabs, leader);
-  await host(tabs).page.evaluate(
+  const leader = await startRun(tabs, 'zab', longTimeouts);
+  const others = tabsExcept(tabs, leader);
+  await hostTab(tabs).page.evaluate(
     (node) => window.quorate.faults.set([{ kind: 'byzantine', node, strategy: 'equivocating' }]),
     await leader.id(),
   );

@@ -15,7 +15,7 @@ import { Worker } from 'node:worker_threads';
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
 /** Maximum number of rooms simulated ahead of the next one to be reported. */
-const aheadMax = 64;
+const maxLookahead = 64;
 
 /** Simulates rooms on several threads and yields their reports in seed order. */
 export class RoomWorkers {
@@ -58,11 +58,11 @@ export class RoomWorkers {
       return report;
     };
     let next = 0;
-    for (let told = 0; told < seeds; told += 1) {
+    for (let yielded = 0; yielded < seeds; yielded += 1) {
       // Some rooms take a hundred times as long as others, so keep the other threads busy with later seeds.
-      for (; next < Math.min(seeds, told + aheadMax); next += 1) reports.set(next, play(next));
-      const report = /** @type {Promise<Report>} */ (reports.get(told));
-      reports.delete(told);
+      for (; next < Math.min(seeds, yielded + maxLookahead); next += 1) reports.set(next, play(next));
+      const report = /** @type {Promise<Report>} */ (reports.get(yielded));
+      reports.delete(yielded);
       yield await report;
     }
   }

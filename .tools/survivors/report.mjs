@@ -11,7 +11,7 @@
 
 const killed = ['Killed', 'Timeout', 'RuntimeError'];
 const alive = ['Survived', 'NoCoverage'];
-const lengthMax = 100;
+const maxLength = 100;
 
 /**
  * Formats the share of killed mutants, with one line per file and a total.
@@ -71,5 +71,5 @@ function textAt(source, { start, end }) {
 /** @param {string} text */
 function shorten(text) {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line;
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1)}…` : line;
 }

@@ -43,7 +43,7 @@ const slowMs = 400;
 /** File in the copied sources that lists the slow tests for the other runner processes. */
 const slowTestsFile = 'slow-tests.json';
 /** Maximum number of runs of each fast-check property. */
-const triesMax = 20;
+const maxPropertyRuns = 20;
 
 /**
  * Like fast-check's `assert`, but with fewer runs and without shrinking, because the counterexample is never
@@ -52,7 +52,7 @@ const triesMax = 20;
  * @param {fastCheck.Parameters<unknown>} [given]
  */
 function assertProperty(property, given) {
-  const numRuns = Math.min(given?.numRuns ?? triesMax, triesMax);
+  const numRuns = Math.min(given?.numRuns ?? maxPropertyRuns, maxPropertyRuns);
   return fastCheck.assert(property, { ...given, numRuns, endOnFailure: true });
 }
 const properties = { ...fastCheck, default: { ...fastCheck.default, assert: assertProperty } };

@@ -1,79 +1,79 @@
 import {
-  beginning,
-  nodeRunIn,
-  nodeSearch,
-  parseAloneAddress,
-  removedFeatureIn,
-  shownIn,
+  initialPlaygroundState,
+  parseQuizRoute,
+  formatQuizQuery,
+  parsePlaygroundRoute,
+  detectRemovedFeature,
+  parsePlaygroundHash,
 } from './live/alone-address.js';
-import { ExerciseApp } from './live/exercise-app.js';
-import { FreePlay } from './live/free-play.js';
-import { otherMaker, signed } from './live/made-by.js';
-import { showingTheWay } from './live/on-the-way.js';
-import { classWith } from './live/solo-app.js';
+import { ChallengeApp } from './live/exercise-app.js';
+import { Playground } from './live/free-play.js';
+import { foreignVersionIn, withVersionParam } from './live/made-by.js';
+import { createReplayProgressBar } from './live/on-the-way.js';
+import { createNamedRoom } from './live/solo-app.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
-import { type App, mount, mountNode, mountRecorded, type NodeRun, onDropped } from './views/index.js';
+import { type App, mountApp, mountQuiz, mountRecordingViewer, type QuizState, onFileDropped } from './views/index.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It runs the playground, challenges
  * and quizzes, and displays recorded runs.
  */
 
-const place = document.getElementById('app');
-if (place === null) throw new Error('the page has no #app element');
-place.replaceChildren();
+const root = document.getElementById('app');
+if (root === null) throw new Error('the page has no #app element');
+root.replaceChildren();
 const params = new URLSearchParams(location.search);
 
-async function playAlone(element: Element): Promise<void> {
-  openDropped(element);
-  let takeAway = (): void => element.replaceChildren();
+async function startChallengeOrPlayground(element: Element): Promise<void> {
+  handleDroppedFiles(element);
+  let unmount = (): void => element.replaceChildren();
   const show = (app: App): void => {
-    takeAway();
-    takeAway = mount(app, element);
+    unmount();
+    unmount = mountApp(app, element);
     Object.assign(window, { quorate: app.quorate });
   };
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
-  const removed = removedFeatureIn(location.hash);
+  const removed = detectRemovedFeature(location.hash);
   if (removed !== null) {
     await restoreLanguage();
     element.before(notice(runStrings.peek().branches.removed[removed]));
   }
-  const address = parseAloneAddress(location.search);
+  const address = parsePlaygroundRoute(location.search);
   if (!('tabs' in address)) {
-    const app = new ExerciseApp(address);
+    const app = new ChallengeApp(address);
     show(app);
     return app.enter();
   }
-  return playFreely(address.tabs, show);
+  return startPlayground(address.tabs, show);
 }
 
-async function playFreely(tabs: number, show: (app: App) => void): Promise<void> {
-  const shown = shownIn(location.hash);
+async function startPlayground(tabs: number, show: (app: App) => void): Promise<void> {
+  const shown = parsePlaygroundHash(location.hash);
   await restoreLanguage();
   if (shown === null) {
-    place?.before(notice(runStrings.peek().branches.damaged));
+    root?.before(notice(runStrings.peek().branches.damaged));
     // Reset the fragment, because the screen that it names would be empty.
     history.replaceState(null, '', '#');
   }
   // Show a notice first, because replaying a large room or a long run takes a while.
   const textContent = strings.peek().front.working;
-  place?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
+  root?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
-  const begin = () => classWith('Kim', 0, tabs, true);
-  await new FreePlay(tabs, begin, show, showingTheWay(document.body)).enter(
-    shown ?? beginning,
+  const createRoom = () => createNamedRoom('Kim', 0, tabs, true);
+  await new Playground(tabs, createRoom, show, createReplayProgressBar(document.body)).enter(
+    shown ?? initialPlaygroundState,
     history.state,
   );
 }
 
 /** Mounts the quiz. The simulator is loaded lazily while the learner reads the introduction. */
-function beNode(first: NodeRun, element: Element): void {
-  mountNode(
+function startQuiz(first: QuizState, element: Element): void {
+  mountQuiz(
     {
       first,
-      play: async ({ protocol, seed }) => (await import('./be-node/index.js')).playStops(protocol, seed),
-      showAddress: (run) => history.replaceState(null, '', signed(nodeSearch(run))),
+      play: async ({ protocol, seed }) => (await import('./be-node/index.js')).generateQuiz(protocol, seed),
+      updateUrl: (run) => history.replaceState(null, '', withVersionParam(formatQuizQuery(run))),
     },
     element,
   );
@@ -81,7 +81,7 @@ function beNode(first: NodeRun, element: Element): void {
 
 async function showRecorded(element: Element): Promise<void> {
   const runs = await recordedRuns();
-  mountRecorded(runs, element);
+  mountRecordingViewer(runs, element);
   await runs.enter(params);
 }
 
@@ -89,17 +89,17 @@ async function showRecorded(element: Element): Promise<void> {
  * Loads the recording viewer lazily, because it includes the simulator, which the playground does not need.
  */
 async function recordedRuns() {
-  const { OpenedRuns } = await import('./live/recorded-runs.js');
-  return new OpenedRuns();
+  const { LocalRecordingLoader } = await import('./live/recorded-runs.js');
+  return new LocalRecordingLoader();
 }
 
 /** Creates an alert to display above the page. */
 function notice(text = ''): HTMLElement {
-  const said = document.createElement('p');
-  said.className = 'trouble notice';
-  said.role = 'alert';
-  said.textContent = text;
-  return said;
+  const alert = document.createElement('p');
+  alert.className = 'trouble notice';
+  alert.role = 'alert';
+  alert.textContent = text;
+  return alert;
 }
 
 function showFailure(error: unknown): void {
@@ -111,31 +111,31 @@ function showFailure(error: unknown): void {
  * Opens a recording that is dropped on the page. If the file is unreadable, it shows an error and leaves the
  * playground running.
  */
-function openDropped(element: Element): void {
-  const said = notice();
+function handleDroppedFiles(element: Element): void {
+  const alert = notice();
   const open = async (file: File): Promise<void> => {
-    said.remove();
+    alert.remove();
     const runs = await recordedRuns();
     if (await runs.open(file)) return location.reload();
-    said.textContent = runs.trouble.peek();
-    element.before(said);
+    alert.textContent = runs.error.peek();
+    element.before(alert);
   };
-  onDropped((file) => {
+  onFileDropped((file) => {
     open(file).catch(showFailure);
   });
 }
 
-const nodeRun = nodeRunIn(location.search);
+const nodeRun = parseQuizRoute(location.search);
 const isRecorded = nodeRun === null && ['seed', 'scenario', 'recorded'].some((name) => params.has(name));
 
 async function show(element: Element): Promise<void> {
-  const other = isRecorded ? null : otherMaker(location.search);
+  const other = isRecorded ? null : foreignVersionIn(location.search);
   if (other !== null) {
     await restoreLanguage();
     element.before(notice(runStrings.peek().branches.otherVersion(other)));
   }
-  if (nodeRun !== null) return beNode(nodeRun, element);
-  return isRecorded ? showRecorded(element) : playAlone(element);
+  if (nodeRun !== null) return startQuiz(nodeRun, element);
+  return isRecorded ? showRecorded(element) : startChallengeOrPlayground(element);
 }
 
-show(place).catch(showFailure);
+show(root).catch(showFailure);

@@ -1,7 +1,7 @@
-import { SoloApp } from './live/solo-app.js';
-import { cases } from './live/solo-cases.js';
-import { classCode, type VirtualClass } from './solo/virtual-class.js';
-import { mount } from './views/index.js';
+import { SimulatedApp } from './live/solo-app.js';
+import { uiFixtures } from './live/solo-cases.js';
+import { simulatedRoomCode, type SimulatedRoom } from './solo/virtual-class.js';
+import { mountApp } from './views/index.js';
 
 /*
  * Entry point of solo.html, which shows the UI over a simulated room for development. URL parameters:
@@ -18,43 +18,43 @@ import { mount } from './views/index.js';
 const query = new URLSearchParams(location.search);
 const number = (name: string, otherwise: number): number => Number(query.get(name) ?? otherwise);
 const tabs = number('tabs', 5);
-const votersMax = 9;
+const maxVoters = 9;
 
-const app = new SoloApp(tabs, number('seat', 2));
+const app = new SimulatedApp(tabs, number('seat', 2));
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');
-mount(app, place);
-Object.assign(window, { quorate: app.quorate, solo: app, soloCases: Object.keys(cases) });
+mountApp(app, place);
+Object.assign(window, { quorate: app.quorate, solo: app, soloCases: Object.keys(uiFixtures) });
 
 async function enter(): Promise<void> {
   const page = query.get('page');
   if (page === 'front') return;
   if (page === 'error') return app.join('amber-fox-17', 'Ada');
-  if (query.get('watch') === '1') await app.watch(classCode);
-  else if (query.get('host') === '0') await app.join(classCode, '민지 Minji');
+  if (query.get('watch') === '1') await app.watch(simulatedRoomCode);
+  else if (query.get('host') === '0') await app.join(simulatedRoomCode, '민지 Minji');
   else await app.host('Ada');
   if (page === 'lobby') return;
-  const play = cases[query.get('case') ?? ''];
+  const play = uiFixtures[query.get('case') ?? ''];
   if (play !== undefined) {
-    await (query.get('late') === '1' ? app.comeAfter(play) : play(app.lesson));
-    const { host } = app.lesson;
-    if (host.quorate.status().protocol !== null) await app.lesson.answer(host.quorate.pause());
+    await (query.get('late') === '1' ? app.rejoinAfter(play) : play(app.sim));
+    const { host } = app.sim;
+    if (host.quorate.status().protocol !== null) await app.sim.waitFor(host.quorate.pause());
     document.body.dataset['case'] = 'played';
-  } else if (query.get('protocol') === 'gossip') await gossip(app.lesson);
-  else await raft(app.lesson);
+  } else if (query.get('protocol') === 'gossip') await gossip(app.sim);
+  else await raft(app.sim);
 }
 
 /** Starts a Raft run whose log spans several terms and whose leader is the host. */
-async function raft(lesson: VirtualClass): Promise<void> {
-  const { host } = lesson;
-  const voters = lesson.tabs.slice(0, number('voters', Math.min(votersMax, tabs)));
+async function raft(sim: SimulatedRoom): Promise<void> {
+  const { host } = sim;
+  const voters = sim.tabs.slice(0, number('voters', Math.min(maxVoters, tabs)));
   const put = (value: number) => host.quorate.submit({ op: 'put', path: '/class/count', value });
-  await lesson.answer(host.quorate.start({ protocol: 'raft', voters: voters.map(({ id }) => id) }));
-  for (const leader of [lesson.tab(1), host]) {
-    await lesson.answer(Promise.all(Array.from({ length: 12 }, (_, value) => put(value))));
-    await lesson.answer(host.quorate.transferLeadership(leader.id));
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: voters.map(({ id }) => id) }));
+  for (const leader of [sim.tab(1), host]) {
+    await sim.waitFor(Promise.all(Array.from({ length: 12 }, (_, value) => put(value))));
+    await sim.waitFor(host.quorate.transferLeadership(leader.id));
   }
-  await lesson.answer(host.quorate.pace.set(1 / number('slow', 40)));
+  await sim.waitFor(host.quorate.pace.set(1 / number('slow', 40)));
   const closed = number('closed', 0);
   for (const tab of closed === 0 ? [] : voters.slice(-closed)) tab.close();
   const commands = number('commands', 0.25);
@@ -66,12 +66,12 @@ async function raft(lesson: VirtualClass): Promise<void> {
 }
 
 /** Starts a gossip overlay and broadcasts one message from the host. */
-async function gossip(lesson: VirtualClass): Promise<void> {
-  const { quorate } = lesson.host;
-  await lesson.answer(quorate.start({ protocol: 'gossip', voters: lesson.tabs.map(({ id }) => id) }));
-  lesson.advance(10_000);
-  await lesson.answer(quorate.broadcast('good morning'));
-  lesson.advance(1_000);
+async function gossip(sim: SimulatedRoom): Promise<void> {
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol: 'gossip', voters: sim.tabs.map(({ id }) => id) }));
+  sim.advance(10_000);
+  await sim.waitFor(quorate.broadcast('good morning'));
+  sim.advance(1_000);
 }
 
 enter().catch((error: unknown) => console.warn(error));

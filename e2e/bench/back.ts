@@ -1,9 +1,9 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { openSolo, serveSolo } from '../support/solo.js';
+import { openSimulatedRoom, serveSimulatedRoom } from '../support/solo.js';
 import { createProfile, describeMachine } from './browser.js';
-import { type Summary, summarise } from './statistics.js';
+import { type SampleSummary, summarise } from './statistics.js';
 
 const usage = `npm run bench -- back [--json]
 
@@ -12,26 +12,26 @@ Then seeks to earlier times and measures how long the cluster view takes to show
 that the same view takes to redraw in the other theme.`;
 
 const minutes = 10;
-const moments = 40;
+const sampleCount = 40;
 
 /** Simulates ten minutes of a run as fast as possible and returns the number of trace events. */
-async function teach(page: Page): Promise<number> {
+async function runWorkload(page: Page): Promise<number> {
   return page.evaluate(async (seconds) => {
-    const { lesson } = window.solo;
-    const { quorate } = lesson.host;
-    const over = (call: Promise<unknown>): void => void call.catch(() => undefined);
+    const { sim } = window.solo;
+    const { quorate } = sim.host;
+    const ignoreErrors = (call: Promise<unknown>): void => void call.catch(() => undefined);
     for (let second = 0; second < seconds; second++) {
-      lesson.advance(1_000);
-      if (second % 5 === 0) over(lesson.tab(1 + (second % 7)).quorate.broadcast(`word ${second}`));
+      sim.advance(1_000);
+      if (second % 5 === 0) ignoreErrors(sim.tab(1 + (second % 7)).quorate.broadcast(`word ${second}`));
       const { leader } = quorate.status();
-      if (second % 100 === 50 && leader !== null) over(quorate.crash(leader));
-      if (second % 100 === 80) over(quorate.calm().then(() => quorate.pace.set(1 / 20)));
+      if (second % 100 === 50 && leader !== null) ignoreErrors(quorate.crash(leader));
+      if (second % 100 === 80) ignoreErrors(quorate.clearFaults().then(() => quorate.pace.set(1 / 20)));
       // Yield, so that the cluster view can process the new events between frames.
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
-    over(quorate.pause());
-    lesson.advance(1_000);
-    return quorate.status().traced;
+    ignoreErrors(quorate.pause());
+    sim.advance(1_000);
+    return quorate.status().traceCursor;
   }, minutes * 60);
 }
 
@@ -39,16 +39,16 @@ async function teach(page: Page): Promise<number> {
  * Seeks on the timeline or toggles the theme `times` times. Returns the milliseconds from each input to the
  * end of the next frame.
  */
-async function timed(page: Page, what: 'moment' | 'theme', times: number): Promise<readonly number[]> {
+async function measureLatencies(page: Page, what: 'moment' | 'theme', times: number): Promise<readonly number[]> {
   return page.evaluate(
     async ([pressed, count]) => {
       const slider = document.querySelector<HTMLInputElement>('.moments input');
       if (slider === null) throw new Error('The timeline slider was not found.');
-      const drawn = (): Promise<void> =>
+      const waitForRender = (): Promise<void> =>
         new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
       const taken: number[] = [];
       for (let i = 0; i < count; i++) {
-        const begunMs = performance.now();
+        const startMs = performance.now();
         if (pressed === 'theme') dispatchEvent(new KeyboardEvent('keydown', { key: 't' }));
         else {
           // Spread the positions, so that consecutive seeks do not use the same checkpoint.
@@ -56,8 +56,8 @@ async function timed(page: Page, what: 'moment' | 'theme', times: number): Promi
             Number(slider.min) + (Number(slider.max) - Number(slider.min)) * ((i * 0.377) % 1);
           slider.dispatchEvent(new Event('input', { bubbles: true }));
         }
-        await drawn();
-        taken.push(performance.now() - begunMs);
+        await waitForRender();
+        taken.push(performance.now() - startMs);
         await new Promise((resolve) => setTimeout(resolve, 100));
       }
       return taken;
@@ -66,7 +66,7 @@ async function timed(page: Page, what: 'moment' | 'theme', times: number): Promi
   );
 }
 
-function line(name: string, { p50, max }: Summary): string {
+function line(name: string, { p50, max }: SampleSummary): string {
   return `${name.padEnd(30)} ${p50.toFixed(0).padStart(5)} ${max.toFixed(0).padStart(5)}`;
 }
 
@@ -79,16 +79,16 @@ async function main(args: readonly string[]): Promise<void> {
     },
   });
   if (values.help) return void process.stdout.write(`${usage}\n`);
-  const server = await serveSolo();
+  const server = await serveSimulatedRoom();
   const profile = await createProfile();
   try {
     const context = await profile.context();
     const machine = await describeMachine(context);
     const page = await context.newPage();
-    await openSolo(server, page, 'tabs=9&voters=5&slow=20&commands=0');
-    const events = await teach(page);
-    const back = summarise(await timed(page, 'moment', moments));
-    const reference = summarise(await timed(page, 'theme', moments));
+    await openSimulatedRoom(server, page, 'tabs=9&voters=5&slow=20&commands=0');
+    const events = await runWorkload(page);
+    const back = summarise(await measureLatencies(page, 'moment', sampleCount));
+    const reference = summarise(await measureLatencies(page, 'theme', sampleCount));
     const { date, browser, cores, loadBefore } = machine;
     const text = [
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}; ${events} events`,

@@ -3,9 +3,9 @@ import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { createProfile, describeMachine } from './browser.js';
-import { type Summary, summarise } from './statistics.js';
+import { type SampleSummary, summarise } from './statistics.js';
 
 const usage = `npm run bench -- branches [--minutes N] [--slow N] [--json]
 
@@ -16,24 +16,24 @@ baseline is a reload, which replays the whole run.
   --minutes  duration of the run (default: 10)
   --slow     slowdown relative to real time (default: 20)`;
 
-const file = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
-const moments = 20;
+const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;
+const sampleCount = 20;
 /** Pause between actions. A user would not act any faster. */
-const lookMs = 5_000;
+const thinkTimeMs = 5_000;
 
-async function teach(page: Page, minutes: number, slow: number): Promise<void> {
+async function runWorkload(page: Page, minutes: number, slow: number): Promise<void> {
   await page.evaluate(
     async ([seconds, pace]) => {
       const { quorate } = window;
       // Calls fail while the node is crashed.
-      const over = (call: Promise<unknown>): void => void call.catch(() => undefined);
+      const ignoreErrors = (call: Promise<unknown>): void => void call.catch(() => undefined);
       await quorate.start({ protocol: 'raft' });
       await quorate.pace.set(pace);
       for (let second = 0; second < seconds; second += 5) {
         const { leader } = quorate.status();
-        if (second % 100 === 50 && leader !== null) over(quorate.crash(leader));
-        else if (second % 100 === 80) over(quorate.calm().then(() => quorate.pace.set(pace)));
-        else over(quorate.submit({ op: 'put', path: '/word', value: second }));
+        if (second % 100 === 50 && leader !== null) ignoreErrors(quorate.crash(leader));
+        else if (second % 100 === 80) ignoreErrors(quorate.clearFaults().then(() => quorate.pace.set(pace)));
+        else ignoreErrors(quorate.submit({ op: 'put', path: '/word', value: second }));
         await new Promise((resolve) => setTimeout(resolve, 5_000));
       }
       await quorate.pause();
@@ -51,16 +51,16 @@ function branchAt(
   share: number,
 ): Promise<{ readonly backMs: number; readonly branchMs: number }> {
   return page.evaluate(async (of) => {
-    const drawn = (): Promise<void> =>
+    const waitForRender = (): Promise<void> =>
       new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0)));
     const button = (name: string): HTMLButtonElement | undefined =>
       [...document.querySelectorAll('button')].find(({ textContent }) => textContent === name);
     const timed = async (press: () => void, isShown: () => boolean): Promise<number> => {
-      const begunMs = performance.now();
+      const startMs = performance.now();
       press();
-      do await drawn();
+      do await waitForRender();
       while (!isShown());
-      return performance.now() - begunMs;
+      return performance.now() - startMs;
     };
     const slider = document.querySelector<HTMLInputElement>('.moments input');
     if (slider === null) throw new Error('The timeline slider was not found.');
@@ -86,7 +86,7 @@ async function reload(page: Page): Promise<number> {
   return page.evaluate(() => performance.now());
 }
 
-function line(name: string, { p50, max }: Summary): string {
+function line(name: string, { p50, max }: SampleSummary): string {
   return `${name.padEnd(20)} ${p50.toFixed(0).padStart(6)} ${max.toFixed(0).padStart(6)}`;
 }
 
@@ -110,16 +110,16 @@ async function main(args: readonly string[]): Promise<void> {
     const page = await context.newPage();
     await page.goto(`${file}?free=5`);
     await page.waitForFunction(() => window.quorate !== undefined);
-    await teach(page, minutes, slow);
+    await runWorkload(page, minutes, slow);
     const taken = [];
-    for (let i = 0; i < moments; i++) {
-      await page.waitForTimeout(lookMs);
+    for (let i = 0; i < sampleCount; i++) {
+      await page.waitForTimeout(thinkTimeMs);
       // Spread the positions, alternating between early and late ones.
       taken.push(await branchAt(page, (0.97 + i * 0.377) % 1));
-      await page.waitForTimeout(lookMs);
+      await page.waitForTimeout(thinkTimeMs);
       await page.getByRole('button', { name: 'First way' }).click();
     }
-    await page.waitForTimeout(lookMs);
+    await page.waitForTimeout(thinkTimeMs);
     const session = await context.newCDPSession(page);
     await session.send('HeapProfiler.collectGarbage');
     const heap = await session.send('Runtime.getHeapUsage');

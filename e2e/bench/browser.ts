@@ -2,12 +2,12 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import type { BrowserContext, LaunchOptions } from '@playwright/test';
-import { plainHostArg } from '../support/harness.js';
-import { Profile } from '../support/profile.js';
-import { root } from '../support/root.js';
+import { insecureHostnameArg } from '../support/harness.js';
+import { BrowserProfile } from '../support/profile.js';
+import { repositoryRoot } from '../support/root.js';
 
 /**
- * The same Chromium arguments as in the tests. `plainHostArg` resolves the plain HTTP hostname to loopback.
+ * The same Chromium arguments as in the tests. `insecureHostnameArg` resolves the plain HTTP hostname to loopback.
  */
 const args = [
   '--disable-background-networking',
@@ -18,15 +18,15 @@ const args = [
   '--disable-gpu',
   // Give each tab its own process, so that a crash does not take other tabs of the same site with it.
   '--renderer-process-limit=64',
-  plainHostArg,
+  insecureHostnameArg,
 ];
 
 /**
  * Creates a browser profile on the same disk as the checkout. Playwright's own contexts are private windows,
  * which keep storage in memory in another process, and the temporary directory may be in memory too.
  */
-export function createProfile(): Promise<Profile> {
-  return Profile.create({ headless: true, ...browserOptions() }, path.join(root, 'e2e', 'dist'));
+export function createProfile(): Promise<BrowserProfile> {
+  return BrowserProfile.create({ headless: true, ...browserOptions() }, path.join(repositoryRoot, 'e2e', 'dist'));
 }
 
 /**
@@ -42,7 +42,7 @@ export function browserOptions(): Pick<LaunchOptions, 'args' | 'executablePath'>
   };
 }
 
-export type Machine = {
+export type MachineInfo = {
   readonly browser: string;
   readonly cpu: string;
   readonly cores: number;
@@ -56,7 +56,7 @@ export type Machine = {
   readonly date: string;
 };
 
-export async function describeMachine(context: BrowserContext): Promise<Machine> {
+export async function describeMachine(context: BrowserContext): Promise<MachineInfo> {
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
   const { product } = await session.send('Browser.getVersion');

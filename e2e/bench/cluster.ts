@@ -1,6 +1,6 @@
 import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../client/src/api/types.js';
-import { leaderOf, meshed, openTab, type Tab } from '../support/tabs.js';
+import { waitForLeader, waitForFullMesh, openTab, type Tab } from '../support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea', 'noor', 'sofia', 'amir', 'yuki'];
 
@@ -23,7 +23,7 @@ export class Cluster {
   static async open(context: BrowserContext, origin: string, size: number): Promise<Cluster> {
     // A tab that is reopened after a kill may have to wait until the others have closed its old links.
     context.setDefaultTimeout(linksTimeoutMs);
-    const beganMs = performance.now();
+    const startMs = performance.now();
     const [hostName, ...others] = names.slice(0, size);
     const host = await openTab(context, `${origin}/?host=1&name=${hostName}`);
     const code = await host.code();
@@ -31,8 +31,8 @@ export class Cluster {
       others.map((name) => openTab(context, `${origin}/?room=${code}&name=${name}`)),
     );
     const tabs = [host, ...joined];
-    await meshed(tabs);
-    return new Cluster(context, tabs, performance.now() - beganMs);
+    await waitForFullMesh(tabs);
+    return new Cluster(context, tabs, performance.now() - startMs);
   }
 
   get tabs(): readonly Tab[] {
@@ -52,7 +52,7 @@ export class Cluster {
   }
 
   leader(): Promise<Tab> {
-    return leaderOf(this.#tabs);
+    return waitForLeader(this.#tabs);
   }
 
   /** Returns a tab that is not the leader. */
@@ -69,7 +69,7 @@ export class Cluster {
     const others = this.#tabs.filter((tab) => tab !== dead);
     const back = await openTab(this.context, address);
     this.#tabs = [...others, back];
-    await meshed(this.#tabs);
+    await waitForFullMesh(this.#tabs);
     const index = Math.max(...(await Promise.all(others.map((tab) => tab.status()))).map(appliedIndex));
     await back.page.waitForFunction((least) => window.quorate.status().appliedIndex >= least, index);
     return back;

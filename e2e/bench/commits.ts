@@ -17,20 +17,20 @@ export type Latency = { readonly tookMs: readonly number[]; readonly elections: 
  * applied.
  */
 export async function measureLatency(tab: Tab, { warmUp, commits }: BenchSize): Promise<Latency> {
-  await putOneByOne(tab, warmUp);
-  const { reign } = await tab.status();
-  const tookMs = await putOneByOne(tab, commits);
-  return { tookMs, elections: (await tab.status()).reign - reign };
+  await putSequentially(tab, warmUp);
+  const { epoch } = await tab.status();
+  const tookMs = await putSequentially(tab, commits);
+  return { tookMs, elections: (await tab.status()).epoch - epoch };
 }
 
-function putOneByOne(tab: Tab, count: number): Promise<number[]> {
+function putSequentially(tab: Tab, count: number): Promise<number[]> {
   return tab.page.evaluate(
     async ([puts, value]) => {
       const tookMs: number[] = [];
       for (let i = 0; i < puts; i += 1) {
-        const beganMs = performance.now();
+        const startMs = performance.now();
         await window.quorate.submit({ op: 'put', path: `/bench/latency/${i % 16}`, value });
-        tookMs.push(performance.now() - beganMs);
+        tookMs.push(performance.now() - startMs);
       }
       return tookMs;
     },
@@ -40,7 +40,7 @@ function putOneByOne(tab: Tab, count: number): Promise<number[]> {
 
 /** Puts the cluster under load until the browser has JIT-compiled the hot paths. */
 export async function warmUp(tab: Tab, { warmUpMs }: BenchSize): Promise<void> {
-  await putManyAtOnce(tab, warmUpMs);
+  await putConcurrently(tab, warmUpMs);
 }
 
 /** Commits per second: the median, and the result of each repetition. */
@@ -48,19 +48,19 @@ export type Throughput = { readonly perSecond: number; readonly repeats: readonl
 
 /** Measures throughput by keeping 256 puts of 64 bytes in flight from this tab. */
 export async function measureThroughput(tab: Tab, size: BenchSize): Promise<Throughput> {
-  await putManyAtOnce(tab, size.throughputMs / 4);
+  await putConcurrently(tab, size.throughputMs / 4);
   const repeats: number[] = [];
   for (let i = 0; i < size.throughputRepeats; i += 1)
-    repeats.push(await putManyAtOnce(tab, size.throughputMs));
+    repeats.push(await putConcurrently(tab, size.throughputMs));
   return { perSecond: median(repeats), repeats };
 }
 
-function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
+function putConcurrently(tab: Tab, forMs: number): Promise<number> {
   return tab.page.evaluate(
     async ([lanes, lastsMs, value]) => {
       let committed = 0;
-      const beganMs = performance.now();
-      const untilMs = beganMs + lastsMs;
+      const startMs = performance.now();
+      const untilMs = startMs + lastsMs;
       const lane = async (i: number): Promise<void> => {
         while (performance.now() < untilMs) {
           await window.quorate.submit({ op: 'put', path: `/bench/load/${i}`, value });
@@ -68,7 +68,7 @@ function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
         }
       };
       await Promise.all(Array.from({ length: lanes }, (_, i) => lane(i)));
-      return committed / ((performance.now() - beganMs) / 1_000);
+      return committed / ((performance.now() - startMs) / 1_000);
     },
     [inFlight, forMs, 'v'.repeat(valueBytes)] as const,
   );
@@ -78,14 +78,14 @@ function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
  * Submits `perSecond` puts of 64 bytes per second for `forMs`, and waits until all are committed. The page
  * must be visible.
  */
-export async function putEvenly(page: Page, perSecond: number, forMs: number): Promise<void> {
+export async function putAtFixedRate(page: Page, perSecond: number, forMs: number): Promise<void> {
   await page.evaluate(
     async (rate, lastsMs, value) => {
       const answers: Promise<unknown>[] = [];
-      const beganMs = performance.now();
+      const startMs = performance.now();
       await new Promise<void>((resolve) => {
         const timer = setInterval(() => {
-          const passedMs = Math.min(performance.now() - beganMs, lastsMs);
+          const passedMs = Math.min(performance.now() - startMs, lastsMs);
           while (answers.length < (passedMs / 1_000) * rate)
             answers.push(
               window.quorate.submit({ op: 'put', path: `/bench/even/${answers.length % 16}`, value }),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { costTextOf } from './cost-report.js';
+import { formatCostReport } from './cost-report.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -24,7 +24,7 @@ test('reports the leader and the mean of the followers for each state, relative 
     },
     { name: 'bare', tabs: [bare, bare, bare], busy: 1, elections: 0 },
   ];
-  const lines = costTextOf({ machine, states }).split('\n');
+  const lines = formatCostReport({ machine, states }).split('\n');
   expect(lines.slice(4, 6).map((line) => line.split(/ {2,}/))).toEqual([
     ['1 visible', 'leader', '10.0', '20.0', '30.0', '60.0', '3.00', '50 %'],
     ['', 'each follower', '2.0', '3.0', '5.0', '10.0', '0.50'],

@@ -1,20 +1,20 @@
 import { majority } from '@quorate/shared/core';
 import type { Browser, Page } from 'puppeteer-core';
-import { kinds } from '../pages/quorum/protocol.js';
+import { frameKinds } from '../pages/quorum/protocol.js';
 import { launchWithBackground, openInRoom } from '../support/background.js';
 import { browserOptions } from './browser.js';
-import { putEvenly } from './commits.js';
-import { pause, until } from './detector/room.js';
+import { putAtFixedRate } from './commits.js';
+import { sleep, waitUntil } from './detector/room.js';
 import type { CostOptions } from './options.js';
 import { frameBytes, withRawMesh } from './quorum.js';
 import { coreTimes } from './telemetry.js';
-import { type Spent, spentSince, type Threads, threadsOf } from './threads.js';
+import { type CpuTime, startCpuMeter, type PageThreads, findPageThreads } from './threads.js';
 
 /** The CPU cost of one room state. */
-export type CostFigures = {
+export type CpuCostResult = {
   readonly name: string;
   /** CPU milliseconds per second for each tab. The first tab is the leader. */
-  readonly tabs: readonly Spent[];
+  readonly tabs: readonly CpuTime[];
   /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
   readonly elections: number;
@@ -32,19 +32,19 @@ const settleMs = 3_000;
  * Measures the CPU cost of Raft when idle and under load, first with only the leader's tab visible and then
  * with all tabs visible. The baseline is the same rate of bare message exchanges.
  */
-export async function measureCost(
+export async function measureCpuCost(
   url: string,
   { tabs, size }: CostOptions,
-  say: (text: string) => void,
-): Promise<readonly CostFigures[]> {
+  log: (text: string) => void,
+): Promise<readonly CpuCostResult[]> {
   const browser = await launchWithBackground(browserOptions());
   const windows = { newPage: () => browser.newPage({ type: 'window' }) };
   try {
-    say('one tab visible');
+    log('one tab visible');
     const one = await measureRoom(browser, url, tabs, size.costMs);
-    say('all visible');
+    log('all visible');
     const all = await measureRoom(windows, url, tabs, size.costMs);
-    say('bare exchanges');
+    log('bare exchanges');
     return [...one, ...all, await measureBare(browser, tabs)];
   } finally {
     await browser.close();
@@ -56,7 +56,7 @@ async function measureRoom(
   url: string,
   tabs: number,
   forMs: number,
-): Promise<readonly CostFigures[]> {
+): Promise<readonly CpuCostResult[]> {
   const leader = await openInRoom(opener, `${url}/?host=1&name=leader`);
   const code = await leader.evaluate(() => window.quorate.room().code);
   const pages = [leader];
@@ -64,33 +64,33 @@ async function measureRoom(
     pages.push(await openInRoom(opener, `${url}/?room=${code}&name=follower${pages.length}`));
   await leader.bringToFront();
   await startRaft(leader, tabs);
-  await putEvenly(leader, commandsPerSecond, forMs);
-  await pause(settleMs);
-  const threads = await threadsOf(pages);
+  await putAtFixedRate(leader, commandsPerSecond, forMs);
+  await sleep(settleMs);
+  const threads = await findPageThreads(pages);
   const states = await Promise.all(pages.map((page) => page.evaluate(() => document.visibilityState)));
   const visible = states.filter((state) => state === 'visible').length;
-  const measure = async (what: string, work: () => Promise<unknown>): Promise<CostFigures> => {
-    const reign = await reignOf(leader);
+  const measure = async (what: string, work: () => Promise<unknown>): Promise<CpuCostResult> => {
+    const epoch = await epochOf(leader);
     const costs = await costOf(threads, work);
-    return { name: `${visible} visible, ${what}`, ...costs, elections: (await reignOf(leader)) - reign };
+    return { name: `${visible} visible, ${what}`, ...costs, elections: (await epochOf(leader)) - epoch };
   };
   const figures = [
-    await measure('idle', () => pause(forMs)),
-    await measure(`${commandsPerSecond} commands/s`, () => putEvenly(leader, commandsPerSecond, forMs)),
+    await measure('idle', () => sleep(forMs)),
+    await measure(`${commandsPerSecond} commands/s`, () => putAtFixedRate(leader, commandsPerSecond, forMs)),
   ];
   await Promise.all(pages.map((page) => page.close()));
   return figures;
 }
 
-const reignOf = (page: Page): Promise<number> => page.evaluate(() => window.quorate.status().reign);
+const epochOf = (page: Page): Promise<number> => page.evaluate(() => window.quorate.status().epoch);
 
 /** Waits for all links, starts Raft with all tabs as voters and makes this page's node the leader. */
 async function startRaft(page: Page, tabs: number): Promise<void> {
   const links = () =>
     page.evaluate(() => window.quorate.room().tabs.filter(({ link }) => link === 'direct').length);
-  await until(async () => (await links()) === tabs - 1, 'the links are up');
+  await waitUntil(async () => (await links()) === tabs - 1, 'the links are up');
   await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
-  await until(() => page.evaluate(() => window.quorate.status().leader !== null), 'a leader is elected');
+  await waitUntil(() => page.evaluate(() => window.quorate.status().leader !== null), 'a leader is elected');
   await page.evaluate(async () => {
     const self = window.quorate.nodeId();
     if (window.quorate.status().leader !== self) await window.quorate.transferLeadership(self);
@@ -98,12 +98,12 @@ async function startRaft(page: Page, tabs: number): Promise<void> {
 }
 
 /** Measures the same messages without protocol, disk or UI, and scales their cost to the command rate. */
-async function measureBare(browser: Browser, tabs: number): Promise<CostFigures> {
+async function measureBare(browser: Browser, tabs: number): Promise<CpuCostResult> {
   return withRawMesh(browser, tabs, async (call, peers, pages) => {
     const rounds = bareExchanges;
-    const job = { peers, kind: kinds.echo, rounds, inFlight: 1, frameBytes, answers: majority(tabs) - 1 };
+    const job = { peers, kind: frameKinds.echo, rounds, inFlight: 1, frameBytes, answers: majority(tabs) - 1 };
     await call('rounds', job);
-    const threads = await threadsOf(pages);
+    const threads = await findPageThreads(pages);
     const costs = await costOf(threads, () => call('rounds', job), rounds / commandsPerSecond);
     return { name: `${commandsPerSecond} bare exchanges`, ...costs, elections: 0 };
   });
@@ -114,13 +114,13 @@ async function measureBare(browser: Browser, tabs: number): Promise<CostFigures>
  * `work`.
  */
 async function costOf(
-  threads: readonly Threads[],
+  threads: readonly PageThreads[],
   work: () => Promise<unknown>,
   seconds?: number,
-): Promise<Pick<CostFigures, 'tabs' | 'busy'>> {
-  const [beganMs, before, rates] = [performance.now(), coreTimes(), threads.map(spentSince)];
+): Promise<Pick<CpuCostResult, 'tabs' | 'busy'>> {
+  const [startMs, before, rates] = [performance.now(), coreTimes(), threads.map(startCpuMeter)];
   await work();
-  const lasted = seconds ?? (performance.now() - beganMs) / 1_000;
+  const lasted = seconds ?? (performance.now() - startMs) / 1_000;
   const after = coreTimes();
   return {
     tabs: rates.map((rate) => rate(lasted)),

@@ -1,16 +1,16 @@
 import type { BrowserContext } from '@playwright/test';
-import type { Harness } from '../pages/drawing/harness.js';
-import { callOn, serveHarness } from '../support/harness.js';
-import type { Machine } from './browser.js';
+import type { RenderingHarness } from '../pages/drawing/harness.js';
+import { createHarnessCaller, serveHarness } from '../support/harness.js';
+import type { MachineInfo } from './browser.js';
 import type { DrawingOptions } from './options.js';
-import { aligned, milliseconds, placeOf } from './report-parts.js';
+import { alignColumns, formatMs, formatMachine } from './report-parts.js';
 import { summarise } from './statistics.js';
 
 /** The rendering cost of the cluster view. */
-export type DrawingFigures = {
+export type RenderingResult = {
   readonly eventsPerSecond: number;
   /** Number of frames in which anything was drawn. */
-  readonly drawn: number;
+  readonly drawnFrames: number;
   /**
    * Main-thread CPU time of each frame in milliseconds: scripts, layout, paint and, without a GPU, canvas
    * drawing.
@@ -25,22 +25,22 @@ const recordedSeconds = 6;
 const warmUpFrames = 120;
 
 /** Records a trace of thirty gossip nodes, then measures how long the cluster view takes to render it. */
-export async function measureDrawing(
+export async function measureRendering(
   context: BrowserContext,
   { size }: DrawingOptions,
-  say: (text: string) => void,
-): Promise<DrawingFigures> {
+  log: (text: string) => void,
+): Promise<RenderingResult> {
   const server = await serveHarness('drawing');
   try {
     const page = await context.newPage();
     await page.setViewportSize({ width: 1_280, height: 800 });
     await page.goto(server.url);
-    const call = callOn<Harness>(page);
-    say('recording');
+    const call = createHarnessCaller<RenderingHarness>(page);
+    log('recording');
     const eventsPerSecond = await call('record', recordedSeconds);
     await call('show');
     await call('play', warmUpFrames);
-    say('drawing');
+    log('drawing');
     const session = await context.newCDPSession(page);
     await session.send('Performance.enable', { timeDomain: 'threadTicks' });
     const spentMs = async (): Promise<number> => {
@@ -48,23 +48,23 @@ export async function measureDrawing(
       return 1_000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Number.NaN);
     };
     const tookMs: number[] = [];
-    let drawn = 0;
+    let drawnFrames = 0;
     let beforeMs = await spentMs();
     while (tookMs.length < size.drawnFrames) {
-      drawn += await call('play', 1);
+      drawnFrames += await call('play', 1);
       const nowMs = await spentMs();
       tookMs.push(nowMs - beforeMs);
       beforeMs = nowMs;
     }
     await page.close();
-    return { eventsPerSecond, drawn, tookMs };
+    return { eventsPerSecond, drawnFrames, tookMs };
   } finally {
     await server.close();
   }
 }
 
-export function drawingTextOf(figures: DrawingFigures & { readonly machine: Machine }): string {
-  const { machine, eventsPerSecond, drawn, tookMs } = figures;
+export function formatRenderingReport(figures: RenderingResult & { readonly machine: MachineInfo }): string {
+  const { machine, eventsPerSecond, drawnFrames, tookMs } = figures;
   const { p50, p95 } = summarise(tookMs);
   const mean = tookMs.reduce((sum, ms) => sum + ms, 0) / tookMs.length;
   const inTime = tookMs.filter((ms) => ms <= budgetMs).length;
@@ -75,13 +75,13 @@ export function drawingTextOf(figures: DrawingFigures & { readonly machine: Mach
   ] as const;
   return [
     `Main-thread time per frame with 30 gossip nodes, ${Math.round(eventsPerSecond)} events per second, ${machine.date}`,
-    placeOf(machine),
+    formatMachine(machine),
     '',
-    ...aligned([
-      ['', 'per frame', `x ${milliseconds(budgetMs)}`],
-      ...rows.map(([name, ms]) => [name, milliseconds(ms), (ms / budgetMs).toFixed(2)]),
+    ...alignColumns([
+      ['', 'per frame', `x ${formatMs(budgetMs)}`],
+      ...rows.map(([name, ms]) => [name, formatMs(ms), (ms / budgetMs).toFixed(2)]),
     ]),
     '',
-    `Drawn: ${drawn} of ${tookMs.length} frames, ${inTime} of them within the budget for 60 frames per second.`,
+    `Drawn: ${drawnFrames} of ${tookMs.length} frames, ${inTime} of them within the budget for 60 frames per second.`,
   ].join('\n');
 }

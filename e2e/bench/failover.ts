@@ -6,10 +6,10 @@ import { endOfLongestGap } from './statistics.js';
  * How a tab is terminated. `closed`: the user closes it. `killed`: its process crashes, including the worker,
  * without notifying its peers.
  */
-export type Ending = 'closed' | 'killed';
+export type TabTermination = 'closed' | 'killed';
 
 /** Number of commits to observe before the leader is terminated, and again under the next leader. */
-const acknowledgedAfter = 20;
+const commitsToObserve = 20;
 
 /**
  * Terminates the leader's tab `count` times. Returns the milliseconds from each termination to the next
@@ -17,12 +17,12 @@ const acknowledgedAfter = 20;
  */
 export async function measureFailovers(
   cluster: Cluster,
-  ending: Ending,
+  termination: TabTermination,
   count: number,
 ): Promise<readonly number[]> {
   const tookMs: number[] = [];
   while (tookMs.length < count) {
-    const took = await failOver(cluster, await cluster.leader(), ending);
+    const took = await failOver(cluster, await cluster.leader(), termination);
     if (took !== null) tookMs.push(took);
   }
   return tookMs;
@@ -31,8 +31,8 @@ export async function measureFailovers(
 /**
  * Terminates a tab. For `killed`, the DevTools command is not awaited, because a crashed page cannot respond.
  */
-async function end({ page }: Tab, ending: Ending): Promise<void> {
-  if (ending === 'closed') return page.close({ runBeforeUnload: false });
+async function terminate({ page }: Tab, termination: TabTermination): Promise<void> {
+  if (termination === 'closed') return page.close({ runBeforeUnload: false });
   const session = await page.context().newCDPSession(page);
   const crashed = page.waitForEvent('crash');
   session.send('Page.crash').catch(() => 'the page crashed before it could respond');
@@ -43,7 +43,7 @@ async function end({ page }: Tab, ending: Ending): Promise<void> {
  * Terminates the leader's tab and returns the failover time in milliseconds. Returns null if the tab had
  * already lost leadership.
  */
-async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<number | null> {
+async function failOver(cluster: Cluster, leader: Tab, termination: TabTermination): Promise<number | null> {
   const observer = await cluster.follower();
   const oldLeader = await leader.id();
   await observe(observer);
@@ -52,13 +52,13 @@ async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<
     return null;
   }
   const endedAtMs = performance.timeOrigin + performance.now();
-  await end(leader, ending);
-  const acknowledged = await acknowledgedUnder(observer, oldLeader);
-  const goesOnAtMs = endOfLongestGap(endedAtMs, acknowledged);
-  if (goesOnAtMs === null) throw new Error('No commit was acknowledged after the leader was terminated.');
+  await terminate(leader, termination);
+  const acknowledged = await waitForNewLeaderCommits(observer, oldLeader);
+  const resumedAtMs = endOfLongestGap(endedAtMs, acknowledged);
+  if (resumedAtMs === null) throw new Error('No commit was acknowledged after the leader was terminated.');
   if (!leader.page.isClosed()) await leader.close();
   await cluster.reopen(leader);
-  return goesOnAtMs - endedAtMs;
+  return resumedAtMs - endedAtMs;
 }
 
 declare global {
@@ -67,7 +67,7 @@ declare global {
      * State of the observer loop: the Unix times of acknowledged commits in milliseconds, their count when
      * the leader changed, and a flag that stops the loop.
      */
-    benchFailover?: { readonly acknowledgedMs: number[]; underNext?: number; stop: boolean };
+    benchFailover?: { readonly acknowledgedMs: number[]; countAtLeaderChange?: number; stop: boolean };
   }
 }
 
@@ -86,7 +86,7 @@ async function observe({ page }: Tab): Promise<void> {
   });
   await page.waitForFunction(
     (least) => (window.benchFailover?.acknowledgedMs.length ?? 0) >= least,
-    acknowledgedAfter,
+    commitsToObserve,
   );
 }
 
@@ -97,18 +97,18 @@ async function stopObserving({ page }: Tab): Promise<void> {
 }
 
 /** Waits until commits continue under a new leader, and returns the times of all acknowledgements. */
-async function acknowledgedUnder({ page }: Tab, oldLeader: string): Promise<readonly number[]> {
+async function waitForNewLeaderCommits({ page }: Tab, oldLeader: string): Promise<readonly number[]> {
   const handle = await page.waitForFunction(
     ([old, wanted]) => {
       const observed = window.benchFailover;
       const { leader } = window.quorate.status();
       if (observed === undefined || leader === null || leader === old) return null;
-      observed.underNext ??= observed.acknowledgedMs.length;
-      if (observed.acknowledgedMs.length < observed.underNext + wanted) return null;
+      observed.countAtLeaderChange ??= observed.acknowledgedMs.length;
+      if (observed.acknowledgedMs.length < observed.countAtLeaderChange + wanted) return null;
       observed.stop = true;
       return observed.acknowledgedMs;
     },
-    [oldLeader, acknowledgedAfter] as const,
+    [oldLeader, commitsToObserve] as const,
     { timeout: 60_000 },
   );
   return (await handle.jsonValue()) ?? [];

@@ -55,7 +55,7 @@ test.each([
   [['protocols', '--tabs', '3'], 'expected 4 to 9'],
   [['telemetry', '--watchers', '41'], 'expected 1 to 40'],
   [['raft', '--fast'], '--fast'],
-])('rejects %j with a usage error', (args, said) => {
+])('rejects %j with a usage error', (args, message) => {
   expect(() => parseOptions(args)).toThrow(UsageError);
-  expect(() => parseOptions(args)).toThrow(said);
+  expect(() => parseOptions(args)).toThrow(message);
 });

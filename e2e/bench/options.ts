@@ -104,7 +104,7 @@ npm run bench -- campus [--help]: 200 rooms of 25 tabs on two servers with Redis
 npm run bench -- gossip [--help]: gossip broadcast with up to 10,000 nodes, in virtual time
 npm run bench -- figure-16 [--help]: how long Raft has no leader after a crash, in virtual time`;
 
-export const sizes: { readonly [name in BenchSize['name']]: Omit<BenchSize, 'name'> } = {
+export const benchSizes: { readonly [name in BenchSize['name']]: Omit<BenchSize, 'name'> } = {
   full: {
     warmUp: 200,
     warmUpMs: 15_000,
@@ -139,19 +139,19 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
   if (values.help) return null;
   const [what, ...others] = values.peers ? ['peers', ...positionals] : positionals;
   const name = values.quick ? 'quick' : 'full';
-  const common = { json: values.json, size: { name, ...sizes[name] } } as const;
+  const common = { json: values.json, size: { name, ...benchSizes[name] } } as const;
   if (others.length === 0) {
     if (what === 'raft' || what === 'cost' || what === 'peers')
-      return { ...common, what, tabs: numberOf('tabs', values.tabs ?? '5', 3, 9) };
+      return { ...common, what, tabs: parseInteger('tabs', values.tabs ?? '5', 3, 9) };
     if (what === 'drawing') return { ...common, what };
     if (what === 'protocols') {
       // PBFT needs four replicas to tolerate a Byzantine one.
-      const clusters = values.tabs === undefined ? [4, 7] : [numberOf('tabs', values.tabs, 4, 9)];
+      const clusters = values.tabs === undefined ? [4, 7] : [parseInteger('tabs', values.tabs, 4, 9)];
       return { ...common, what, clusters, isSecureOnly: values.secure };
     }
     if (what === 'telemetry') {
-      const tabs = numberOf('tabs', values.tabs ?? '5', 3, 9);
-      return { ...common, what, tabs, watchers: numberOf('watchers', values.watchers, 1, 40) };
+      const tabs = parseInteger('tabs', values.tabs ?? '5', 3, 9);
+      return { ...common, what, tabs, watchers: parseInteger('watchers', values.watchers, 1, 40) };
     }
   }
   throw new UsageError(
@@ -159,7 +159,7 @@ export function parseOptions(args: readonly string[]): BenchOptions | null {
   );
 }
 
-function numberOf(name: string, given: string, min: number, max: number): number {
+function parseInteger(name: string, given: string, min: number, max: number): number {
   const number = Number(given);
   if (!Number.isInteger(number) || number < min || number > max)
     throw new UsageError(`--${name} ${given}: expected ${min} to ${max}`);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { ClusterFigures, RunFigures } from './protocols.js';
-import { aimsIn, type Kind, protocolsTextOf } from './protocols-report.js';
+import type { ClusterResult, ProtocolResult } from './protocols.js';
+import { checkTargets, type ProtocolVariant, formatProtocolsReport } from './protocols-report.js';
 import { summarise } from './statistics.js';
 
 const machine = {
@@ -14,7 +14,7 @@ const machine = {
   date: '2026-01-01',
 };
 
-function runOf(kind: Kind, origin: RunFigures['origin'], commitMs: number, perSecond: number): RunFigures {
+function runOf(kind: ProtocolVariant, origin: ProtocolResult['origin'], commitMs: number, perSecond: number): ProtocolResult {
   return {
     kind,
     origin,
@@ -26,7 +26,7 @@ function runOf(kind: Kind, origin: RunFigures['origin'], commitMs: number, perSe
 }
 
 /** Builds a cluster result with raw quorum round trips of 1 ms for Raft and 2 ms for PBFT. */
-function clusterOf(tabs: number, runs: readonly RunFigures[]): ClusterFigures {
+function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterResult {
   const quorums = {
     majority: { quorum: 4, ...summarise([1]) },
     byzantine: { quorum: 5, ...summarise([2]) },
@@ -34,7 +34,7 @@ function clusterOf(tabs: number, runs: readonly RunFigures[]): ClusterFigures {
   return { tabs, quorums, runs };
 }
 
-const verdicts = (cluster: ClusterFigures) => aimsIn([cluster]).map(({ met }) => met);
+const verdicts = (cluster: ClusterResult) => checkTargets([cluster]).map(({ met }) => met);
 
 test('checks four tabs on a secure origin against the PBFT latency ratio and 3,000 commits per second', () => {
   const runs = [runOf('pbft', 'opfs', 10, 3_000), runOf('tentative', 'opfs', 8, 1)];
@@ -51,7 +51,7 @@ test('has no targets for Raft, for plain HTTP or for larger clusters', () => {
 
 test("reports each protocol's latency as a multiple of the round trip to its own quorum", () => {
   const runs = [runOf('raft', 'opfs', 3, 1), runOf('pbft', 'indexeddb', 12, 1_234)];
-  const lines = protocolsTextOf({ machine, size: 'full', clusters: [clusterOf(7, runs)] }).split('\n');
+  const lines = formatProtocolsReport({ machine, size: 'full', clusters: [clusterOf(7, runs)] }).split('\n');
   expect(lines).toContainEqual(
     expect.stringMatching(/majority, 4 of 7: 1\.0 ms.*PBFT's quorum, 5 of 7: 2\.0 ms/),
   );
@@ -63,9 +63,9 @@ test("reports each protocol's latency as a multiple of the round trip to its own
 
 test('mentions leader changes only if there were any', () => {
   const run = runOf('pbft', 'opfs', 10, 1);
-  const restless = { ...run, other: { ...run.other, elections: 2 } };
-  const textOf = (given: RunFigures) =>
-    protocolsTextOf({ machine, size: 'full', clusters: [clusterOf(7, [given])] });
+  const withElections = { ...run, other: { ...run.other, elections: 2 } };
+  const textOf = (given: ProtocolResult) =>
+    formatProtocolsReport({ machine, size: 'full', clusters: [clusterOf(7, [given])] });
   expect(textOf(run)).not.toContain('leaders changed');
-  expect(textOf(restless)).toContain('leaders changed 2 times');
+  expect(textOf(withElections)).toContain('leaders changed 2 times');
 });

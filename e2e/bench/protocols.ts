@@ -1,56 +1,56 @@
 import type { BrowserContext } from '@playwright/test';
 import { byzantineQuorum, majority } from '@quorate/shared/core';
 import type { Json } from '../../client/src/api/types.js';
-import { plainHost } from '../support/harness.js';
+import { insecureHostname } from '../support/harness.js';
 import type { RunningServer } from '../support/server.js';
-import { patient } from '../support/tabs.js';
+import { tolerantTimeouts } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import type { BenchSize, ProtocolsOptions } from './options.js';
-import { clusterText, type Kind, kinds, type QuorumKind } from './protocols-report.js';
+import { formatClusterTable, type ProtocolVariant, protocolVariants, type QuorumKind } from './protocols-report.js';
 import { measureQuorums } from './quorum.js';
-import type { Origin } from './report-parts.js';
-import { type Summary, summarise } from './statistics.js';
-import { collectConnections, type Sent, sentDuring } from './traffic.js';
+import type { StorageOrigin } from './report-parts.js';
+import { type SampleSummary, summarise } from './statistics.js';
+import { collectConnections, type TrafficCount, measureTraffic } from './traffic.js';
 
-export type RunFigures = {
-  readonly kind: Kind;
-  readonly origin: Origin;
+export type ProtocolResult = {
+  readonly kind: ProtocolVariant;
+  readonly origin: StorageOrigin;
   /**
    * Latency of sequential puts in milliseconds, from the leader's (or primary's) tab. `other` is the same
    * from another tab.
    */
-  readonly leader: Summary & { readonly elections: number };
-  readonly other: Summary & { readonly elections: number };
+  readonly leader: SampleSummary & { readonly elections: number };
+  readonly other: SampleSummary & { readonly elections: number };
   /** Total traffic of all tabs per put from the leader's tab, excluding telemetry. */
-  readonly sentPerCommit: Sent;
+  readonly sentPerCommit: TrafficCount;
   /** Commits per second with 256 puts in flight from the leader's tab, whose client batches them. */
   readonly perSecond: number;
 };
 
-export type ClusterFigures = {
+export type ClusterResult = {
   readonly tabs: number;
   /** Raw round-trip time to each kind of quorum. The quorum size includes the sender. */
-  readonly quorums: { readonly [kind in QuorumKind]: Summary & { readonly quorum: number } };
-  readonly runs: readonly RunFigures[];
+  readonly quorums: { readonly [kind in QuorumKind]: SampleSummary & { readonly quorum: number } };
+  readonly runs: readonly ProtocolResult[];
 };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
 /**
  * A long timeout, so that a busy machine does not cause view changes. A replica that left the view on its own
  * after a one-second stall would be missing for the rest of the measurement.
  */
-const patientViews = { viewTimeoutMs: 10_000 } as const;
+const longViewTimeout = { viewTimeoutMs: 10_000 } as const;
 
-const started: {
-  readonly [kind in Kind]: { readonly protocol: Exclude<Kind, 'tentative'>; readonly options: Json };
+const startOptions: {
+  readonly [kind in ProtocolVariant]: { readonly protocol: Exclude<ProtocolVariant, 'tentative'>; readonly options: Json };
 } = {
-  raft: { protocol: 'raft', options: patient },
-  'multi-paxos': { protocol: 'multi-paxos', options: patient },
-  zab: { protocol: 'zab', options: { tickMs: patient.heartbeatMs } },
-  pbft: { protocol: 'pbft', options: patientViews },
-  tentative: { protocol: 'pbft', options: { ...patientViews, tentativeExecution: true } },
+  raft: { protocol: 'raft', options: tolerantTimeouts },
+  'multi-paxos': { protocol: 'multi-paxos', options: tolerantTimeouts },
+  zab: { protocol: 'zab', options: { tickMs: tolerantTimeouts.heartbeatMs } },
+  pbft: { protocol: 'pbft', options: longViewTimeout },
+  tentative: { protocol: 'pbft', options: { ...longViewTimeout, tentativeExecution: true } },
 };
 
 /** Measures every protocol variant for each cluster size and origin, each in fresh tabs. */
@@ -58,23 +58,23 @@ export async function measureProtocols(
   context: BrowserContext,
   server: RunningServer,
   { clusters, size, isSecureOnly }: ProtocolsOptions,
-  say: Say,
-): Promise<readonly ClusterFigures[]> {
+  log: Logger,
+): Promise<readonly ClusterResult[]> {
   await collectConnections(context);
-  const urls = { opfs: server.url, indexeddb: `http://${plainHost}:${server.port}` } as const;
-  const origins: readonly Origin[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
-  const measured: ClusterFigures[] = [];
+  const urls = { opfs: server.url, indexeddb: `http://${insecureHostname}:${server.port}` } as const;
+  const origins: readonly StorageOrigin[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
+  const measured: ClusterResult[] = [];
   for (const tabs of clusters) {
     // Measure the baseline before and after, because the machine's speed varies over time.
     const before = await measureReferences(context, tabs, size);
-    const runs: RunFigures[] = [];
+    const runs: ProtocolResult[] = [];
     for (const origin of origins) {
-      for (const kind of kinds) {
+      for (const kind of protocolVariants) {
         const cluster = await Cluster.open(context, urls[origin], tabs);
         const run = { kind, origin, ...(await measureRun(cluster, kind, size)) };
         await cluster.close();
         runs.push(run);
-        say(
+        log(
           `${tabs} tabs, ${origin}, ${kind}: ${run.leader.p50.toFixed(1)} ms, ${Math.round(run.perSecond)}/s`,
         );
       }
@@ -87,7 +87,7 @@ export async function measureProtocols(
     const quorums = { majority: pooled('majority'), byzantine: pooled('byzantine') };
     const cluster = { tabs, quorums, runs };
     // Print each table now, because the full report may be half an hour away.
-    say(clusterText(cluster).join('\n'));
+    log(formatClusterTable(cluster).join('\n'));
     measured.push(cluster);
   }
   return measured;
@@ -112,14 +112,14 @@ async function measureReferences(
 
 async function measureRun(
   cluster: Cluster,
-  kind: Kind,
+  kind: ProtocolVariant,
   size: BenchSize,
-): Promise<Omit<RunFigures, 'kind' | 'origin'>> {
-  const { protocol, options } = started[kind];
+): Promise<Omit<ProtocolResult, 'kind' | 'origin'>> {
+  const { protocol, options } = startOptions[kind];
   await cluster.start(protocol, options);
   await warmUp(await cluster.leader(), size);
   const leaderTab = await cluster.leader();
-  const { result: leader, sent } = await sentDuring(cluster.tabs, () => measureLatency(leaderTab, size));
+  const { result: leader, sent } = await measureTraffic(cluster.tabs, () => measureLatency(leaderTab, size));
   const other = await measureLatency(await cluster.follower(), size);
   const { perSecond } = await measureThroughput(await cluster.leader(), size);
   const puts = size.warmUp + size.commits;

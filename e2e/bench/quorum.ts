@@ -1,13 +1,13 @@
 import type { BrowserContext } from '@playwright/test';
 import { majority } from '@quorate/shared/core';
-import type { Harness } from '../pages/quorum/harness.js';
-import { kinds } from '../pages/quorum/protocol.js';
-import { type Calls, callOn, type Evaluates, serveHarness } from '../support/harness.js';
-import { until } from './detector/room.js';
+import type { QuorumHarness } from '../pages/quorum/harness.js';
+import { frameKinds } from '../pages/quorum/protocol.js';
+import { type HarnessCaller, createHarnessCaller, type ScriptablePage, serveHarness } from '../support/harness.js';
+import { waitUntil } from './detector/room.js';
 import type { BenchSize } from './options.js';
 
 /** Baseline measurements of the browser and mesh without a protocol. Durations are in milliseconds. */
-export type RawFigures = {
+export type BaselineResult = {
   readonly roundTripMs: readonly number[];
   readonly workerRoundTripMs: readonly number[];
   readonly quorumMs: readonly number[];
@@ -23,7 +23,7 @@ const valueBytes = 64;
 const framesInFlight = 4;
 
 /** Measures raw link latency and a bare replication loop between `tabs` dedicated pages. */
-export function measureRaw(context: BrowserContext, tabs: number, size: BenchSize): Promise<RawFigures> {
+export function measureBaseline(context: BrowserContext, tabs: number, size: BenchSize): Promise<BaselineResult> {
   return withRawMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
 }
 
@@ -42,7 +42,7 @@ export function measureQuorums(
 }
 
 /** A Playwright or Puppeteer page. */
-type RawPage = Evaluates & { goto(url: string): Promise<unknown>; close(): Promise<void> };
+type RawPage = ScriptablePage & { goto(url: string): Promise<unknown>; close(): Promise<void> };
 
 /**
  * Opens `tabs` linked pages that contain only Quorate's mesh, runs `measure` on the first and closes them.
@@ -50,7 +50,7 @@ type RawPage = Evaluates & { goto(url: string): Promise<unknown>; close(): Promi
 export async function withRawMesh<Page extends RawPage, Result>(
   browser: { newPage(): Promise<Page> },
   tabs: number,
-  measure: (first: Calls<Harness>, peers: readonly string[], pages: readonly Page[]) => Promise<Result>,
+  measure: (first: HarnessCaller<QuorumHarness>, peers: readonly string[], pages: readonly Page[]) => Promise<Result>,
 ): Promise<Result> {
   const server = await serveHarness('quorum');
   const pages: Page[] = [];
@@ -61,10 +61,10 @@ export async function withRawMesh<Page extends RawPage, Result>(
       pages.push(page);
       await page.goto(`${server.url}?id=${id}`);
     }
-    const calls = pages.map((page) => callOn<Harness>(page));
+    const calls = pages.map((page) => createHarnessCaller<QuorumHarness>(page));
     await Promise.all(calls.map((call) => call('want', ids)));
     for (const call of calls)
-      await until(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
+      await waitUntil(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
     const [first] = calls;
     const [, ...peers] = ids;
     if (first === undefined) throw new Error('Expected at least one tab.');
@@ -80,12 +80,12 @@ export async function withRawMesh<Page extends RawPage, Result>(
  * takes no time.
  */
 async function measureQuorum(
-  call: Calls<Harness>,
+  call: HarnessCaller<QuorumHarness>,
   peers: readonly string[],
   quorum: number,
   { warmUp, roundTrips }: BenchSize,
 ): Promise<readonly number[]> {
-  const job = { peers, kind: kinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
+  const job = { peers, kind: frameKinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
   await call('rounds', { ...job, rounds: warmUp });
   return (await call('rounds', { ...job, rounds: roundTrips })).tookMs;
 }
@@ -93,21 +93,21 @@ async function measureQuorum(
 /**
  * Results of the bare replication loop when a majority, including the sender, must write each frame to disk.
  */
-export type DurableFigures = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
+export type DurableBaselineResult = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
 
 /**
  * Measures the durable replication loop: latency with one frame at a time, then throughput with as many
  * values in flight as the cluster benchmark uses. The sender's page is in the foreground.
  */
-export function measureDurable(
+export function measureDurableBaseline(
   context: BrowserContext,
   tabs: number,
   { warmUp, roundTrips }: BenchSize,
-): Promise<DurableFigures> {
+): Promise<DurableBaselineResult> {
   return withRawMesh(context, tabs, async (call, peers, pages) => {
     await pages[0]?.bringToFront();
-    await Promise.all(pages.map((page) => callOn<Harness>(page)('flushes', warmUp, frameBytes)));
-    const job = { peers, kind: kinds.store, answers: majority(tabs) };
+    await Promise.all(pages.map((page) => createHarnessCaller<QuorumHarness>(page)('flushes', warmUp, frameBytes)));
+    const job = { peers, kind: frameKinds.store, answers: majority(tabs) };
     const single = { ...job, inFlight: 1, frameBytes };
     const load = { ...job, inFlight: framesInFlight, frameBytes: valuesPerFrame * valueBytes };
     await call('rounds', { ...single, rounds: warmUp });
@@ -119,18 +119,18 @@ export function measureDurable(
 }
 
 async function measureFrom(
-  call: Calls<Harness>,
+  call: HarnessCaller<QuorumHarness>,
   peers: readonly string[],
   size: BenchSize,
-): Promise<RawFigures> {
+): Promise<BaselineResult> {
   const { warmUp, roundTrips } = size;
   const [peer = ''] = peers;
   const quorum = majority(peers.length + 1);
   const single = (rounds: number) =>
-    call('rounds', { peers: [peer], kind: kinds.echo, rounds, inFlight: 1, frameBytes, answers: 1 });
+    call('rounds', { peers: [peer], kind: frameKinds.echo, rounds, inFlight: 1, frameBytes, answers: 1 });
   const load = {
     peers,
-    kind: kinds.acknowledge,
+    kind: frameKinds.acknowledge,
     inFlight: framesInFlight,
     frameBytes: valuesPerFrame * valueBytes,
     answers: quorum - 1,

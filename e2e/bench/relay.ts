@@ -3,12 +3,12 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { chromium } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
-import { asPlaywrights } from '../support/background.js';
+import { asPlaywrightPage } from '../support/background.js';
 import { startServer } from '../support/server.js';
-import { entered, leaderOf, linkedBy, patient, startRaft, type Tab } from '../support/tabs.js';
+import { waitForJoin, waitForLeader, waitForLinks, tolerantTimeouts, startRaft, type Tab } from '../support/tabs.js';
 import { browserOptions, createProfile, describeMachine } from './browser.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
-import { sizes } from './options.js';
+import { benchSizes } from './options.js';
 import { median } from './statistics.js';
 
 const usage = `npm run bench -- relay [--json]
@@ -18,13 +18,13 @@ and throughput at the leader, and the time from connecting to the server until a
 
 const names = ['jun', 'minji', 'tomas', 'lea'];
 const rounds = 3;
-const size = { name: 'quick', ...sizes.quick } as const;
+const size = { name: 'quick', ...benchSizes.quick } as const;
 
 type Path = 'direct' | 'relayed';
-type Figures = { readonly linkMs: number; readonly commitMs: number; readonly perSecond: number };
+type RelayResult = { readonly linkMs: number; readonly commitMs: number; readonly perSecond: number };
 
 /** Init script that makes direct WebRTC connections fail, as on a Wi-Fi network with client isolation. */
-function isolate(): void {
+function blockDirectLinks(): void {
   window.RTCPeerConnection = class extends RTCPeerConnection {
     constructor(configuration?: RTCConfiguration) {
       super({ ...configuration, iceServers: [], iceTransportPolicy: 'relay' });
@@ -50,7 +50,7 @@ function measureLink(): void {
   }, 5);
 }
 
-async function measure(url: string, path: Path): Promise<Figures> {
+async function measure(url: string, path: Path): Promise<RelayResult> {
   const { args = [], executablePath = chromium.executablePath() } = browserOptions();
   // Use Puppeteer, because Playwright copies every WebSocket frame to itself, which would slow down only the
   // relay.
@@ -58,10 +58,10 @@ async function measure(url: string, path: Path): Promise<Figures> {
   const browser = await puppeteer.launch({ args, executablePath, userDataDir, networkEnabled: false });
   const open = async (query: string): Promise<Tab> => {
     const page = await browser.newPage();
-    if (path === 'relayed') await page.evaluateOnNewDocument(isolate);
+    if (path === 'relayed') await page.evaluateOnNewDocument(blockDirectLinks);
     await page.evaluateOnNewDocument(measureLink);
     await page.goto(`${url}/?${query}`);
-    return entered(asPlaywrights(page));
+    return waitForJoin(asPlaywrightPage(page));
   };
   try {
     const host = await open('host=1&name=ada');
@@ -71,14 +71,14 @@ async function measure(url: string, path: Path): Promise<Figures> {
     for (const name of names) {
       const tab = await open(`room=${code}&name=${name}`);
       tabs.push(tab);
-      await linkedBy(tabs, path);
+      await waitForLinks(tabs, path);
       await tab.page.waitForFunction(() => performance.getEntriesByName('link').length > 0);
       linkMs.push(await tab.page.evaluate(() => performance.getEntriesByName('link')[0]?.duration ?? 0));
     }
-    await warmUp(await startRaft(tabs, patient), size);
-    const { tookMs } = await measureLatency(await leaderOf(tabs), size);
-    const { perSecond } = await measureThroughput(await leaderOf(tabs), size);
-    await linkedBy(tabs, path);
+    await warmUp(await startRaft(tabs, tolerantTimeouts), size);
+    const { tookMs } = await measureLatency(await waitForLeader(tabs), size);
+    const { perSecond } = await measureThroughput(await waitForLeader(tabs), size);
+    await waitForLinks(tabs, path);
     return { linkMs: median(linkMs), commitMs: median(tookMs), perSecond };
   } finally {
     await browser.close();
@@ -86,9 +86,9 @@ async function measure(url: string, path: Path): Promise<Figures> {
   }
 }
 
-function textOf(measured: Readonly<Record<Path, readonly Figures[]>>): string[] {
-  const line = (name: string, key: keyof Figures, digits: number): string => {
-    const [direct = 0, relayed = 0] = [measured.direct, measured.relayed].map((all) =>
+function formatTable(measured: Readonly<Record<Path, readonly RelayResult[]>>): string[] {
+  const line = (name: string, key: keyof RelayResult, digits: number): string => {
+    const [direct = 0, relayed = 0] = [measured.direct, measured.relayRate].map((all) =>
       median(all.map((each) => each[key])),
     );
     const cells = [direct.toFixed(digits), relayed.toFixed(digits), (relayed / direct).toFixed(2)];
@@ -110,14 +110,14 @@ async function main(args: readonly string[]): Promise<void> {
   const machine = await describeMachine(await profile.context()).finally(() => profile.close());
   const server = await startServer();
   try {
-    const measured: Record<Path, Figures[]> = { direct: [], relayed: [] };
+    const measured: Record<Path, RelayResult[]> = { direct: [], relayRate: [] };
     for (let round = 0; round < rounds; round += 1)
       for (const path of ['direct', 'relayed'] as const) measured[path].push(await measure(server.url, path));
     const { date, browser, cores, loadBefore } = machine;
     const text = [
       `${date}, ${browser}, ${cores} cores, load before ${loadBefore.toFixed(2)}`,
       '',
-      ...textOf(measured),
+      ...formatTable(measured),
     ];
     process.stdout.write(`${values.json ? JSON.stringify({ machine, ...measured }) : text.join('\n')}\n`);
   } finally {

@@ -1,28 +1,28 @@
-import type { Machine } from './browser.js';
+import type { MachineInfo } from './browser.js';
 
-export type Origin = 'opfs' | 'indexeddb';
+export type StorageOrigin = 'opfs' | 'indexeddb';
 
 export const originNames = { opfs: 'http://localhost, OPFS', indexeddb: 'plain http, IndexedDB' } as const;
 
 /** One row of a benchmark report. `met` is null if the row has no target. */
-export type Line = {
+export type ReportRow = {
   readonly name: string;
   readonly figure: string;
-  readonly more: string;
+  readonly details: string;
   readonly ratio: string;
   readonly target: string;
   readonly met: boolean | null;
 };
 
 /** Formats the rows as a table that shows each result beside its target. */
-export function tableOfLines(lines: readonly Line[]): readonly string[] {
+export function formatReportRows(lines: readonly ReportRow[]): readonly string[] {
   const verdict = { true: 'met', false: 'MISSED', null: '' };
-  return aligned([
+  return alignColumns([
     ['', 'result', '', 'ratio', 'target', ''],
-    ...lines.map(({ name, figure, more, ratio, target, met }) => [
+    ...lines.map(({ name, figure, details, ratio, target, met }) => [
       name,
       figure,
-      more,
+      details,
       ratio,
       target,
       verdict[`${met}`],
@@ -31,7 +31,7 @@ export function tableOfLines(lines: readonly Line[]): readonly string[] {
 }
 
 /** Pads the cells so that the columns line up, and returns one string per row. */
-export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
   return rows.map((row) =>
     row
@@ -41,11 +41,11 @@ export function aligned(rows: readonly (readonly string[])[]): readonly string[]
   );
 }
 
-export const milliseconds = (ms: number): string => `${ms < 100 ? ms.toFixed(1) : Math.round(ms)} ms`;
-export const percent = (share: number): string => `${Math.round(100 * share)} %`;
-export const perSecond = (count: number): string => `${Math.round(count).toLocaleString('en-US')}/s`;
+export const formatMs = (ms: number): string => `${ms < 100 ? ms.toFixed(1) : Math.round(ms)} ms`;
+export const formatPercent = (share: number): string => `${Math.round(100 * share)} %`;
+export const formatRate = (count: number): string => `${Math.round(count).toLocaleString('en-US')}/s`;
 
 /** Describes the benchmark machine in one line. */
-export function placeOf({ browser, cores, cpu, memoryGiB, system, node, loadBefore }: Machine): string {
+export function formatMachine({ browser, cores, cpu, memoryGiB, system, node, loadBefore }: MachineInfo): string {
   return `${browser} on ${cores} cores (${cpu}), ${memoryGiB} GiB, ${system}, Node ${node}; load before ${loadBefore.toFixed(2)}`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Figures, linesOf, type OriginFigures, textOf } from './report.js';
+import { type RaftResult, buildReportRows, type OriginResult, formatRaftReport } from './report.js';
 import { summarise } from './statistics.js';
 
 const machine = {
@@ -14,10 +14,10 @@ const machine = {
 };
 
 function originOf(
-  origin: OriginFigures['origin'],
+  origin: OriginResult['origin'],
   commitMs: number,
   commitsPerSecond: number,
-): OriginFigures {
+): OriginResult {
   return {
     origin,
     meshMs: [2_000],
@@ -28,7 +28,7 @@ function originOf(
   };
 }
 
-function figures(overrides: Partial<Figures> = {}): Figures {
+function figures(overrides: Partial<RaftResult> = {}): RaftResult {
   return {
     machine,
     tabs: 5,
@@ -46,8 +46,8 @@ function figures(overrides: Partial<Figures> = {}): Figures {
   };
 }
 
-function met(given: Figures, start: string): readonly (boolean | null)[] {
-  return linesOf(given)
+function met(given: RaftResult, start: string): readonly (boolean | null)[] {
+  return buildReportRows(given)
     .filter(({ name }) => name.startsWith(start))
     .map((line) => line.met);
 }
@@ -64,7 +64,7 @@ test('checks throughput against an absolute target, which is met at exactly that
 
 test('checks the median failover time and also shows the worst', () => {
   expect(met(figures(), 'failover')).toEqual([true, false]);
-  expect(linesOf(figures()).find(({ name }) => name.includes('closed'))?.more).toBe('worst 800 ms of 3');
+  expect(buildReportRows(figures()).find(({ name }) => name.includes('closed'))?.details).toBe('worst 800 ms of 3');
 });
 
 test('gives no verdict for rows without a target', () => {
@@ -73,10 +73,10 @@ test('gives no verdict for rows without a target', () => {
 });
 
 test('describes the machine, and mentions leader changes only if there were any', () => {
-  const calm = textOf(figures());
-  expect(calm).toContain('Chromium 1 on 2 cores (a processor)');
-  expect(calm).not.toContain('Leaders changed');
+  const stable = formatRaftReport(figures());
+  expect(stable).toContain('Chromium 1 on 2 cores (a processor)');
+  expect(stable).not.toContain('Leaders changed');
   const opfs = originOf('opfs', 3, 9_000);
-  const restless = textOf(figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }));
-  expect(restless).toContain('Leaders changed 2 times');
+  const withElections = formatRaftReport(figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }));
+  expect(withElections).toContain('Leaders changed 2 times');
 });

@@ -1,120 +1,120 @@
-import type { Machine } from './browser.js';
+import type { MachineInfo } from './browser.js';
 import type { RaftOptions } from './options.js';
 import {
-  type Line,
-  milliseconds,
-  type Origin,
+  type ReportRow,
+  formatMs,
+  type StorageOrigin,
   originNames,
-  perSecond,
-  placeOf,
-  tableOfLines,
+  formatRate,
+  formatMachine,
+  formatReportRows,
 } from './report-parts.js';
-import type { Summary } from './statistics.js';
+import type { SampleSummary } from './statistics.js';
 
-export type OriginFigures = {
-  readonly origin: Origin;
+export type OriginResult = {
+  readonly origin: StorageOrigin;
   readonly meshMs: readonly number[];
   /**
    * Latency of sequential puts in milliseconds, from the leader's tab. `follower` is the same from another
    * tab.
    */
-  readonly leader: Summary & { readonly elections: number };
-  readonly follower: Summary & { readonly elections: number };
+  readonly leader: SampleSummary & { readonly elections: number };
+  readonly follower: SampleSummary & { readonly elections: number };
   readonly leaderPerSecond: number;
   readonly followerPerSecond: number;
 };
 
-export type Figures = {
-  readonly machine: Machine;
+export type RaftResult = {
+  readonly machine: MachineInfo;
   readonly tabs: number;
   readonly size: string;
   readonly raw: {
-    readonly roundTripMs: Summary;
-    readonly workerRoundTripMs: Summary;
-    readonly quorumMs: Summary;
-    readonly flushMs: Summary;
+    readonly roundTripMs: SampleSummary;
+    readonly workerRoundTripMs: SampleSummary;
+    readonly quorumMs: SampleSummary;
+    readonly flushMs: SampleSummary;
     readonly valuesPerSecond: number;
   };
-  readonly origins: readonly OriginFigures[];
-  readonly failoverMs: { readonly closed: Summary; readonly killed: Summary };
+  readonly origins: readonly OriginResult[];
+  readonly failoverMs: { readonly closed: SampleSummary; readonly killed: SampleSummary };
 };
 
 /** Performance targets from the project's requirements. */
-export const targets = {
+export const raftTargets = {
   commitRatio: { opfs: 1.7, indexeddb: 3.5 },
   commitsPerSecond: 8_000,
   failoverMs: 500,
 } as const;
 
 /** Builds the report's rows, each with a result and its target. */
-export function linesOf({ raw, origins, failoverMs }: Figures): readonly Line[] {
+export function buildReportRows({ raw, origins, failoverMs }: RaftResult): readonly ReportRow[] {
   return [
-    plain('raw round trip, page to page', raw.roundTripMs),
-    plain('raw round trip, worker to worker', raw.workerRoundTripMs),
-    plain('raw quorum round trip, no disk', raw.quorumMs),
-    plain('raw write and flush, OPFS', raw.flushMs),
-    { ...bare('raw values per second'), figure: perSecond(raw.valuesPerSecond) },
-    ...origins.flatMap((figures) => linesOfOrigin(figures, raw.quorumMs.p50)),
+    summaryRow('raw round trip, page to page', raw.roundTripMs),
+    summaryRow('raw round trip, worker to worker', raw.workerRoundTripMs),
+    summaryRow('raw quorum round trip, no disk', raw.quorumMs),
+    summaryRow('raw write and flush, OPFS', raw.flushMs),
+    { ...emptyRow('raw values per second'), figure: formatRate(raw.valuesPerSecond) },
+    ...origins.flatMap((figures) => buildOriginRows(figures, raw.quorumMs.p50)),
     failoverLine('failover, leader closed', failoverMs.closed),
     failoverLine('failover, leader killed', failoverMs.killed),
   ];
 }
 
-function linesOfOrigin(figures: OriginFigures, quorumMs: number): readonly Line[] {
+function buildOriginRows(figures: OriginResult, quorumMs: number): readonly ReportRow[] {
   const { origin, leader, follower } = figures;
-  const target = targets.commitRatio[origin];
+  const target = raftTargets.commitRatio[origin];
   const ratio = leader.p50 / quorumMs;
   const where = originNames[origin];
   return [
     {
-      ...plain(`commit from the leader's tab, ${where}`, leader),
+      ...summaryRow(`commit from the leader's tab, ${where}`, leader),
       ratio: `${ratio.toFixed(2)} x quorum`,
-      target: `<= ${target} x (${milliseconds(target * quorumMs)})`,
+      target: `<= ${target} x (${formatMs(target * quorumMs)})`,
       met: ratio <= target,
     },
     {
-      ...plain(`commit from another tab, ${where}`, follower),
+      ...summaryRow(`commit from another tab, ${where}`, follower),
       ratio: `${(follower.p50 / quorumMs).toFixed(2)} x quorum`,
     },
     {
-      ...bare(`commits per second, 256 in flight at the leader's tab, ${where}`),
-      figure: perSecond(figures.leaderPerSecond),
-      target: `>= ${perSecond(targets.commitsPerSecond)}`,
-      met: figures.leaderPerSecond >= targets.commitsPerSecond,
+      ...emptyRow(`commits per second, 256 in flight at the leader's tab, ${where}`),
+      figure: formatRate(figures.leaderPerSecond),
+      target: `>= ${formatRate(raftTargets.commitsPerSecond)}`,
+      met: figures.leaderPerSecond >= raftTargets.commitsPerSecond,
     },
     {
-      ...bare(`commits per second, 256 in flight at another tab, ${where}`),
-      figure: perSecond(figures.followerPerSecond),
+      ...emptyRow(`commits per second, 256 in flight at another tab, ${where}`),
+      figure: formatRate(figures.followerPerSecond),
     },
     {
-      ...bare(`mesh, from the first tab opened to all links up, ${where}`),
+      ...emptyRow(`mesh, from the first tab opened to all links up, ${where}`),
       figure: figures.meshMs.map((ms) => `${(ms / 1_000).toFixed(1)} s`).join(', '),
     },
   ];
 }
 
-function failoverLine(name: string, summary: Summary): Line {
+function failoverLine(name: string, summary: SampleSummary): ReportRow {
   return {
-    ...bare(name),
-    figure: milliseconds(summary.p50),
-    more: `worst ${milliseconds(summary.max)} of ${summary.count}`,
-    target: `< ${milliseconds(targets.failoverMs)}`,
-    met: summary.p50 < targets.failoverMs,
+    ...emptyRow(name),
+    figure: formatMs(summary.p50),
+    details: `worst ${formatMs(summary.max)} of ${summary.count}`,
+    target: `< ${formatMs(raftTargets.failoverMs)}`,
+    met: summary.p50 < raftTargets.failoverMs,
   };
 }
 
-function plain(name: string, summary: Summary): Line {
+function summaryRow(name: string, summary: SampleSummary): ReportRow {
   const { p50, p95, p99, count } = summary;
-  const more = `p95 ${milliseconds(p95)}, p99 ${milliseconds(p99)}, n ${count}`;
-  return { ...bare(name), figure: milliseconds(p50), more };
+  const details = `p95 ${formatMs(p95)}, p99 ${formatMs(p99)}, n ${count}`;
+  return { ...emptyRow(name), figure: formatMs(p50), details };
 }
 
-function bare(name: string): Line {
-  return { name, figure: '', more: '', ratio: '', target: '', met: null };
+function emptyRow(name: string): ReportRow {
+  return { name, figure: '', details: '', ratio: '', target: '', met: null };
 }
 
 /** Formats the whole report as plain text. Durations are medians. */
-export function textOf(figures: Figures): string {
+export function formatRaftReport(figures: RaftResult): string {
   const { machine, tabs, size, origins } = figures;
   const elections = origins.reduce(
     (sum, { leader, follower }) => sum + leader.elections + follower.elections,
@@ -122,17 +122,17 @@ export function textOf(figures: Figures): string {
   );
   const head = [
     `Raft on ${tabs} tabs, ${size} run, ${machine.date}`,
-    placeOf(machine),
+    formatMachine(machine),
     'The foreground tab renders the cluster view throughout; disks are real; Raft uses its default options. Durations are medians.',
     ...(elections > 0 ? [`Leaders changed ${elections} times while commits were measured.`] : []),
   ];
-  return [...head, '', ...tableOfLines(linesOf(figures))].join('\n');
+  return [...head, '', ...formatReportRows(buildReportRows(figures))].join('\n');
 }
 
-export function jsonOf(figures: Figures, { json: _json, ...options }: RaftOptions): string {
-  const lines = linesOf(figures).map(({ name, met, target }) => ({ name, target, met }));
+export function formatRaftJson(figures: RaftResult, { json: _json, ...options }: RaftOptions): string {
+  const lines = buildReportRows(figures).map(({ name, met, target }) => ({ name, target, met }));
   return JSON.stringify(
-    { options, targets, ...figures, verdicts: lines.filter(({ met }) => met !== null) },
+    { options, raftTargets, ...figures, verdicts: lines.filter(({ met }) => met !== null) },
     null,
     2,
   );

@@ -1,5 +1,5 @@
 /** Summary statistics of a set of durations, in the unit of the samples. */
-export type Summary = {
+export type SampleSummary = {
   readonly count: number;
   readonly p50: number;
   readonly p95: number;
@@ -27,7 +27,7 @@ export function median(samples: readonly number[]): number {
 }
 
 /** Computes the count, percentiles, minimum and maximum. Throws `RangeError` if there are no samples. */
-export function summarise(samples: readonly number[]): Summary {
+export function summarise(samples: readonly number[]): SampleSummary {
   return {
     count: samples.length,
     p50: quantile(samples, 0.5),

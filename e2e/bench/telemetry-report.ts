@@ -1,18 +1,18 @@
-import type { Machine } from './browser.js';
-import { aligned, milliseconds, percent, placeOf } from './report-parts.js';
-import type { TelemetryFigures } from './telemetry.js';
+import type { MachineInfo } from './browser.js';
+import { alignColumns, formatMs, formatPercent, formatMachine } from './report-parts.js';
+import type { TelemetryResult } from './telemetry.js';
 
 /**
  * Formats the telemetry report as plain text, with one line per room state and ratios relative to the first
  * state.
  */
-export function watchedTextOf({
+export function formatTelemetryReport({
   machine,
   tabs,
   watchers,
   size,
   states,
-}: TelemetryFigures & { readonly machine: Machine }): string {
+}: TelemetryResult & { readonly machine: MachineInfo }): string {
   const [first] = states;
   const header = [
     'commit at the leader',
@@ -29,26 +29,26 @@ export function watchedTextOf({
   ];
   const rows = states.map(({ name, commits, busy, leaderBusy, bulk, other, links }) => [
     name,
-    milliseconds(commits.p50),
-    times(commits.p50, first?.commits.p50),
-    milliseconds(commits.p95),
-    times(commits.p95, first?.commits.p95),
+    formatMs(commits.p50),
+    formatRatio(commits.p50, first?.commits.p50),
+    formatMs(commits.p95),
+    formatRatio(commits.p95, first?.commits.p95),
     `${commits.count}${commits.elections > 0 ? `, ${commits.elections} elections` : ''}`,
-    percent(busy),
-    percent(leaderBusy),
+    formatPercent(busy),
+    formatPercent(leaderBusy),
     `${links}`,
     traffic(bulk),
     traffic(other),
   ]);
   return [
     `Raft on ${tabs} tabs, ${watchers} watching, ${size} run, ${machine.date}`,
-    placeOf(machine),
+    formatMachine(machine),
     '',
-    ...aligned([header, ...rows]),
+    ...alignColumns([header, ...rows]),
   ].join('\n');
 }
 
-function times(value: number, reference: number | undefined): string {
+function formatRatio(value: number, reference: number | undefined): string {
   return reference === undefined ? '' : `${(value / reference).toFixed(2)} x`;
 }
 

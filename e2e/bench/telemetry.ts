@@ -1,16 +1,16 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
-import { openTab, patient, type Tab } from '../support/tabs.js';
+import { openTab, tolerantTimeouts, type Tab } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, warmUp } from './commits.js';
 import type { BenchSize, TelemetryOptions } from './options.js';
-import { type Summary, summarise } from './statistics.js';
-import { collectConnections, type Sent, sentBy } from './traffic.js';
+import { type SampleSummary, summarise } from './statistics.js';
+import { collectConnections, type TrafficCount, readTraffic } from './traffic.js';
 
 /** The commit latency and load measured in one room state. */
-export type WatchedFigures = {
+export type TelemetryStateResult = {
   readonly name: string;
-  readonly commits: Summary & { readonly elections: number };
+  readonly commits: SampleSummary & { readonly elections: number };
   /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
   /** CPU time of the main thread of the leader's page, as a fraction of the elapsed time. */
@@ -19,26 +19,26 @@ export type WatchedFigures = {
    * Mean traffic per voter and second on the bulk channel, which carries telemetry. `other` is the remaining
    * traffic.
    */
-  readonly bulk: Sent;
-  readonly other: Sent;
+  readonly bulk: TrafficCount;
+  readonly other: TrafficCount;
   readonly links: number;
 };
 
-export type TelemetryFigures = {
+export type TelemetryResult = {
   readonly tabs: number;
   readonly watchers: number;
   readonly size: string;
-  readonly states: readonly WatchedFigures[];
+  readonly states: readonly TelemetryStateResult[];
 };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
 /** Time for newly opened spectators to set up links, catch up on history and compile code. */
 const settleMs = 15_000;
 /** Number of pages opened concurrently. More would delay the cluster's heartbeats. */
 const openAtOnce = 4;
 /** How long a spectator may take to see the leader on a saturated machine. */
-const seesLeaderMs = 240_000;
+const leaderTimeoutMs = 240_000;
 
 /**
  * Measures commit latency at the leader in five states:
@@ -54,17 +54,17 @@ export async function measureTelemetry(
   context: BrowserContext,
   url: string,
   { tabs, watchers, size }: TelemetryOptions,
-  say: Say,
-): Promise<TelemetryFigures> {
+  log: Logger,
+): Promise<TelemetryResult> {
   await collectConnections(context);
   const cluster = await Cluster.open(context, url, tabs);
-  const leader = await cluster.start('raft', patient);
+  const leader = await cluster.start('raft', tolerantTimeouts);
   await warmUp(leader, size);
-  const states: WatchedFigures[] = [];
+  const states: TelemetryStateResult[] = [];
   const measure = async (name: string): Promise<void> => {
     states.push(await measureState(name, cluster, size));
     const last = states.at(-1);
-    say(`${name}: ${last?.commits.p50.toFixed(1)} ms, p95 ${last?.commits.p95.toFixed(1)} ms`);
+    log(`${name}: ${last?.commits.p50.toFixed(1)} ms, p95 ${last?.commits.p95.toFixed(1)} ms`);
   };
   await measure('no spectators');
 
@@ -75,8 +75,8 @@ export async function measureTelemetry(
   await Promise.all([elsewhere, ...strangers].map((tab) => tab.close()));
 
   const watching = await openWatchers(context, url, await leader.code(), watchers);
-  say(`${watchers} spectators are open`);
-  const timeout = seesLeaderMs;
+  log(`${watchers} spectators are open`);
+  const timeout = leaderTimeoutMs;
   for (const { page } of watching)
     await page.waitForFunction(() => window.quorate.status().leader !== null, undefined, { timeout });
   await leader.page.waitForTimeout(settleMs);
@@ -115,7 +115,7 @@ async function stopDrawing(page: Page): Promise<void> {
   });
 }
 
-async function measureState(name: string, cluster: Cluster, size: BenchSize): Promise<WatchedFigures> {
+async function measureState(name: string, cluster: Cluster, size: BenchSize): Promise<TelemetryStateResult> {
   const leader = await cluster.leader();
   const session = await leader.page.context().newCDPSession(leader.page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -123,18 +123,18 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
     const { metrics } = await session.send('Performance.getMetrics');
     return 1_000 * (metrics.find((metric) => metric.name === 'TaskDuration')?.value ?? 0);
   };
-  const look = async () => ({
+  const readCounters = async () => ({
     atMs: performance.now(),
     cores: coreTimes(),
     workedMs: await workedMs(),
-    sent: await Promise.all(cluster.tabs.map((tab) => sentBy(tab))),
+    sent: await Promise.all(cluster.tabs.map((tab) => readTraffic(tab))),
   });
-  const before = await look();
+  const before = await readCounters();
   const { tookMs, elections } = await measureLatency(leader, size);
-  const after = await look();
+  const after = await readCounters();
   await session.detach();
   const tookAllMs = after.atMs - before.atMs;
-  const rate = (of: (sent: { readonly bulk: Sent; readonly other: Sent }) => number): number => {
+  const rate = (of: (sent: { readonly bulk: TrafficCount; readonly other: TrafficCount }) => number): number => {
     const sum = (all: typeof before.sent): number => all.reduce((total, sent) => total + of(sent), 0);
     return (1_000 * (sum(after.sent) - sum(before.sent))) / cluster.tabs.length / tookAllMs;
   };

@@ -5,10 +5,10 @@ import type { Page } from 'puppeteer-core';
  * CPU time of a page's process in milliseconds, split into the main thread, the workers and all other threads
  * (WebRTC, compilation, garbage collection).
  */
-export type Spent = { readonly main: number; readonly workers: number; readonly others: number };
+export type CpuTime = { readonly main: number; readonly workers: number; readonly others: number };
 
 /** The ID of a page's process and the IDs of its worker threads. */
-export type Threads = { readonly processId: number; readonly workerIds: readonly string[] };
+export type PageThreads = { readonly processId: number; readonly workerIds: readonly string[] };
 
 /**
  * Length of the clock tick in which Linux reports CPU time to programs, regardless of the kernel's own tick
@@ -20,8 +20,8 @@ const tickMs = 10;
  * Finds the process and worker threads of each page. Each page must have its own process and a running
  * worker.
  */
-export async function threadsOf(pages: readonly Page[]): Promise<readonly Threads[]> {
-  const threads: Threads[] = [];
+export async function findPageThreads(pages: readonly Page[]): Promise<readonly PageThreads[]> {
+  const threads: PageThreads[] = [];
   for (const page of pages) {
     // Only a performance trace reveals a page's process ID, and a browser records one trace at a time.
     await page.tracing.start({ categories: ['disabled-by-default-devtools.timeline'] });
@@ -40,17 +40,17 @@ export async function threadsOf(pages: readonly Page[]): Promise<readonly Thread
  * Starts measuring a page's CPU time. The returned function gives the time used since then, divided by
  * `seconds`.
  */
-export function spentSince(threads: Threads): (seconds: number) => Spent {
-  const before = spentBy(threads);
+export function startCpuMeter(threads: PageThreads): (seconds: number) => CpuTime {
+  const before = readCpuTime(threads);
   return (seconds) => {
-    const now = spentBy(threads);
-    const rate = (kind: keyof Spent): number => (now[kind] - before[kind]) / seconds;
+    const now = readCpuTime(threads);
+    const rate = (kind: keyof CpuTime): number => (now[kind] - before[kind]) / seconds;
     return { main: rate('main'), workers: rate('workers'), others: rate('others') };
   };
 }
 
 /** Reads the CPU time used since the process started. */
-function spentBy({ processId, workerIds }: Threads): Spent {
+function readCpuTime({ processId, workerIds }: PageThreads): CpuTime {
   const threadMs = (id: string | number): number =>
     Number(readFileSync(`/proc/${processId}/task/${id}/schedstat`, 'utf8').split(' ')[0]) / 1e6;
   const main = threadMs(processId);

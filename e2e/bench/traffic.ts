@@ -1,7 +1,7 @@
 import type { BrowserContext } from '@playwright/test';
 import type { Tab } from '../support/tabs.js';
 
-export type Sent = { readonly bytes: number; readonly messages: number };
+export type TrafficCount = { readonly bytes: number; readonly messages: number };
 
 declare global {
   interface Window {
@@ -30,12 +30,12 @@ export async function collectConnections(context: BrowserContext): Promise<void>
  * Runs `work` and returns its result with the traffic that the tabs sent during it, excluding the bulk
  * channel.
  */
-export async function sentDuring<Result>(
+export async function measureTraffic<Result>(
   tabs: readonly Tab[],
   work: () => Promise<Result>,
-): Promise<{ readonly result: Result; readonly sent: Sent }> {
-  const sum = async (): Promise<Sent> => {
-    const all = (await Promise.all(tabs.map((tab) => sentBy(tab)))).map(({ other }) => other);
+): Promise<{ readonly result: Result; readonly sent: TrafficCount }> {
+  const sum = async (): Promise<TrafficCount> => {
+    const all = (await Promise.all(tabs.map((tab) => readTraffic(tab)))).map(({ other }) => other);
     return {
       bytes: all.reduce((total, { bytes }) => total + bytes, 0),
       messages: all.reduce((total, { messages }) => total + messages, 0),
@@ -52,7 +52,7 @@ export async function sentDuring<Result>(
  * Returns the traffic that a tab has sent on its open links according to `getStats()`, for the bulk channel
  * and for the other channels.
  */
-export function sentBy({ page }: Tab): Promise<{ readonly bulk: Sent; readonly other: Sent }> {
+export function readTraffic({ page }: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
   return page.evaluate(async () => {
     const sum = { bulk: { bytes: 0, messages: 0 }, other: { bytes: 0, messages: 0 } };
     for (const connection of window.benchConnections ?? []) {

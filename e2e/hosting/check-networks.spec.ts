@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page } from '@playwright/test';
-import { browserIn } from '../support/browser-in.js';
-import { expectAnswer, expectList, linkOf, openPage, sheetsOf, untilChecked } from '../support/check.js';
+import { launchInNamespace } from '../support/browser-in.js';
+import { expectCheckResult, expectDeviceList, readQrLink, openPage, countPrintedPages, networkCheckTimeout } from '../support/check.js';
 import { test as live } from '../support/live.js';
-import { canMakeNamespaces, Namespaces } from '../support/namespaces.js';
+import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
 import { startServer } from '../support/server.js';
 import { startCoturn } from './coturn.js';
 import { machineOf } from './machines.js';
@@ -14,7 +14,7 @@ import { machineOf } from './machines.js';
 const [laptop, firstPhone, secondPhone, turnMachine] = [0, 1, 2, 3];
 
 type Classroom = {
-  readonly namespaces: Namespaces;
+  readonly namespaces: NetworkNamespaces;
   addressOf(machine: number): Promise<string>;
   /** Makes these machines drop incoming packets that match an nftables rule. */
   drop(machines: readonly number[], match: string): Promise<void>;
@@ -26,20 +26,20 @@ type Classroom = {
 
 const test = live.extend<{ classroom: Classroom }>({
   classroom: async ({ launchOptions }, use) => {
-    const namespaces = await Namespaces.create(4);
-    const ends = [() => namespaces.close()];
+    const namespaces = await NetworkNamespaces.create(4);
+    const cleanups = [() => namespaces.close()];
     const check: Classroom['check'] = async (...options) => {
       const server = await startServer(0, ...options);
-      ends.push(server.stop);
+      cleanups.push(server.stop);
       const open = async (machine: number, url: string): Promise<Page> => {
-        const { context, close } = await browserIn(namespaces, machine, launchOptions);
-        ends.push(close);
+        const { context, close } = await launchInNamespace(namespaces, machine, launchOptions);
+        cleanups.push(close);
         return openPage(context, url);
       };
       const host = await open(laptop, `http://${namespaces.address}:${server.port}/check/?host=1`);
-      const { href } = await linkOf(host);
+      const { href } = await readQrLink(host);
       await open(firstPhone, href);
-      await expect(host.getByRole('heading', { level: 1 })).toContainText('This device', untilChecked);
+      await expect(host.getByRole('heading', { level: 1 })).toContainText('This device', networkCheckTimeout);
       return { host, phone: await open(secondPhone, href) };
     };
     await use({
@@ -51,7 +51,7 @@ const test = live.extend<{ classroom: Classroom }>({
         for (const machine of machines) await (await machineOf(namespaces, machine)).run('nft', table);
       },
     });
-    for (const end of ends.reverse()) await end();
+    for (const end of cleanups.reverse()) await end();
   },
 });
 
@@ -66,25 +66,25 @@ const twice = (line: string): string[] => [line, line];
 const sheet = (host: Page) => host.locator('.check-sheet');
 
 // Network namespaces need root.
-if (canMakeNamespaces()) {
+if (canCreateNetworkNamespaces()) {
   test('the network check reports direct links in an open network that filters multicast @full', async ({
     classroom,
   }) => {
     await classroom.namespaces.filterMulticast();
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready for class', 'Keep the screen on');
+    await expectCheckResult(phone, 'Ready for class', 'Keep the screen on');
     await expect(phone.getByText('It reaches other devices by itself.')).toBeVisible();
-    await expectList(host, twice('ready | yes | yes | not set up | yes | yes | right | may lock'));
-    await expectAnswer(host, 'Both devices are ready', 'keep their screens on');
+    await expectDeviceList(host, twice('ready | yes | yes | not set up | yes | yes | right | may lock'));
+    await expectCheckResult(host, 'Both devices are ready', 'keep their screens on');
     await expect(sheet(host)).not.toContainText('Not all of them reach each other');
   });
 
   test('the network check reports relayed links under client isolation @full', async ({ classroom }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
-    await expectList(host, twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'));
-    await expectAnswer(host, 'Both devices are ready', 'leave the server running');
+    await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
+    await expectDeviceList(host, twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'));
+    await expectCheckResult(host, 'Both devices are ready', 'leave the server running');
     await expect(sheet(host)).toContainText('The usual causes are client isolation');
     await expect(sheet(host)).toContainText(
       `1${classroom.namespaces.address}TCP ${new URL(host.url()).port}`,
@@ -99,9 +99,9 @@ if (canMakeNamespaces()) {
     await classroom.drop(phones, `ip saddr { ${await Promise.all(phones.map(classroom.addressOf))} }`);
     await classroom.drop(phones, 'meta nfproto ipv6');
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
+    await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
     await expect(phone.getByText('Not to another device of the class.')).toBeVisible();
-    await expectAnswer(host, 'Both devices are ready', 'Not all reach each other directly');
+    await expectCheckResult(host, 'Both devices are ready', 'Not all reach each other directly');
   });
 
   test('the teacher still receives the results under client isolation with the relay off @full', async ({
@@ -109,14 +109,14 @@ if (canMakeNamespaces()) {
   }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check('--relay', 'off');
-    await expectAnswer(phone, 'This device can’t take part yet', 'switch the server’s relay on');
-    await expectList(
+    await expectCheckResult(phone, 'This device can’t take part yet', 'switch the server’s relay on');
+    await expectDeviceList(
       host,
       twice('can’t take part | yes | no | not set up | switched off | yes | right | may lock'),
     );
-    await expectAnswer(host, '2 of 2 devices can’t take part', 'Start the server without --relay off');
+    await expectCheckResult(host, '2 of 2 devices can’t take part', 'Start the server without --relay off');
     await expect(sheet(host)).toContainText('The server’s relay is off.');
-    expect(await sheetsOf(host, 'Letter')).toBe(1);
+    expect(await countPrintedPages(host, 'Letter')).toBe(1);
   });
 
   test('with client isolation and UDP blocked, the check reports TURN over TCP only while the TURN server runs @full', async ({
@@ -129,15 +129,15 @@ if (canMakeNamespaces()) {
     process.env['QUORATE_TURN_SECRET'] = coturn.secret;
     try {
       const { host, phone } = await classroom.check('--turn', coturn.address);
-      await expectAnswer(phone, 'Ready, by way of TURN', 'through the TURN server');
-      await expectList(host, twice('ready, by TURN | yes | no | yes | yes | yes | right | may lock'));
-      await expectAnswer(host, 'Both devices are ready', 'TURN gets through');
+      await expectCheckResult(phone, 'Ready, by way of TURN', 'through the TURN server');
+      await expectDeviceList(host, twice('ready, by TURN | yes | no | yes | yes | yes | right | may lock'));
+      await expectCheckResult(host, 'Both devices are ready', 'TURN gets through');
       await expect(sheet(host)).toContainText(`${coturn.address}UDP 3478 TCP 443 TCP 443 (TLS)`);
-      expect(await sheetsOf(host, 'Letter')).toBe(1);
+      expect(await countPrintedPages(host, 'Letter')).toBe(1);
 
       await coturn.stop();
       await phone.reload();
-      await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
+      await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
       await expect(phone.getByText('Nothing got through by the TURN server.')).toBeVisible();
     } finally {
       delete process.env['QUORATE_TURN_SECRET'];

@@ -1,11 +1,11 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { expectAnswer, expectList, linkOf, openPage, sheetsOf, untilChecked } from '../support/check.js';
+import { expectCheckResult, expectDeviceList, readQrLink, openPage, countPrintedPages, networkCheckTimeout } from '../support/check.js';
 import { startFirefox } from '../support/firefox.js';
-import { plainHostArg } from '../support/harness.js';
+import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
-import { startSafari } from '../support/safari.js';
+import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
 import { openTab } from '../support/tabs.js';
 
@@ -19,13 +19,13 @@ test("a teacher opens the network check from the home page, sees a phone's resul
 }) => {
   const host = await openPage(context, server.url);
   await host.getByRole('link', { name: 'Before class' }).click();
-  const { pathname, search } = await linkOf(host);
+  const { pathname, search } = await readQrLink(host);
   const student = await browser.newContext({ ...phone, permissions: ['screen-wake-lock'] });
   const page = await openPage(student, `${server.url}${pathname}${search}`);
-  await expectAnswer(page, 'Ready for class', 'There is nothing to do.');
-  await expectList(host, ['ready | yes | yes | not set up | yes | yes | right | stays on']);
-  await expectAnswer(host, 'This device is ready', 'The lesson works.');
-  expect(await sheetsOf(host, 'A4')).toBe(1);
+  await expectCheckResult(page, 'Ready for class', 'There is nothing to do.');
+  await expectDeviceList(host, ['ready | yes | yes | not set up | yes | yes | right | stays on']);
+  await expectCheckResult(host, 'This device is ready', 'The lesson works.');
+  expect(await countPrintedPages(host, 'A4')).toBe(1);
   await student.close();
 });
 
@@ -36,13 +36,13 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
 }) => {
   const browser = await playwright.chromium.launch({
     ...launchOptions,
-    args: [...(launchOptions.args ?? []), plainHostArg],
+    args: [...(launchOptions.args ?? []), insecureHostnameArg],
   });
   const lobby = await openTab(await browser.newContext(), `${server.plainUrl}/?host=1&name=Kim`);
   const opening = lobby.page.context().waitForEvent('page');
   await lobby.page.getByRole('link', { name: 'Check the network' }).click();
   const host = await opening;
-  const link = await linkOf(host);
+  const link = await readQrLink(host);
 
   // This phone types the address and the code, and its clock is seven minutes fast.
   const fast = await browser.newContext(phone);
@@ -56,16 +56,16 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
     await typing.getByRole('button', { name: 'Check', exact: true }).click();
   };
   await type(await lobby.code());
-  await expectAnswer(typing, 'There is no check under this code', 'Scan the code');
+  await expectCheckResult(typing, 'There is no check under this code', 'Scan the code');
   await typing.getByRole('link', { name: 'Type a code' }).click();
   await type(link.searchParams.get('room') ?? '');
-  await expectAnswer(typing, 'Ready for class', 'Set its date and time');
+  await expectCheckResult(typing, 'Ready for class', 'Set its date and time');
   await typing.getByRole('button', { name: 'Check again' }).click();
-  await expectAnswer(typing, 'Ready for class', 'Set its date and time');
+  await expectCheckResult(typing, 'Ready for class', 'Set its date and time');
 
   const proxied = await browser.newContext(phone);
   await proxied.addInitScript(blockWebSocket);
-  await expectAnswer(await openPage(proxied, link.href), 'Ready for class', 'Keep the screen on');
+  await expectCheckResult(await openPage(proxied, link.href), 'Ready for class', 'Keep the screen on');
 
   const refusing = await browser.newContext(phone);
   await refusing.route(/trial-worker/, async (route) => {
@@ -74,14 +74,14 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
     await route.fulfill({ contentType: 'text/javascript', body: full + (await response.text()) });
   });
   const out = await openPage(refusing, link.href);
-  await expectAnswer(out, 'This device can’t take part yet', 'Allow this site to store data');
+  await expectCheckResult(out, 'This device can’t take part yet', 'Allow this site to store data');
 
-  await expectList(host, [
+  await expectDeviceList(host, [
     'can’t take part | yes | yes | not set up | yes | no | right | may lock',
     'ready | yes | yes | not set up | yes | yes | +7 min | may lock',
     'ready | polling | yes | not set up | yes | yes | right | may lock',
   ]);
-  await expectAnswer(host, '1 of 3 devices can’t take part', 'Allow site data');
+  await expectCheckResult(host, '1 of 3 devices can’t take part', 'Allow site data');
   await expectAccessible(out);
   await expectAccessible(host);
   await host.setViewportSize(phone.viewport);
@@ -90,7 +90,7 @@ test('on plain HTTP, the network check reports each problem of a phone, and all 
   const cutOff = await browser.newContext(phone);
   await cutOff.routeWebSocket(/socket\.io/, (socket) => socket.close());
   await cutOff.route(/socket\.io/, (route) => route.abort());
-  await expectAnswer(await openPage(cutOff, link.href), 'The server does not answer', 'turn off a VPN');
+  await expectCheckResult(await openPage(cutOff, link.href), 'The server does not answer', 'turn off a VPN');
   await browser.close();
 });
 
@@ -106,8 +106,8 @@ test('the network check retries a link that fails once @full', async ({ context,
       }
     };
   });
-  await page.goto(`${server.url}/check/${(await linkOf(host)).search}`);
-  await expect(page.getByText('It reaches the teacher’s computer.')).toBeVisible(untilChecked);
+  await page.goto(`${server.url}/check/${(await readQrLink(host)).search}`);
+  await expect(page.getByText('It reaches the teacher’s computer.')).toBeVisible(networkCheckTimeout);
 });
 
 test("the network check passes Firefox, and passes WebKit only while the server's relay is on @full", async ({
@@ -115,22 +115,22 @@ test("the network check passes Firefox, and passes WebKit only while the server'
 }) => {
   let server = await startServer();
   const firefox = await startFirefox();
-  const safari = await startSafari(phone.viewport.width, phone.viewport.height);
+  const safari = await startWebKit(phone.viewport.width, phone.viewport.height);
   try {
     const host = await openPage(context, `${server.url}/check/?host=1`);
-    const link = `${server.url}/check/${(await linkOf(host)).search}`;
+    const link = `${server.url}/check/${(await readQrLink(host)).search}`;
     const fox = await firefox.newPage();
     await fox.goto(link);
-    await expect.poll(() => fox.evaluate(heading), untilChecked).toBe('Ready for class');
+    await expect.poll(() => fox.evaluate(heading), networkCheckTimeout).toBe('Ready for class');
     await safari.goto(link);
-    await expect.poll(() => safari.run(heading), untilChecked).toBe('Ready, by way of the server');
-    await expectAnswer(host, 'Both devices are ready', 'A browser has no WebRTC');
+    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('Ready, by way of the server');
+    await expectCheckResult(host, 'Both devices are ready', 'A browser has no WebRTC');
 
     await server.stop();
-    await expectAnswer(host, 'The server does not answer', 'See that it still runs');
+    await expectCheckResult(host, 'The server does not answer', 'See that it still runs');
     server = await startServer(server.port, '--relay', 'off');
-    await expect.poll(() => safari.run(heading), untilChecked).toBe('This device can’t take part yet');
-    await expectAnswer(host, '1 of 2 devices can’t take part', 'Start the server without --relay off');
+    await expect.poll(() => safari.run(heading), networkCheckTimeout).toBe('This device can’t take part yet');
+    await expectCheckResult(host, '1 of 2 devices can’t take part', 'Start the server without --relay off');
   } finally {
     await safari.close();
     await firefox.close();

@@ -5,17 +5,17 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { test as base } from '../support/live.js';
-import { Namespaces } from '../support/namespaces.js';
-import { root } from '../support/root.js';
+import { NetworkNamespaces } from '../support/namespaces.js';
+import { repositoryRoot } from '../support/root.js';
 import type { Tab } from '../support/tabs.js';
-import { chromiumOn, firefoxOn, type Machine, machineOf, openRoomOn } from './machines.js';
+import { launchChromiumOn, launchFirefoxOn, type NetworkMachine, machineOf, openRoomOn } from './machines.js';
 
 /**
  * Two simulated machines on the same Wi-Fi as the server: the teacher's runs Chromium and the other runs
  * Firefox.
  */
 export type Classroom = {
-  readonly namespaces: Namespaces;
+  readonly namespaces: NetworkNamespaces;
   /**
    * Makes both machines silently drop incoming packets that match these nftables rules, including packets
    * from their own tabs.
@@ -27,12 +27,12 @@ export type Classroom = {
   openRoom(servedBy?: 'school' | 'teacher'): Promise<Tab[]>;
 };
 
-async function filter(machine: Machine, rules: readonly string[]): Promise<void> {
+async function filter(machine: NetworkMachine, rules: readonly string[]): Promise<void> {
   const chain = `chain in { type filter hook input priority filter; ${rules.map((rule) => `${rule} drop;`).join(' ')} }`;
   await machine.run('nft', `table inet wifi; delete table inet wifi; table inet wifi { ${chain}; }`);
 }
 
-async function switchWifi(machine: Machine, router: string): Promise<void> {
+async function switchWifi(machine: NetworkMachine, router: string): Promise<void> {
   const address = machine.address.replace(/\d+$/, '200');
   const [, device = ''] = /dev (\S+)/.exec(await machine.run('ip', 'route', 'show', 'default')) ?? [];
   await machine.run('ip', 'address', 'flush', 'dev', device);
@@ -41,8 +41,8 @@ async function switchWifi(machine: Machine, router: string): Promise<void> {
 }
 
 /** Starts a signaling server on the machine's default port. Returns a function that stops it. */
-async function serveOn(machine: Machine): Promise<() => Promise<void>> {
-  const main = path.join(root, 'signaling-server/dist/src/main.js');
+async function serveOn(machine: NetworkMachine): Promise<() => Promise<void>> {
+  const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
   const child = spawn(machine.enter, [process.execPath, main], { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(child.stdout, 'data');
   return async () => void child.kill('SIGKILL');
@@ -55,19 +55,19 @@ async function serveOn(machine: Machine): Promise<() => Promise<void>> {
 export const test = base.extend<{ classroom: Classroom }>({
   classroom: async ({ launchOptions, server }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-class-'));
-    const namespaces = await Namespaces.create(2);
-    const ends: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
+    const namespaces = await NetworkNamespaces.create(2);
+    const cleanups: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
     const home = (name: string) => ({ folder: path.join(folder, name), host: '', authority: null });
     try {
       const [teacher, student] = await Promise.all([machineOf(namespaces, 0), machineOf(namespaces, 1)]);
       const openRoom = async (servedBy = 'school'): Promise<Tab[]> => {
-        const chromium = await chromiumOn(teacher, home('chromium'), launchOptions);
-        ends.push(chromium.close);
-        const firefox = await firefoxOn(student, home('firefox'));
-        ends.push(firefox.close);
+        const chromium = await launchChromiumOn(teacher, home('chromium'), launchOptions);
+        cleanups.push(chromium.close);
+        const firefox = await launchFirefoxOn(student, home('firefox'));
+        cleanups.push(firefox.close);
         if (servedBy === 'school')
           return openRoomOn(`http://${namespaces.address}:${server.port}`, chromium, firefox);
-        ends.push(await serveOn(teacher));
+        cleanups.push(await serveOn(teacher));
         // The teacher's own tabs reach the server as localhost.
         const own = {
           ...chromium,
@@ -83,7 +83,7 @@ export const test = base.extend<{ classroom: Classroom }>({
         openRoom,
       });
     } finally {
-      for (const end of ends.reverse()) await end();
+      for (const end of cleanups.reverse()) await end();
     }
   },
 });

@@ -5,11 +5,11 @@ import { chmod, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
-import { root } from '../support/root.js';
-import type { Machine } from './machines.js';
+import { repositoryRoot } from '../support/root.js';
+import type { NetworkMachine } from './machines.js';
 
 const run = promisify(execFile);
-const deploy = path.join(root, 'signaling-server/deploy');
+const deploy = path.join(repositoryRoot, 'signaling-server/deploy');
 
 export const turnHost = 'turn.school.test';
 
@@ -39,7 +39,7 @@ async function certify(folder: string): Promise<void> {
  * followed by site-specific settings.
  */
 export async function startCoturn(
-  machine: Machine,
+  machine: NetworkMachine,
   folder: string,
   ...more: readonly string[]
 ): Promise<Coturn> {

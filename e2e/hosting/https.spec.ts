@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { devices, expect } from '@playwright/test';
 import type { Page as FirefoxPage } from 'puppeteer-core';
-import { linkOf, openPage, untilChecked } from '../support/check.js';
+import { readQrLink, openPage, networkCheckTimeout } from '../support/check.js';
 import { startFirefox } from '../support/firefox.js';
-import { plainHostArg } from '../support/harness.js';
+import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
-import { startSafari } from '../support/safari.js';
-import { startHttps } from '../support/server.js';
-import { entered, openTab, patient } from '../support/tabs.js';
+import { startWebKit } from '../support/safari.js';
+import { startHttpsServer } from '../support/server.js';
+import { waitForJoin, openTab, tolerantTimeouts } from '../support/tabs.js';
 
 declare global {
   interface Window {
@@ -22,7 +22,7 @@ const keepOn = 'Keep this screen on';
 const { defaultBrowserType: _, ...phone } = devices['Pixel 7'];
 
 /** Init script that records granted wake locks without changing their behaviour. */
-function noteLocks(): void {
+function recordWakeLocks(): void {
   window.locks = [];
   if (!('wakeLock' in navigator)) return;
   const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -39,11 +39,11 @@ const heldLocks = (): number => window.locks.filter((lock) => !lock.released).le
  * Accepts Firefox's certificate warning. Retries, because Firefox briefly ignores clicks there to prevent
  * clickjacking.
  */
-async function goOnInFirefox(page: FirefoxPage): Promise<void> {
+async function acceptCertificateInFirefox(page: FirefoxPage): Promise<void> {
   await expect(async () => {
     if (await page.evaluate(() => document.documentURI.startsWith('https:'))) return;
-    const goOn = await page.$('>>> #exception-button');
-    await page.click((await goOn?.isVisible()) ? '>>> #exception-button' : '>>> #advanced-button');
+    const acceptButton = await page.$('>>> #exception-button');
+    await page.click((await acceptButton?.isVisible()) ? '>>> #exception-button' : '>>> #advanced-button');
     throw new Error('Firefox still shows the certificate warning.');
   }).toPass({ timeout: 60_000 });
 }
@@ -53,7 +53,7 @@ test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake l
   context,
 }) => {
   const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
-  let server = await startHttps(0, home);
+  let server = await startHttpsServer(0, home);
   const firefox = await startFirefox();
   try {
     // The certificate does not cover this address, just as it covers no address that a phone would use.
@@ -61,21 +61,21 @@ test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake l
     const sockets: string[] = [];
     page.on('websocket', (socket) => socket.once('framereceived', () => sockets.push(socket.url())));
     await context.grantPermissions(['screen-wake-lock']);
-    await page.addInitScript(noteLocks);
+    await page.addInitScript(recordWakeLocks);
     await expect(page.goto(`${origin}/?host=1&name=Ada`)).rejects.toThrow('ERR_CERT_AUTHORITY_INVALID');
     await page.getByRole('button', { name: 'Advanced' }).click();
     await page.locator('#proceed-link').click();
-    const ada = await entered(page);
+    const ada = await waitForJoin(page);
 
     const jun = await firefox.newPage();
-    await jun.evaluateOnNewDocument(noteLocks);
+    await jun.evaluateOnNewDocument(recordWakeLocks);
     await expect(jun.goto(`${origin}/?room=${await ada.code()}&name=Jun`)).rejects.toThrow(/CERT/);
-    await goOnInFirefox(jun);
+    await acceptCertificateInFirefox(jun);
     await expect.poll(async () => (await ada.room()).tabs.map((tab) => tab.link)).toEqual(['self', 'direct']);
 
     await page.evaluate(
       (options) => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()], options }),
-      patient,
+      tolerantTimeouts,
     );
     await jun.waitForFunction(() => window.quorate.status().leader !== null);
     await jun.evaluate(() => window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
@@ -87,7 +87,7 @@ test('over self-signed HTTPS, Chromium and Firefox commit a command, hold wake l
     const states = async () => [await page.evaluate(state), await jun.evaluate(state)];
     await server.stop();
     await expect.poll(states).toEqual(['offline', 'offline']);
-    server = await startHttps(server.port, home);
+    server = await startHttpsServer(server.port, home);
     await expect.poll(states).toEqual(['online', 'online']);
   } finally {
     await firefox.close();
@@ -104,7 +104,7 @@ test('a phone shows the hint to keep its screen on only while it holds no wake l
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
   const student = await browser.newContext(phone);
   await student.grantPermissions(['screen-wake-lock']);
-  await student.addInitScript(noteLocks);
+  await student.addInitScript(recordWakeLocks);
   const { page } = await openTab(student, `${server.url}/?room=${await host.code()}&name=Jun`);
   await expect.poll(() => page.evaluate(heldLocks)).toBe(1);
   await expect(page.getByText('You are in')).toBeVisible();
@@ -123,7 +123,7 @@ test('on plain HTTP, a non-voting phone also shows the hint to keep its screen o
   launchOptions,
   server,
 }) => {
-  const args = [...(launchOptions.args ?? []), plainHostArg];
+  const args = [...(launchOptions.args ?? []), insecureHostnameArg];
   const browser = await playwright.chromium.launch({ ...launchOptions, args });
   const context = await browser.newContext(phone);
   const host = await openTab(context, `${server.plainUrl}/?host=1&name=Ada`);
@@ -142,10 +142,10 @@ test('WebKit denies the wake lock at first and grants it after a touch @full', a
   server,
 }) => {
   const host = await openPage(context, `${server.url}/check/?host=1`);
-  const safari = await startSafari(phone.viewport.width, phone.viewport.height);
+  const safari = await startWebKit(phone.viewport.width, phone.viewport.height);
   try {
-    await safari.goto(`${server.url}/check/${(await linkOf(host)).search}`);
-    await expect(host.getByRole('cell', { name: 'may lock' })).toBeVisible(untilChecked);
+    await safari.goto(`${server.url}/check/${(await readQrLink(host)).search}`);
+    await expect(host.getByRole('cell', { name: 'may lock' })).toBeVisible(networkCheckTimeout);
     await safari.touch('h1');
     await expect(host.getByRole('cell', { name: 'stays on' })).toBeVisible();
   } finally {

@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
+import { expectCheckResult, readQrLink, openPage } from '../support/check.js';
 import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
 import { startProxy } from '../support/proxy.js';
 import { startServer } from '../support/server.js';
-import { entered, meshed, openTab } from '../support/tabs.js';
+import { waitForJoin, waitForFullMesh, openTab } from '../support/tabs.js';
 
 /** Waits until the page's QR code holds a link that starts with `prefix`. */
 async function expectInvitation(page: Page, prefix: string): Promise<void> {
@@ -14,7 +14,7 @@ async function expectInvitation(page: Page, prefix: string): Promise<void> {
 async function openProjector(host: Page): Promise<Page> {
   const opened = host.context().waitForEvent('page');
   await host.getByRole('button', { name: 'The wall' }).click();
-  return (await entered(await opened)).page;
+  return (await waitForJoin(await opened)).page;
 }
 
 test('lobby, projector and network check follow a change of Wi-Fi and the teacher’s choice @full', async ({
@@ -63,13 +63,13 @@ for (const [prefix, options, tag] of [
       const phone = await context.newPage();
       await phone.addInitScript(blockWebSocket);
       await phone.goto(`${base}/?room=${await ada.code()}&name=Jun`);
-      await meshed([ada, await entered(phone)]);
+      await waitForFullMesh([ada, await waitForJoin(phone)]);
       if (tag !== '') {
         await expectInvitation(await openProjector(ada.page), `${base}/`);
         const check = await openPage(context, `${base}/check?host=1`);
         await expectInvitation(check, `${base}/check/`);
-        await expectAnswer(
-          await openPage(context, (await linkOf(check)).href),
+        await expectCheckResult(
+          await openPage(context, (await readQrLink(check)).href),
           'Ready for class',
           'screen on',
         );

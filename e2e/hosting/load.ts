@@ -1,14 +1,14 @@
 import { expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
-import type { PlainCommand } from '@quorate/shared/store';
-import { Recorder } from '../support/recorder.js';
-import { agreed, type Tab } from '../support/tabs.js';
+import type { BasicCommand } from '@quorate/shared/store';
+import { HistoryRecorder } from '../support/recorder.js';
+import { waitForAgreement, type Tab } from '../support/tabs.js';
 
 /**
  * Raft timeouts, in milliseconds of cluster time, that avoid elections when two browsers and their server
  * share two cores.
  */
-export const unhurried = {
+export const slowRaftOptions = {
   electionTimeoutMinMs: 3000,
   electionTimeoutMaxMs: 6000,
   heartbeatMs: 300,
@@ -18,9 +18,9 @@ export const unhurried = {
  * A workload in which every tab reads and writes two keys sequentially, with unique values, until `end` is
  * called.
  */
-export class Load {
+export class ReadWriteWorkload {
   readonly #tabs: readonly Tab[];
-  readonly #recorder = new Recorder();
+  readonly #recorder = new HistoryRecorder();
   readonly #answered: number[];
   readonly #clients: Promise<unknown>;
   #isOver = false;
@@ -32,7 +32,7 @@ export class Load {
   }
 
   /** Waits until each tab has completed `count` more commands. */
-  async more(count: number): Promise<void> {
+  async waitForCommands(count: number): Promise<void> {
     const before = [...this.#answered];
     const fewest = () => Math.min(...this.#answered.map((now, client) => now - (before[client] ?? 0)));
     await expect.poll(fewest, { timeout: 180_000 }).toBeGreaterThanOrEqual(count);
@@ -42,24 +42,24 @@ export class Load {
   async end(): Promise<void> {
     this.#isOver = true;
     await this.#clients;
-    await agreed(this.#tabs);
+    await waitForAgreement(this.#tabs);
     console.log(`${this.#recorder.acknowledged} operations acknowledged`);
     expect(checkLinearizability(this.#recorder.lines)).toEqual({ verdict: 'linearizable' });
   }
 
   async #run(tab: Tab, client: number): Promise<void> {
     // After an operation with an unknown outcome, the client continues under a new process name.
-    for (let [i, life] = [0, 0]; !this.#isOver && life < 100; i += 1) {
+    for (let [i, incarnation] = [0, 0]; !this.#isOver && incarnation < 100; i += 1) {
       const path = `/load/${i % 2}`;
-      const command: PlainCommand =
+      const command: BasicCommand =
         (i + client) % 3 === 0 ? { op: 'get', path } : { op: 'put', path, value: `${client}.${i}` };
-      if ((await this.#recorder.submit(tab, `${client} ${life}`, command)) !== null) {
+      if ((await this.#recorder.submit(tab, `${client} ${incarnation}`, command)) !== null) {
         this.#answered[client] = (this.#answered[client] ?? 0) + 1;
         continue;
       }
-      life += 1;
-      const lab = async () => (await tab.room()).tabs.find(({ self }) => self)?.lab;
-      await expect.poll(lab, { timeout: 0 }).toBe('running');
+      incarnation += 1;
+      const nodeState = async () => (await tab.room()).tabs.find(({ self }) => self)?.nodeState;
+      await expect.poll(nodeState, { timeout: 0 }).toBe('running');
     }
   }
 }

@@ -8,16 +8,16 @@ import { pipeline } from 'node:stream';
 import { promisify } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
-import { asPlaywrights } from '../support/background.js';
+import { asPlaywrightPage } from '../support/background.js';
 import type { LaunchOptions } from '../support/browser-in.js';
-import { quiet } from '../support/live.js';
-import type { Namespaces } from '../support/namespaces.js';
-import { entered, openTab, type Tab } from '../support/tabs.js';
+import { reducedMotionOptions } from '../support/live.js';
+import type { NetworkNamespaces } from '../support/namespaces.js';
+import { waitForJoin, openTab, type Tab } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
 /** A simulated machine: one network namespace in the test network. */
-export type Machine = {
+export type NetworkMachine = {
   readonly address: string;
   /** Path of a program that runs its arguments as a command inside the namespace. */
   readonly enter: string;
@@ -25,14 +25,14 @@ export type Machine = {
   run(...command: readonly string[]): Promise<string>;
 };
 
-export async function machineOf(namespaces: Namespaces, index: number): Promise<Machine> {
-  const enter = await namespaces.program(index, 'env');
+export async function machineOf(namespaces: NetworkNamespaces, index: number): Promise<NetworkMachine> {
+  const enter = await namespaces.createLauncher(index, 'env');
   const runThere = async (...command: readonly string[]) => (await run(enter, command)).stdout;
   return { address: (await runThere('hostname', '-I')).split(' ')[0] ?? '', enter, run: runThere };
 }
 
 /** The profile folder, hostname and trusted certificate that a test browser starts with. */
-export type Home = {
+export type BrowserEnvironment = {
   /** An unused folder for the browser profile. */
   readonly folder: string;
   /** An additional line for /etc/hosts. */
@@ -45,7 +45,7 @@ export type Home = {
  * Creates a certificate database at `trust` and writes a script that starts `command` on the machine. Returns
  * the script's path.
  */
-async function launcher(machine: Machine, { folder, host, authority }: Home, trust: string, command: string) {
+async function writeLauncher(machine: NetworkMachine, { folder, host, authority }: BrowserEnvironment, trust: string, command: string) {
   await mkdir(trust, { recursive: true });
   await run('certutil', ['-N', '--empty-password', '-d', `sql:${trust}`]);
   if (authority !== null)
@@ -82,17 +82,17 @@ function keepConnections(): void {
   };
 }
 
-export async function chromiumOn(machine: Machine, home: Home, options: LaunchOptions): Promise<Laptop> {
+export async function launchChromiumOn(machine: NetworkMachine, home: BrowserEnvironment, options: LaunchOptions): Promise<Laptop> {
   const command = process.env['QUORATE_CHROMIUM'] ?? chromium.executablePath();
-  const executablePath = await launcher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
+  const executablePath = await writeLauncher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
   const browser = await chromium.launch({ ...options, executablePath });
-  const context = await browser.newContext(quiet);
+  const context = await browser.newContext(reducedMotionOptions);
   await context.addInitScript(keepConnections);
   return { open: (url) => openTab(context, url), close: () => browser.close() };
 }
 
 /** Forwards a local loopback port to the same port on the machine's loopback interface. */
-async function forward(machine: Machine): Promise<{ readonly port: number; readonly server: Server }> {
+async function forward(machine: NetworkMachine): Promise<{ readonly port: number; readonly server: Server }> {
   const server = createServer((near) => {
     const far = connect(port, machine.address);
     pipeline(near, far, near, () => far.destroy());
@@ -112,13 +112,13 @@ async function forward(machine: Machine): Promise<{ readonly port: number; reado
  * Launches the distribution's Firefox on the machine. Its debugging port only listens on loopback, so it is
  * forwarded.
  */
-export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
+export async function launchFirefoxOn(machine: NetworkMachine, home: BrowserEnvironment): Promise<Laptop> {
   const userDataDir = path.join(home.folder, 'profile');
   const { port, server } = await forward(machine);
   const command = process.env['QUORATE_FIREFOX'] ?? '/usr/bin/firefox-esr';
   const browser = await puppeteer.launch({
     browser: 'firefox',
-    executablePath: await launcher(machine, home, userDataDir, command),
+    executablePath: await writeLauncher(machine, home, userDataDir, command),
     userDataDir,
     debuggingPort: port,
     timeout: 120_000,
@@ -132,7 +132,7 @@ export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
     });
     await page.evaluateOnNewDocument(keepConnections);
     await page.goto(url);
-    return entered(asPlaywrights(page));
+    return waitForJoin(asPlaywrightPage(page));
   };
   const thrown: unknown[] = [];
   const close = async () => {

@@ -1,16 +1,16 @@
 import { expect } from '@playwright/test';
 import type { LinkPath } from '../../client/src/api/types.js';
-import { canMakeNamespaces } from '../support/namespaces.js';
-import { host, leaderOf, linkedBy, nth, startRaft, type Tab } from '../support/tabs.js';
+import { canCreateNetworkNamespaces } from '../support/namespaces.js';
+import { hostTab, waitForLeader, waitForLinks, nth, startRaft, type Tab } from '../support/tabs.js';
 import { type Classroom, test } from './classroom.js';
-import { Load, unhurried } from './load.js';
+import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 
 const noUdp = 'meta l4proto udp';
 
 /** Waits until all links use this path, and checks that the host's cluster view shows it. */
 async function expectPath(tabs: readonly Tab[], path: LinkPath): Promise<void> {
-  await linkedBy(tabs, path, 120_000);
-  await expect(host(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
+  await waitForLinks(tabs, path, 120_000);
+  await expect(hostTab(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
 }
 
 declare global {
@@ -49,7 +49,7 @@ const networks: readonly (readonly [string, (classroom: Classroom) => Promise<vo
 ];
 
 // Network namespaces need root.
-if (canMakeNamespaces()) {
+if (canCreateNetworkNamespaces()) {
   for (const [network, prepare, path] of networks) {
     test(`when ${network}, five Chromium and Firefox tabs use ${path} links and keep a linearizable history @full`, async ({
       classroom,
@@ -57,10 +57,10 @@ if (canMakeNamespaces()) {
       test.slow();
       await prepare(classroom);
       const tabs = await classroom.openRoom();
-      await linkedBy(tabs, path, 120_000);
-      await startRaft(tabs, unhurried);
-      const load = new Load(tabs);
-      await load.more(60);
+      await waitForLinks(tabs, path, 120_000);
+      await startRaft(tabs, slowRaftOptions);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(60);
       await expectPath(tabs, path);
       await load.end();
     });
@@ -72,18 +72,18 @@ if (canMakeNamespaces()) {
     test.slow();
     await classroom.filter(noUdp);
     const tabs = await classroom.openRoom();
-    await linkedBy(tabs, 'relayed', 120_000);
-    const leader = await startRaft(tabs, unhurried);
+    await waitForLinks(tabs, 'relayed', 120_000);
+    const leader = await startRaft(tabs, slowRaftOptions);
     for (const { page } of tabs) await page.evaluate(watchLinks);
-    const load = new Load(tabs);
-    await load.more(10);
-    const { reign } = await leader.status();
+    const load = new ReadWriteWorkload(tabs);
+    await load.waitForCommands(10);
+    const { epoch } = await leader.status();
 
     // Two of five voters keep requesting votes in the meantime. The third vote arrives just after the direct
     // path has broken.
     const down = [leader, ...tabs.filter((tab) => tab !== leader).slice(-2)];
     const ids = await Promise.all(down.map((tab) => tab.id()));
-    for (const id of ids) await host(tabs).page.evaluate((node) => window.quorate.crash(node), id);
+    for (const id of ids) await hostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
     const asking = tabs.filter((tab) => !down.includes(tab));
     for (const tab of asking)
       await expect.poll(async () => (await tab.status()).role, { timeout: 60_000 }).toContain('candidate');
@@ -93,8 +93,8 @@ if (canMakeNamespaces()) {
     for (const tab of down) await tab.page.evaluate(() => window.quorate.restart());
     await expectPath(tabs, 'relayed');
 
-    expect((await (await leaderOf(tabs)).status()).reign).toBeGreaterThan(reign);
-    await load.more(30);
+    expect((await (await waitForLeader(tabs)).status()).epoch).toBeGreaterThan(epoch);
+    await load.waitForCommands(30);
     await load.end();
     await expectNoLinkDown(tabs);
   });
@@ -109,16 +109,16 @@ if (canMakeNamespaces()) {
       test.slow();
       await classroom.filter(...rules);
       const tabs = await classroom.openRoom();
-      await linkedBy(tabs, path, 120_000);
-      await startRaft(tabs, unhurried);
+      await waitForLinks(tabs, path, 120_000);
+      await startRaft(tabs, slowRaftOptions);
       for (const { page } of tabs) await page.evaluate(watchLinks);
-      const load = new Load(tabs);
-      await load.more(20);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(20);
       await classroom.switchWifi();
       const switchedAtMs = performance.now();
-      await load.more(3);
+      await load.waitForCommands(3);
       console.log(`all tabs received responses again after ${Math.round(performance.now() - switchedAtMs)} ms`);
-      await load.more(20);
+      await load.waitForCommands(20);
       await expectPath(tabs, path);
       await load.end();
       await expectNoLinkDown(tabs);
@@ -130,14 +130,14 @@ if (canMakeNamespaces()) {
   }) => {
     test.slow();
     const tabs = await classroom.openRoom('teacher');
-    await linkedBy(tabs, 'direct', 120_000);
-    await startRaft(tabs, unhurried);
-    const load = new Load(tabs);
-    await load.more(10);
+    await waitForLinks(tabs, 'direct', 120_000);
+    await startRaft(tabs, slowRaftOptions);
+    const load = new ReadWriteWorkload(tabs);
+    await load.waitForCommands(10);
     await classroom.switchWifi();
     await expect.poll(async () => (await nth(tabs, 1).room()).server, { timeout: 60_000 }).not.toBe('online');
     await expectPath(tabs, 'direct');
-    await load.more(10);
+    await load.waitForCommands(10);
     await load.end();
   });
 }

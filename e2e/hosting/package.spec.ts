@@ -6,7 +6,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
 const run = promisify(execFile);
@@ -15,7 +15,7 @@ const run = promisify(execFile);
  * Command prefix that runs a command in a network namespace without interfaces. If namespaces are
  * unavailable, only npm's `offline` setting applies.
  */
-const unplugged = spawnSync('unshare', ['-rn', 'true']).status === 0 ? ['unshare', '-rn'] : [];
+const offlinePrefix = spawnSync('unshare', ['-rn', 'true']).status === 0 ? ['unshare', '-rn'] : [];
 
 /**
  * Runs npx in a folder, passes its output to `use` once the server has printed its addresses, then stops it
@@ -27,7 +27,7 @@ async function withNpx(
   use: (printed: string) => Promise<void> | void,
 ): Promise<void> {
   const child = spawn(command, args, {
-    ...within(folder),
+    ...cleanNpmOptions(folder),
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -49,7 +49,7 @@ async function withNpx(
  * Returns spawn options that imitate a new user's terminal: an empty cache, no registry and no inherited npm
  * settings.
  */
-function within(folder: string) {
+function cleanNpmOptions(folder: string) {
   const own = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
   const npm = {
     npm_config_cache: path.join(folder, 'cache'),
@@ -64,10 +64,10 @@ test('the npm package is self-contained and starts with npx in an empty folder w
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
   try {
-    await mkdir(within(folder).cwd);
-    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root });
+    await mkdir(cleanNpmOptions(folder).cwd);
+    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: repositoryRoot });
     const tarball = `../${packed.stdout.trim()}`;
-    await withNpx(folder, [...unplugged, 'npx', tarball, '--port', '0'], (printed) => {
+    await withNpx(folder, [...offlinePrefix, 'npx', tarball, '--port', '0'], (printed) => {
       expect(printed).toContain('Quorate is running.');
     });
 
@@ -84,7 +84,7 @@ test('the npm package is self-contained and starts with npx in an empty folder w
       context.on('request', (request) => void (request.url().includes(url) || missed.push(request.url())));
       context.on('response', (response) => void (response.status() < 400 || missed.push(response.url())));
       const [second] = await Promise.all([
-        run('npx', [tarball, '--port', port], within(folder)).catch((error: unknown) => error),
+        run('npx', [tarball, '--port', port], cleanNpmOptions(folder)).catch((error: unknown) => error),
         openRoom(context, url, ['ada', 'jun']),
       ]);
       expect(missed, 'requests that went to another origin or failed').toEqual([]);

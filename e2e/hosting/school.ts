@@ -3,30 +3,30 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { test as base } from '../support/live.js';
-import { Namespaces } from '../support/namespaces.js';
+import { NetworkNamespaces } from '../support/namespaces.js';
 import { startServer } from '../support/server.js';
 import { type Coturn, startCoturn, turnHost } from './coturn.js';
-import { chromiumOn, firefoxOn, type Laptop, type Machine, machineOf } from './machines.js';
+import { launchChromiumOn, launchFirefoxOn, type Laptop, type NetworkMachine, machineOf } from './machines.js';
 
 /** The transport between a tab and its TURN server, as named in WebRTC statistics. */
-export type Transport = 'udp' | 'tcp' | 'tls';
+export type TurnTransport = 'udp' | 'tcp' | 'tls';
 
 /**
  * Firewall rules that let one transport reach the TURN server. Plain TCP is distinguished from TLS by STUN's
  * magic cookie, as in deep packet inspection.
  */
-const passes: Readonly<Record<Transport, string>> = {
+const firewallRules: Readonly<Record<TurnTransport, string>> = {
   udp: 'udp dport 3478 accept',
   tcp: 'tcp dport 443 accept',
   tls: 'tcp dport 443 @ih,32,32 0x2112a442 drop; tcp dport 443 accept',
 };
 
-export type School = {
+export type SchoolNetwork = {
   /** The IP address of the signaling server. */
   readonly address: string;
-  readonly turnMachine: Machine;
+  readonly turnMachine: NetworkMachine;
   /** A machine in the school network that is not a TURN server. */
-  readonly bystander: Machine;
+  readonly bystander: NetworkMachine;
   startCoturn(...lines: readonly string[]): Promise<Coturn>;
   /** Starts the signaling server with `--turn` and without its relay. Returns its origin. */
   startServer(coturn: Coturn): Promise<string>;
@@ -34,7 +34,7 @@ export type School = {
    * Starts two laptops that can reach only the signaling server and, by one transport, coturn. Even tabs of
    * the same browser cannot connect directly.
    */
-  startBrowsers(coturn: Coturn, transport: Transport): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
+  startBrowsers(coturn: Coturn, transport: TurnTransport): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
 };
 
 /**
@@ -49,11 +49,11 @@ function firewall(rules: string): string {
  * Playwright test with a TURN server on its own address. Requires root and the Debian packages coturn,
  * nftables, libnss3-tools and firefox-esr.
  */
-export const test = base.extend<{ school: School }>({
+export const test = base.extend<{ school: SchoolNetwork }>({
   school: async ({ launchOptions }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
-    const namespaces = await Namespaces.create(3);
-    const ends: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
+    const namespaces = await NetworkNamespaces.create(3);
+    const cleanups: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
     try {
       const [turnMachine, first, second] = await Promise.all([
         machineOf(namespaces, 0),
@@ -61,7 +61,7 @@ export const test = base.extend<{ school: School }>({
         machineOf(namespaces, 2),
       ]);
       const ready = (laptop: Laptop): Laptop => {
-        ends.push(laptop.close);
+        cleanups.push(laptop.close);
         return laptop;
       };
       await use({
@@ -70,20 +70,20 @@ export const test = base.extend<{ school: School }>({
         bystander: first,
         startCoturn: async (...lines) => {
           const coturn = await startCoturn(turnMachine, folder, ...lines);
-          ends.push(coturn.stop);
+          cleanups.push(coturn.stop);
           return coturn;
         },
         startServer: async ({ secret }) => {
           process.env['QUORATE_TURN_SECRET'] = secret;
           const server = await startServer(0, '--turn', turnHost, '--relay', 'off');
           delete process.env['QUORATE_TURN_SECRET'];
-          ends.push(server.stop);
+          cleanups.push(server.stop);
           return `http://${namespaces.address}:${server.port}`;
         },
         startBrowsers: async ({ address, authority }, transport) => {
-          await turnMachine.run('nft', firewall(`iif lo accept; ${passes[transport]}`));
-          const heard = `iif lo meta l4proto tcp accept; ip saddr ${namespaces.address} meta l4proto tcp accept; ip saddr ${address} accept`;
-          for (const machine of [first, second]) await machine.run('nft', firewall(heard));
+          await turnMachine.run('nft', firewall(`iif lo accept; ${firewallRules[transport]}`));
+          const acceptRules = `iif lo meta l4proto tcp accept; ip saddr ${namespaces.address} meta l4proto tcp accept; ip saddr ${address} accept`;
+          for (const machine of [first, second]) await machine.run('nft', firewall(acceptRules));
           // Port 443 serves both TLS and TCP. A browser that does not trust the certificate falls back to
           // plain TCP.
           const home = (name: string) => ({
@@ -93,13 +93,13 @@ export const test = base.extend<{ school: School }>({
             authority: transport === 'tcp' ? null : authority,
           });
           return [
-            ready(await chromiumOn(first, home('chromium'), launchOptions)),
-            ready(await firefoxOn(second, home('firefox'))),
+            ready(await launchChromiumOn(first, home('chromium'), launchOptions)),
+            ready(await launchFirefoxOn(second, home('firefox'))),
           ];
         },
       });
     } finally {
-      for (const end of ends.reverse()) await end();
+      for (const end of cleanups.reverse()) await end();
     }
   },
 });

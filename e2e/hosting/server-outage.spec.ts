@@ -2,9 +2,9 @@ import { expect } from '@playwright/test';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
-import { startSafari } from '../support/safari.js';
+import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
-import { agreed, entered, hasPreloaded, linkedBy, meshed, openTab, startRaft } from '../support/tabs.js';
+import { waitForAgreement, waitForJoin, hasPreloaded, waitForLinks, waitForFullMesh, openTab, startRaft } from '../support/tabs.js';
 
 test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
   context,
@@ -17,11 +17,11 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
       const page = await context.newPage();
       await page.addInitScript(initScript);
       await page.goto(`${link}&name=${name}`);
-      return entered(page);
+      return waitForJoin(page);
     };
     const polling = await join('Jun', blockWebSocket);
     const relayed = await join('Lea', () => Reflect.deleteProperty(window, 'RTCPeerConnection'));
-    await Promise.all([meshed([ada, polling]), linkedBy([ada, relayed], 'relayed')]);
+    await Promise.all([waitForFullMesh([ada, polling]), waitForLinks([ada, relayed], 'relayed')]);
     await startRaft([ada, polling, relayed]);
     await ada.submit({ op: 'put', path: '/before', value: 1 });
     for (const { page } of [polling, relayed])
@@ -43,7 +43,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
     server = await startServer(server.port);
     expect(await relayed.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 });
     await expect(relayed.page.getByText('The server is offline')).toBeHidden();
-    await agreed([ada, polling, relayed]);
+    await waitForAgreement([ada, polling, relayed]);
     const tom = await openTab(context, `${link}&name=Tom`);
     await expect(async () =>
       expect(await tom.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 }),
@@ -72,7 +72,7 @@ async function drivenFirefox(): Promise<Driven> {
 
 for (const [name, start] of [
   ['Firefox', drivenFirefox],
-  ['Safari’s engine', (): Promise<Driven> => startSafari(390, 844)],
+  ['Safari’s engine', (): Promise<Driven> => startWebKit(390, 844)],
 ] as const) {
   test(`${name} restarts its node from memory while the server is down @full`, async ({ context }) => {
     const server = await startServer();

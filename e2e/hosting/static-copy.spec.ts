@@ -2,13 +2,13 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
+import { expectCheckResult, readQrLink, openPage } from '../support/check.js';
 import { serveFolder } from '../support/harness.js';
 import { test as live } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { agreed, entered, meshed, openTab, startRaft } from '../support/tabs.js';
+import { waitForAgreement, waitForJoin, waitForFullMesh, openTab, startRaft } from '../support/tabs.js';
 
 type Copy = {
   /** The origin of a generic static web server. */
@@ -22,7 +22,7 @@ const test = live.extend<{ copy: Copy }>({
   copy: async ({}, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-copy-'));
     const client = path.join(folder, 'classes/quorate');
-    await cp(path.join(root, 'client/dist'), client, { recursive: true });
+    await cp(path.join(repositoryRoot, 'client/dist'), client, { recursive: true });
     const web = await serveFolder(folder);
     await use({
       origin: new URL(web.plainUrl).origin,
@@ -60,20 +60,20 @@ test('a static copy in a subfolder uses its configured signaling server, and its
     await phone.keyboard.press('Enter');
     const tabs = [
       ada,
-      await entered(phone),
+      await waitForJoin(phone),
       await openTab(context, `${server.url}/?room=${code}&name=Minji`),
     ];
-    await meshed(tabs);
+    await waitForFullMesh(tabs);
     await startRaft(tabs);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
-    await agreed(tabs);
+    await waitForAgreement(tabs);
 
     const id = await ada.id();
     await ada.page.reload();
-    expect(await (await entered(ada.page)).id()).toBe(id);
-    const wall = context.waitForEvent('page');
+    expect(await (await waitForJoin(ada.page)).id()).toBe(id);
+    const projector = context.waitForEvent('page');
     await ada.page.getByRole('button', { name: 'The wall' }).click();
-    expect((await entered(await wall)).page.url()).toContain(copy.url);
+    expect((await waitForJoin(await projector)).page.url()).toContain(copy.url);
 
     await phone.goto(copy.url);
     await phone.locator('a[href="alone/"]').click();
@@ -87,16 +87,16 @@ test('a static copy in a subfolder uses its configured signaling server, and its
 
 test('a misconfigured static copy explains what to fix @full', async ({ profile, server, copy }) => {
   const page = await (await profile.context()).newPage();
-  const says = async (what: string): Promise<void> => {
+  const expectSetupError = async (what: string): Promise<void> => {
     await page.goto(`${copy.url}?host=1&name=Ada`);
     await expect(page.getByRole('alert')).toContainText('has no server');
     await expect(page.getByText(what)).toBeVisible();
   };
-  await says(`${copy.url}config.json must contain`);
+  await expectSetupError(`${copy.url}config.json must contain`);
   await copy.configure('{ "server": "signal.school.example" }');
-  await says('config.json must contain');
+  await expectSetupError('config.json must contain');
   await copy.configure(JSON.stringify({ server: server.url }));
-  await says(`must be started with --origin ${copy.origin}`);
+  await expectSetupError(`must be started with --origin ${copy.origin}`);
   await page.getByRole('link', { name: 'front page' }).click();
   await expect(page).toHaveURL(copy.url);
 });
@@ -110,12 +110,12 @@ test('the network check works from a static copy, and its printout names both th
     const context = await profile.context();
     const host = await openPage(context, copy.url);
     await host.getByRole('link', { name: 'Before class' }).click();
-    await expectAnswer(host, 'This copy of the page is set up wrongly', 'what to mend');
+    await expectCheckResult(host, 'This copy of the page is set up wrongly', 'what to mend');
     await copy.configure(JSON.stringify({ server: server.url }));
     await host.reload();
-    const { href } = await linkOf(host);
+    const { href } = await readQrLink(host);
     expect(href).toContain(`${copy.url}check/?room=`);
-    await expectAnswer(await openPage(context, href), 'Ready for class', 'Keep the screen on');
+    await expectCheckResult(await openPage(context, href), 'Ready for class', 'Keep the screen on');
     for (const port of [server.port, new URL(copy.origin).port])
       await expect(host.locator('.check-sheet')).toContainText(`TCP ${port}`);
   } finally {

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { createSignalingServer } from '@quorate/signaling-server';
-import { canMakeNamespaces } from '../support/namespaces.js';
-import { root } from '../support/root.js';
-import { host, linkedBy, startRaft, type Tab } from '../support/tabs.js';
+import { canCreateNetworkNamespaces } from '../support/namespaces.js';
+import { repositoryRoot } from '../support/root.js';
+import { hostTab, waitForLinks, startRaft, type Tab } from '../support/tabs.js';
 import { turnHost } from './coturn.js';
-import { Load, unhurried } from './load.js';
+import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 import { openRoomOn } from './machines.js';
 import { test } from './school.js';
 
@@ -26,7 +26,7 @@ function transportsOf({ page }: Tab): Promise<unknown[]> {
   });
 }
 
-const expectTurnAlone = (tabs: readonly Tab[]): Promise<void> => linkedBy(tabs, 'turn', 120_000);
+const expectTurnAlone = (tabs: readonly Tab[]): Promise<void> => waitForLinks(tabs, 'turn', 120_000);
 
 /** Page script that tests whether the TURN server grants an allocation for these credentials. */
 function allocates(iceServers: RTCIceServer[]): Promise<string> {
@@ -40,7 +40,7 @@ function allocates(iceServers: RTCIceServer[]): Promise<string> {
 }
 
 // Network namespaces need root.
-if (canMakeNamespaces()) {
+if (canCreateNetworkNamespaces()) {
   test.slow();
 
   for (const transport of ['udp', 'tcp', 'tls'] as const) {
@@ -52,11 +52,11 @@ if (canMakeNamespaces()) {
       const origin = await school.startServer(coturn);
       const tabs = await openRoomOn(origin, chromium, firefox);
       await expectTurnAlone(tabs);
-      await startRaft(tabs, unhurried);
-      const load = new Load(tabs);
-      await load.more(40);
+      await startRaft(tabs, slowRaftOptions);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(40);
       await load.end();
-      await expect(host(tabs).page.locator('.links .turn')).toHaveCount(10);
+      await expect(hostTab(tabs).page.locator('.links .turn')).toHaveCount(10);
       for (const tab of tabs) expect(await transportsOf(tab)).toEqual(Array(4).fill(transport));
     });
   }
@@ -71,9 +71,9 @@ if (canMakeNamespaces()) {
     const server = await createSignalingServer({
       port: 0,
       relay: false,
-      staticDir: path.join(root, 'client/dist'),
+      staticDir: path.join(repositoryRoot, 'client/dist'),
       turn: { urls: [`turn:${turnHost}`], secret: coturn.secret },
-      limits: { turnCredentialsLifeMs: 45_000 },
+      limits: { turnCredentialsTtlMs: 45_000 },
     });
     try {
       const origin = `http://${school.address}:${server.port}`;

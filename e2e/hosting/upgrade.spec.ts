@@ -2,15 +2,15 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
+import { expectCheckResult, readQrLink, openPage } from '../support/check.js';
 import { test as live } from '../support/live.js';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { entered, hasPreloaded, meshed, openTab, startRaft } from '../support/tabs.js';
+import { waitForJoin, hasPreloaded, waitForFullMesh, openTab, startRaft } from '../support/tabs.js';
 
 /** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
 async function copyWithOtherHashes(folder: string): Promise<void> {
-  const dist = path.join(root, 'client/dist');
+  const dist = path.join(repositoryRoot, 'client/dist');
   const files = (await readdir(dist, { recursive: true })).filter((file) => /\.(js|css|html)$/.test(file));
   const names = new Set(files.map((file) => path.basename(file)));
   const rename = (text: string): string =>
@@ -61,8 +61,8 @@ test('after an upgrade, a tab on the home page joins and an old tab restarts its
   expect(await ada.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
 
   await Promise.all([front.waitForEvent('load'), front.keyboard.press('Enter')]);
-  const jun = await entered(front);
-  await meshed([ada, jun]);
+  const jun = await waitForJoin(front);
+  await waitForFullMesh([ada, jun]);
   await expect(async () =>
     expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 }),
   ).toPass();
@@ -73,10 +73,10 @@ test('after an upgrade, a tab on the home page joins and an old tab restarts its
 
 test('after an upgrade, an open network check does not blame the disk @full', async ({ context, site }) => {
   const host = await openPage(context, `${site.url}/check/?host=1`);
-  const phone = await openPage(context, `${site.url}/check/${(await linkOf(host)).search}`);
-  await expectAnswer(phone, 'Ready for class', '');
+  const phone = await openPage(context, `${site.url}/check/${(await readQrLink(host)).search}`);
+  await expectCheckResult(phone, 'Ready for class', '');
   await Promise.all([phone.waitForEvent('load'), site.upgrade()]);
-  await expectAnswer(phone, 'Ready for class', '');
+  await expectCheckResult(phone, 'Ready for class', '');
 });
 
 for (const chunk of ['lab', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {

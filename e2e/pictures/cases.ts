@@ -1,14 +1,14 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { openCase, type Seat, seats } from '../support/cases.js';
-import { openSolo, type SoloServer } from '../support/solo.js';
+import { openCase, type ViewerRole, viewerRoles } from '../support/cases.js';
+import { openSimulatedRoom, type SimulatedRoomServer } from '../support/solo.js';
 
 /**
  * Each variant, with the key that switches to the next. After four screenshots the page is back in its
  * initial state.
  */
-const looks = [
+const variants = [
   ['en-light', 'l'],
   ['ko-light', 't'],
   ['ko-dark', 'l'],
@@ -21,27 +21,27 @@ const settleMs = 250;
  * `folder` with an `index.html` that shows them side by side. `only` selects cases, and an empty list selects
  * all.
  */
-export async function takeCases(
-  server: SoloServer,
+export async function screenshotCases(
+  server: SimulatedRoomServer,
   context: BrowserContext,
   folder: string,
   only: readonly string[],
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
   const front = await context.newPage();
-  await openSolo(server, front, 'page=front');
+  await openSimulatedRoom(server, front, 'page=front');
   const all = await front.evaluate(() => window.soloCases);
   const unknown = only.filter((name) => !all.includes(name));
   if (unknown.length > 0)
     throw new Error(`Unknown case: ${unknown.join(', ')}. Available cases: ${all.join(', ')}.`);
   const taken: string[] = [];
   for (const name of only.length > 0 ? only : all)
-    for (const seat of Object.keys(seats) as Seat[]) {
+    for (const seat of Object.keys(viewerRoles) as ViewerRole[]) {
       const page = await context.newPage();
-      await openCase((to, query) => openSolo(server, to, query), page, name, seat);
-      for (const size of seats[seat].sizes) {
+      await openCase((to, query) => openSimulatedRoom(server, to, query), page, name, seat);
+      for (const size of viewerRoles[seat].sizes) {
         await page.setViewportSize(size);
-        for (const [look, key] of looks) {
+        for (const [look, key] of variants) {
           const file = `${[name, seat, size.width, look].join('-')}.png`;
           await page.waitForTimeout(settleMs);
           await writeFile(path.join(folder, file), await page.screenshot());

@@ -5,9 +5,9 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
-import { root } from '../support/root.js';
-import { openSolo, serveSolo } from '../support/solo.js';
-import { takeCases } from './cases.js';
+import { repositoryRoot } from '../support/root.js';
+import { openSimulatedRoom, serveSimulatedRoom } from '../support/solo.js';
+import { screenshotCases } from './cases.js';
 
 const help = `npm run pictures [-- --cases [NAME …]]
 
@@ -17,7 +17,7 @@ Takes the screenshots for the README and the documentation from a simulated room
            they are written to test-results/cases, with an index.html that shows them side by side
 `;
 
-const [laptop, wall, phone] = [
+const [laptop, projector, phone] = [
   { width: 1440, height: 900 },
   { width: 1920, height: 1080 },
   { width: 390, height: 844 },
@@ -31,32 +31,32 @@ if (values.help === true) {
   process.stdout.write(help);
   process.exit();
 }
-const server = await serveSolo();
+const server = await serveSimulatedRoom();
 const browser = await chromium.launch(browserOptions());
 
 /** Opens a simulated room in which two tabs have submitted a value. */
 async function open(viewport: typeof laptop, colorScheme: 'light' | 'dark', query: string): Promise<Page> {
   const page = await browser.newPage({ viewport, colorScheme });
-  await openSolo(server, page, `tabs=9&voters=5&slow=20&commands=0&${query}`);
+  await openSimulatedRoom(server, page, `tabs=9&voters=5&slow=20&commands=0&${query}`);
   await page.locator('.headline h1, .mine').first().waitFor();
-  await say(page, 1, 'kimbap');
-  await say(page, 3, 'tea');
+  await submitValue(page, 1, 'kimbap');
+  await submitValue(page, 3, 'tea');
   await page.waitForTimeout(7_000);
   return page;
 }
 
-const say = (page: Page, tab: number, word: string): Promise<void> =>
+const submitValue = (page: Page, tab: number, word: string): Promise<void> =>
   page.evaluate(
     ([at, value]) => {
-      const { quorate } = window.solo.lesson.tab(at);
+      const { quorate } = window.solo.sim.tab(at);
       quorate.submit({ op: 'put', path: `/words/${at}`, value }).catch(console.warn);
     },
     [tab, word] as const,
   );
 
-const isPaused = (): boolean => window.solo.lesson.host.quorate.status().paused;
+const isPaused = (): boolean => window.solo.sim.host.quorate.status().paused;
 
-async function takeFilm(): Promise<void> {
+async function recordElection(): Promise<void> {
   const page = await open(film.size, 'light', 'watch=1');
   const frames: ArrayBuffer[] = [];
   const delays: number[] = [];
@@ -68,7 +68,7 @@ async function takeFilm(): Promise<void> {
   };
   await take(1_500);
   await page.evaluate(() => {
-    const { quorate } = window.solo.lesson.host;
+    const { quorate } = window.solo.sim.host;
     const { leader } = quorate.status();
     if (leader !== null) quorate.crash(leader).catch(console.warn);
   });
@@ -76,9 +76,9 @@ async function takeFilm(): Promise<void> {
   let hasCrashed = false;
   for (let i = 0; i < film.frames; i++) {
     await take(film.everyMs);
-    const said = await headline.innerText();
-    const isNobody = / nobody leads\.$/.test(said);
-    if (hasCrashed && !isNobody && / leads\.$/.test(said)) break;
+    const headlineText = await headline.innerText();
+    const isNobody = / nobody leads\.$/.test(headlineText);
+    if (hasCrashed && !isNobody && / leads\.$/.test(headlineText)) break;
     hasCrashed ||= isNobody;
   }
   await take(4_000);
@@ -88,12 +88,12 @@ async function takeFilm(): Promise<void> {
 }
 
 /** Takes a screenshot of a partition that leaves the leader in the minority, with one write on each side. */
-async function takeStage(): Promise<void> {
+async function screenshotPartition(): Promise<void> {
   const page = await open(laptop, 'light', '');
   await page.getByText('Try something else').click();
   await page.getByRole('button', { name: 'Leave the leader in a minority' }).click();
-  await say(page, 0, 'pizza');
-  await say(page, 4, 'bulgogi');
+  await submitValue(page, 0, 'pizza');
+  await submitValue(page, 4, 'bulgogi');
   // The run pauses whenever a poll is available, so resume it until the majority side has committed.
   const headline = page.getByRole('heading', { level: 1 });
   while (!/bulgogi.* is decided/.test(await headline.innerText())) {
@@ -108,7 +108,7 @@ async function takeStage(): Promise<void> {
   await page.close();
 }
 
-async function takeQuestion(
+async function screenshotPoll(
   name: string,
   size: typeof laptop,
   theme: 'light' | 'dark',
@@ -116,23 +116,23 @@ async function takeQuestion(
 ): Promise<void> {
   const page = await open(size, theme, query);
   await page.evaluate(async () => {
-    const { lesson } = window.solo;
-    const { quorate } = lesson.host;
+    const { sim } = window.solo;
+    const { quorate } = sim.host;
     const { voters } = quorate.status();
-    await quorate.questions.ask({
+    await quorate.polls.open({
       topic: 'who-leads',
       about: [voters[4] ?? '', '3'],
       choices: [...voters.slice(0, 4), 'nobody'],
-      facts: voters.map((node, i) => ({
+      nodeStates: voters.map((node, i) => ({
         node,
         isUp: i < 4,
-        patience: [0.62, 0.2, 0.4, 0.85][i] ?? null,
-        lacks: i === 1 ? 'tea' : null,
+        timeoutRemaining: [0.62, 0.2, 0.4, 0.85][i] ?? null,
+        missingCommand: i === 1 ? 'tea' : null,
       })),
     });
-    for (const { quorate: theirs } of lesson.tabs.slice(3)) {
-      while (theirs.room().question === null) await new Promise((resolve) => setTimeout(resolve, 20));
-      await theirs.questions.answer(1);
+    for (const { quorate: theirs } of sim.tabs.slice(3)) {
+      while (theirs.room().poll === null) await new Promise((resolve) => setTimeout(resolve, 20));
+      await theirs.polls.answer(1);
     }
   });
   await page.waitForTimeout(1_000);
@@ -141,20 +141,20 @@ async function takeQuestion(
 }
 
 function save(name: string, png: Uint8Array): Promise<void> {
-  return writeFile(path.join(root, 'docs', `${name}.png`), png);
+  return writeFile(path.join(repositoryRoot, 'docs', `${name}.png`), png);
 }
 
 try {
   if (values.cases === true) {
     const context = await browser.newContext({ colorScheme: 'light', locale: 'en-US' });
-    const folder = path.join(root, 'test-results', 'cases');
-    await takeCases(server, context, folder, positionals);
+    const folder = path.join(repositoryRoot, 'test-results', 'cases');
+    await screenshotCases(server, context, folder, positionals);
     process.stdout.write(`Open ${path.join(folder, 'index.html')}\n`);
   } else {
-    await takeFilm();
-    await takeStage();
-    await takeQuestion('question-wall', wall, 'dark', 'watch=1');
-    await takeQuestion('question-phone', phone, 'light', 'host=0');
+    await recordElection();
+    await screenshotPartition();
+    await screenshotPoll('question-wall', projector, 'dark', 'watch=1');
+    await screenshotPoll('question-phone', phone, 'light', 'host=0');
   }
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);

@@ -44,7 +44,7 @@ export async function openInRoom(
 }
 
 /** Brings an empty page to the front and waits until the given pages are hidden. */
-export async function hide(browser: Browser, pages: readonly Page[]): Promise<void> {
+export async function hidePages(browser: Browser, pages: readonly Page[]): Promise<void> {
   const front = await browser.newPage();
   await front.bringToFront();
   // Poll with a timer, because hidden pages get no animation frames.
@@ -53,7 +53,7 @@ export async function hide(browser: Browser, pages: readonly Page[]): Promise<vo
 }
 
 /** Freezes a hidden page and its workers. Returns a function that resumes them. */
-export async function freeze(page: Page): Promise<() => Promise<void>> {
+export async function freezePage(page: Page): Promise<() => Promise<void>> {
   const session = await page.createCDPSession();
   await session.send('Page.setWebLifecycleState', { state: 'frozen' });
   return async () => {
@@ -62,7 +62,7 @@ export async function freeze(page: Page): Promise<() => Promise<void>> {
 }
 
 /** Wraps a Puppeteer page in the subset of Playwright's page interface that `Tab` needs. */
-export function asPlaywrights(page: Page): PlaywrightPage {
+export function asPlaywrightPage(page: Page): PlaywrightPage {
   const driven = {
     evaluate: page.evaluate.bind(page),
     waitForFunction: (holds: (argument: unknown) => boolean, argument: unknown) =>

@@ -15,7 +15,7 @@ const phone: Size = { width: 390, height: 844 };
  * The URL query and viewport sizes of each viewer role. The projector view is the host's tab after pressing
  * `w`.
  */
-export const seats = {
+export const viewerRoles = {
   host: {
     query: 'host=1',
     sizes: [phone, { width: 1024, height: 768 }, { width: 1366, height: 768 }, { width: 1440, height: 900 }],
@@ -24,17 +24,17 @@ export const seats = {
   voter: { query: 'host=0', sizes: [phone] },
   client: { query: 'host=0&seat=8', sizes: [phone] },
 } as const;
-export type Seat = keyof typeof seats;
+export type ViewerRole = keyof typeof viewerRoles;
 
 /** Opens a demo case in the given role and waits until it has finished playing. */
 export async function openCase(
   open: (page: Page, query: string) => Promise<void>,
   page: Page,
   name: string,
-  seat: Seat,
+  role: ViewerRole,
 ): Promise<void> {
-  await page.setViewportSize(seats[seat].sizes[0]);
-  await open(page, `tabs=9&case=${name}&${seats[seat].query}`);
+  await page.setViewportSize(viewerRoles[role].sizes[0]);
+  await open(page, `tabs=9&case=${name}&${viewerRoles[role].query}`);
   await page.locator('body[data-case=played]').waitFor();
-  if (seat === 'projector') await page.keyboard.press('w');
+  if (role === 'projector') await page.keyboard.press('w');
 }

@@ -5,7 +5,7 @@ import { pageErrors } from './page-errors.js';
  * Timeout for a network check. A check takes up to 30 seconds when all traffic is blocked, and longer on a
  * busy machine.
  */
-export const untilChecked = { timeout: 90_000 } as const;
+export const networkCheckTimeout = { timeout: 90_000 } as const;
 
 export async function openPage(context: BrowserContext, url: string): Promise<Page> {
   pageErrors.watch(context);
@@ -15,29 +15,29 @@ export async function openPage(context: BrowserContext, url: string): Promise<Pa
 }
 
 /** Returns the link encoded in the QR code on the host's page. */
-export async function linkOf(host: Page): Promise<URL> {
+export async function readQrLink(host: Page): Promise<URL> {
   return new URL((await host.getByRole('img').getAttribute('aria-label')) ?? '');
 }
 
 /** Waits until the network check shows this headline and advice. */
-export async function expectAnswer(page: Page, headline: string, advice: string): Promise<void> {
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline, untilChecked);
+export async function expectCheckResult(page: Page, headline: string, advice: string): Promise<void> {
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(headline, networkCheckTimeout);
   await expect(page.getByRole('status')).toContainText(advice);
 }
 
 /** Waits until the host's device table has these rows, one per phone. */
-export async function expectList(host: Page, lines: readonly string[]): Promise<void> {
+export async function expectDeviceList(host: Page, lines: readonly string[]): Promise<void> {
   const read = () =>
     host
       .locator('.check-table tbody tr')
       .evaluateAll((rows) =>
         rows.map((row) => [...row.querySelectorAll('small, td')].map((cell) => cell.textContent).join(' | ')),
       );
-  await expect.poll(read, untilChecked).toEqual(lines);
+  await expect.poll(read, networkCheckTimeout).toEqual(lines);
 }
 
 /** Returns the number of pages that the page takes when printed. */
-export async function sheetsOf(page: Page, format: 'A4' | 'Letter'): Promise<number> {
+export async function countPrintedPages(page: Page, format: 'A4' | 'Letter'): Promise<number> {
   const pdf = await page.pdf({ format });
   return pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }

@@ -9,7 +9,7 @@ declare global {
 }
 
 /** Init script that records every peer connection in `window.madeConnections`. */
-export function keepConnections(): void {
+export function trackPeerConnections(): void {
   const made: RTCPeerConnection[] = [];
   window.madeConnections = made;
   window.RTCPeerConnection = class extends RTCPeerConnection {
@@ -22,7 +22,7 @@ export function keepConnections(): void {
 
 /** Records the peer connections of all pages in this context, so that a test can inspect or close them. */
 export async function recordConnections(context: BrowserContext): Promise<void> {
-  await context.addInitScript(keepConnections);
+  await context.addInitScript(trackPeerConnections);
 }
 
 /** Returns how many peer connections a page has created, and how many of them are connected. */
@@ -39,7 +39,7 @@ export function countConnections(page: Page): Promise<{ readonly made: number; r
 /**
  * Simulates a network failure by closing one open peer connection without going through the page's own code.
  */
-export function cutConnection(page: Page): Promise<void> {
+export function closeOneConnection(page: Page): Promise<void> {
   return page.evaluate(() => {
     const up = window.madeConnections?.find(({ connectionState }) => connectionState === 'connected');
     if (up === undefined) throw new Error('The page has no open connection.');
@@ -53,7 +53,7 @@ type AnyPage = {
 };
 
 /** Returns the local (`own`) or remote (`other`) DTLS fingerprints of a page's open connections. */
-export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
+export function dtlsFingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
   return page.evaluate(
     (side) =>
       (window.madeConnections ?? [])
@@ -70,9 +70,9 @@ export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<reado
  * Simulates a network failure by closing the connection between two pages without going through their own
  * code.
  */
-export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
-  const known = await fingerprints(other, 'other');
-  const shared = (await fingerprints(one, 'own')).filter((own) => known.includes(own));
+export async function closeConnectionBetween(one: AnyPage, other: AnyPage): Promise<void> {
+  const known = await dtlsFingerprints(other, 'other');
+  const shared = (await dtlsFingerprints(one, 'own')).filter((own) => known.includes(own));
   expect(shared, 'connections between the two pages').toHaveLength(1);
   await one.evaluate(
     (own) => {
@@ -87,6 +87,6 @@ export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
 }
 
 /** Init script that removes WebRTC from the page. */
-export function withoutWebRtc(): void {
+export function disableWebRtc(): void {
   Reflect.deleteProperty(window, 'RTCPeerConnection');
 }

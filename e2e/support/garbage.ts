@@ -3,7 +3,7 @@ import { fuzzBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
-import { framesSentBy, type HostileTab } from './hostile.js';
+import { readSentFrames, type HostileTab } from './hostile.js';
 import type { Tab } from './tabs.js';
 
 const framesPerBatch = 400;
@@ -15,32 +15,32 @@ const requestEvery = 8;
  * Stops once both `until.ms` and `until.uses` are reached, and returns the number of frames sent. The tabs in
  * `correct` must be in the same run and have `recordChannels` installed.
  */
-export async function flood(
+export async function floodWithGarbage(
   eve: HostileTab,
-  honest: readonly Tab[],
+  correct: readonly Tab[],
   protocol: string,
   until: { readonly ms: number; readonly uses: number },
   use: (count: number) => Promise<void>,
 ): Promise<number> {
-  const clients = await Promise.all([eve.tab, ...honest].map((tab) => tab.id()));
-  const garbage = new Garbage(protocol, clients);
+  const clients = await Promise.all([eve.tab, ...correct].map((tab) => tab.id()));
+  const garbage = new GarbageGenerator(protocol, clients);
   // Capture Eve's valid frames first, because the garbage is recorded on the same channels.
-  const own = await framesSentBy(eve.page);
+  const own = await readSentFrames(eve.page);
   const endsAt = Date.now() + until.ms;
   let [written, used] = [0, 0];
   const isOver = () => Date.now() >= endsAt && used >= until.uses;
   const write = async () => {
     while (!isOver()) {
-      const samples = (await Promise.all(honest.map(({ page }) => framesSentBy(page)))).flat();
+      const samples = (await Promise.all(correct.map(({ page }) => readSentFrames(page)))).flat();
       const frames = garbage.batch(samples, own);
       await eve.send('protocol', ...frames);
       written += frames.length;
     }
   };
-  const ask = async () => {
+  const runWorkload = async () => {
     for (; !isOver(); used += 1) await use(used);
   };
-  await Promise.all([write(), ask()]);
+  await Promise.all([write(), runWorkload()]);
   return written;
 }
 
@@ -48,7 +48,7 @@ export async function flood(
  * Generates malicious frames for a run of the given protocol. The output is deterministic for the same
  * samples.
  */
-class Garbage {
+class GarbageGenerator {
   readonly #protocol: string;
   readonly #clients: readonly string[];
   readonly #random: RandomState;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { build } from 'vite';
-import { root } from './root.js';
+import { repositoryRoot } from './root.js';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -14,8 +14,8 @@ const contentTypes: Readonly<Record<string, string>> = {
 };
 
 /** A hostname that test browsers resolve to loopback. Like a LAN address, it is not a secure context. */
-export const plainHost = 'classroom.test';
-export const plainHostArg = `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`;
+export const insecureHostname = 'classroom.test';
+export const insecureHostnameArg = `--host-resolver-rules=MAP ${insecureHostname} 127.0.0.1`;
 
 export type HarnessServer = {
   /** URL of the server as a secure context. */
@@ -37,8 +37,8 @@ export async function serveHarness(name: string): Promise<HarnessServer> {
   // An interrupted test run never calls `close`.
   process.once('exit', remove);
   await build({
-    root: path.join(root, 'e2e', 'pages', name),
-    configFile: path.join(root, 'client', 'vite.config.ts'),
+    root: path.join(repositoryRoot, 'e2e', 'pages', name),
+    configFile: path.join(repositoryRoot, 'client', 'vite.config.ts'),
     logLevel: 'warn',
     build: { outDir: folder, emptyOutDir: false, target: 'es2023' },
   });
@@ -66,7 +66,7 @@ export async function serveFolder(folder: string): Promise<HarnessServer> {
   const port = await listen(server);
   return {
     url: `http://127.0.0.1:${port}/`,
-    plainUrl: `http://${plainHost}:${port}/`,
+    plainUrl: `http://${insecureHostname}:${port}/`,
     close: async () => {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
@@ -75,19 +75,19 @@ export async function serveFolder(folder: string): Promise<HarnessServer> {
 }
 
 /** A Playwright or Puppeteer page. */
-export type Evaluates = { evaluate(script: string): Promise<unknown> };
+export type ScriptablePage = { evaluate(script: string): Promise<unknown> };
 
 /** A function that calls a method of a page's `globalThis.harness` by name. */
-export type Calls<Harness extends { readonly [name: string]: (...args: never) => unknown }> = <
+export type HarnessCaller<Harness extends { readonly [name: string]: (...args: never) => unknown }> = <
   Name extends keyof Harness,
 >(
   name: Name,
   ...args: Parameters<Harness[Name]>
 ) => Promise<Awaited<ReturnType<Harness[Name]>>>;
 
-export function callOn<Harness extends { readonly [name: string]: (...args: never) => unknown }>(
-  page: Evaluates,
-): Calls<Harness> {
+export function createHarnessCaller<Harness extends { readonly [name: string]: (...args: never) => unknown }>(
+  page: ScriptablePage,
+): HarnessCaller<Harness> {
   return <Name extends keyof Harness>(name: Name, ...args: Parameters<Harness[Name]>) =>
     page.evaluate(`harness.${String(name)}(...${JSON.stringify(args)})`) as Promise<
       Awaited<ReturnType<Harness[Name]>>

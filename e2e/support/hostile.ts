@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
-import { isMark } from '../../client/src/mesh/paths/marks.js';
-import { systemVersion } from '../../client/src/room/news/messages.js';
-import { entered, type Tab } from './tabs.js';
+import { isMarker } from '../../client/src/mesh/paths/marks.js';
+import { controlPlaneVersion } from '../../client/src/room/news/messages.js';
+import { waitForJoin, type Tab } from './tabs.js';
 
 declare global {
   interface Window {
@@ -16,7 +16,7 @@ declare global {
 
 /** These constants mirror client/src/mesh/framing.ts. */
 const framingVersion = 1;
-const segmentBytesMax = 16_000;
+const maxSegmentBytes = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;
 const firstSegment = 0b0100;
 const lastSegment = 0b1000;
@@ -28,34 +28,34 @@ export class HostileTab {
   readonly page: Page;
   readonly tab: Tab;
   /** The messages logged to the page's console. */
-  readonly said: readonly string[];
+  readonly consoleLines: readonly string[];
   #chunks = 0;
 
-  private constructor(page: Page, tab: Tab, said: readonly string[]) {
+  private constructor(page: Page, tab: Tab, consoleLines: readonly string[]) {
     this.page = page;
     this.tab = tab;
-    this.said = said;
+    this.consoleLines = consoleLines;
   }
 
   static async open(context: BrowserContext, url: string): Promise<HostileTab> {
     const page = await context.newPage();
-    const said: string[] = [];
-    page.on('console', (message) => said.push(message.text()));
+    const consoleLines: string[] = [];
+    page.on('console', (message) => consoleLines.push(message.text()));
     await page.addInitScript(recordChannels);
     await page.goto(url);
-    return new HostileTab(page, await entered(page), said);
+    return new HostileTab(page, await waitForJoin(page), consoleLines);
   }
 
   /** Sends frames with valid framing to every linked tab, as fast as the links accept them. */
   async send(lane: keyof typeof lanes, ...frames: readonly Uint8Array[]): Promise<void> {
     const messages = frames
-      .flatMap((frame) => framed(lane, frame))
+      .flatMap((frame) => encodeSegments(lane, frame))
       .map((message) => Buffer.from(message).toString('base64'));
     await this.page.evaluate(writeToChannels, { isBulk: lane === 'bulk', messages });
   }
 
   /** Sends any value as a control plane message. */
-  sendSystem(message: unknown, version = systemVersion): Promise<void> {
+  sendControlMessage(message: unknown, version = controlPlaneVersion): Promise<void> {
     return this.send('control', encodeValue([version, message]));
   }
 
@@ -66,25 +66,25 @@ export class HostileTab {
     // trace.
     const chunk = [
       await this.tab.id(),
-      counterMax,
+      maxCounter,
       this.#chunks,
       Date.now(),
       deflate(encodeValue(events)),
       null,
     ];
-    const answer = encodeValue([systemVersion, { type: 'chunks', chunks: [chunk] }]);
+    const answer = encodeValue([controlPlaneVersion, { type: 'chunks', chunks: [chunk] }]);
     await this.send('bulk', new Uint8Array([planeOfTrace, ...answer]));
   }
 }
 
 /** Returns the most recent data plane frames that this page has sent. Requires `recordChannels`. */
-export async function framesSentBy(page: Page): Promise<Uint8Array[]> {
+export async function readSentFrames(page: Page): Promise<Uint8Array[]> {
   const messages = await page.evaluate(() =>
     (window.recordedMessages ?? []).map((message) => btoa(String.fromCharCode(...message))),
   );
   const frames = messages.flatMap((text) => framesIn(Buffer.from(text, 'base64')));
   // The lane also carries the link's own path marks and the one-byte handover marker.
-  return frames.filter((frame) => frame.length > 1 && !isMark(frame));
+  return frames.filter((frame) => frame.length > 1 && !isMarker(frame));
 }
 
 /** Extracts the unsegmented data plane frames from a data channel message. */
@@ -92,8 +92,8 @@ function framesIn(message: Buffer): Uint8Array[] {
   const frames: Uint8Array[] = [];
   for (let at = 1; at < message.length; ) {
     const [head, length] = [message.readUInt8(at), message.readUInt16BE(at + 1)];
-    const goesOn = (head & firstSegment) !== 0 && (head & lastSegment) === 0;
-    at += goesOn ? 7 : 3;
+    const isContinued = (head & firstSegment) !== 0 && (head & lastSegment) === 0;
+    at += isContinued ? 7 : 3;
     if (head === (lanes.protocol | firstSegment | lastSegment))
       frames.push(new Uint8Array(message.subarray(at, at + length)));
     at += length;
@@ -102,10 +102,10 @@ function framesIn(message: Buffer): Uint8Array[] {
 }
 
 /** Splits a frame into data channel messages. */
-function framed(lane: keyof typeof lanes, frame: Uint8Array): Uint8Array[] {
+function encodeSegments(lane: keyof typeof lanes, frame: Uint8Array): Uint8Array[] {
   const messages: Uint8Array[] = [];
-  for (let at = 0; at < frame.length; at += segmentBytesMax) {
-    const payload = frame.subarray(at, at + segmentBytesMax);
+  for (let at = 0; at < frame.length; at += maxSegmentBytes) {
+    const payload = frame.subarray(at, at + maxSegmentBytes);
     const isFirst = at === 0;
     const isLast = at + payload.length === frame.length;
     const head = lanes[lane] | (isFirst ? firstSegment : 0) | (isLast ? lastSegment : 0);

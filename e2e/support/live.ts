@@ -1,13 +1,13 @@
 import { test as base, expect } from '@playwright/test';
-import { plainHostArg } from './harness.js';
+import { insecureHostnameArg } from './harness.js';
 import { type PageErrors, pageErrors } from './page-errors.js';
-import { Profile } from './profile.js';
+import { BrowserProfile } from './profile.js';
 import { type RunningServer, startServer } from './server.js';
 
 /**
  * Context options that disable animation. Five tabs that render 60 frames per second would occupy two cores.
  */
-export const quiet = { reducedMotion: 'reduce' } as const;
+export const reducedMotionOptions = { reducedMotion: 'reduce' } as const;
 
 /**
  * Playwright test with fixtures for the whole product.
@@ -17,7 +17,7 @@ export const quiet = { reducedMotion: 'reduce' } as const;
  *   loopback.
  * - `pageErrors`: uncaught page errors, which fail the test unless it takes them.
  */
-export const test = base.extend<{ profile: Profile; pageErrors: PageErrors }, { server: RunningServer }>({
+export const test = base.extend<{ profile: BrowserProfile; pageErrors: PageErrors }, { server: RunningServer }>({
   server: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
     async ({}, use) => {
@@ -39,10 +39,10 @@ export const test = base.extend<{ profile: Profile; pageErrors: PageErrors }, { 
     },
     { auto: true },
   ],
-  contextOptions: async ({ contextOptions }, use) => use({ ...contextOptions, ...quiet }),
+  contextOptions: async ({ contextOptions }, use) => use({ ...contextOptions, ...reducedMotionOptions }),
   profile: async ({ launchOptions }, use) => {
-    const args = [...(launchOptions.args ?? []), plainHostArg];
-    const profile = await Profile.create({ ...launchOptions, ...quiet, args });
+    const args = [...(launchOptions.args ?? []), insecureHostnameArg];
+    const profile = await BrowserProfile.create({ ...launchOptions, ...reducedMotionOptions, args });
     await use(profile);
     await profile.close();
   },

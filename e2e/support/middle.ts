@@ -1,5 +1,5 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import type { Lie, Said } from './lying-server.js';
+import type { SignalingInterceptor, SignalingEvent } from './lying-server.js';
 
 type Candidate = RTCIceCandidateInit;
 type Signal = {
@@ -24,63 +24,63 @@ const channelIds = { main: 63, bulk: 64 };
  * A page that performs a man-in-the-middle attack with the signaling server's help. It impersonates each of
  * two tabs to the other and forwards all their channel data, which it can read.
  */
-export class Middle {
+export class ManInTheMiddle {
   readonly #page: Page;
   /**
    * The last intercepted offer and the attacker's substitutes for it. They are cached because pages repeat
    * their offers.
    */
-  #met: { readonly sdp: string; readonly own: ReturnType<typeof meet> } | null = null;
+  #lastOffer: { readonly sdp: string; readonly own: ReturnType<typeof bridgeConnections> } | null = null;
 
   private constructor(page: Page) {
     this.#page = page;
   }
 
-  static async open(context: BrowserContext): Promise<Middle> {
-    return new Middle(await context.newPage());
+  static async open(context: BrowserContext): Promise<ManInTheMiddle> {
+    return new ManInTheMiddle(await context.newPage());
   }
 
   /** Returns the number of messages forwarded so far. */
-  passed(): Promise<number> {
+  countForwarded(): Promise<number> {
     return this.#page.evaluate(() => window.middlePassed ?? 0);
   }
 
   /** Returns an interceptor that inserts the attacker between the intercepted page and `peer`. */
-  between(peer: () => string | null): Lie {
-    return async (said, to) => {
-      const { from, to: addressee, data } = said.body;
-      if (said.event !== 'signal' || (to === 'page' ? from : addressee) !== peer()) return said;
-      return this.#swap(said, data as Signal);
+  between(peer: () => string | null): SignalingInterceptor {
+    return async (message, to) => {
+      const { from, to: addressee, data } = message.body;
+      if (message.event !== 'signal' || (to === 'page' ? from : addressee) !== peer()) return message;
+      return this.#swap(message, data as Signal);
     };
   }
 
-  async #swap(said: Said, signal: Signal): Promise<Said | null> {
+  async #swap(message: SignalingEvent, signal: Signal): Promise<SignalingEvent | null> {
     const { sdp } = signal;
     if (signal.kind === 'offer' && sdp !== undefined) {
-      if (this.#met?.sdp !== sdp) this.#met = { sdp, own: this.#page.evaluate(meet, { sdp, channelIds }) };
-      return withSdp(said, signal, (await this.#met.own).offer);
+      if (this.#lastOffer?.sdp !== sdp) this.#lastOffer = { sdp, own: this.#page.evaluate(bridgeConnections, { sdp, channelIds }) };
+      return withSdp(message, signal, (await this.#lastOffer.own).offer);
     }
-    if (signal.kind === 'answer' && sdp !== undefined && this.#met !== null) {
+    if (signal.kind === 'answer' && sdp !== undefined && this.#lastOffer !== null) {
       await this.#page.evaluate(
         (given) => window.middle?.right.setRemoteDescription({ type: 'answer', sdp: given }),
         sdp,
       );
-      return withSdp(said, signal, (await this.#met.own).answer);
+      return withSdp(message, signal, (await this.#lastOffer.own).answer);
     }
     // Drop candidates. The attacker's descriptions contain all of its own, and it learns the tabs' addresses
     // when they connect.
-    return signal.kind === 'candidate' ? null : said;
+    return signal.kind === 'candidate' ? null : message;
   }
 }
 
-function withSdp(said: Said, signal: Signal, sdp: string): Said {
-  return { event: said.event, body: { ...said.body, data: { ...signal, sdp } } };
+function withSdp(message: SignalingEvent, signal: Signal, sdp: string): SignalingEvent {
+  return { event: message.event, body: { ...message.body, data: { ...signal, sdp } } };
 }
 
 /**
  * Page script that answers the intercepted offer, creates a substitute offer and bridges the two connections.
  */
-async function meet(given: {
+async function bridgeConnections(given: {
   readonly sdp: string;
   readonly channelIds: Readonly<Record<string, number>>;
 }): Promise<{ readonly offer: string; readonly answer: string }> {

@@ -9,7 +9,7 @@ const run = promisify(execFile);
 const ip = (...args: readonly string[]): Promise<unknown> => run('ip', args);
 
 /** Returns whether network namespaces can be created, which requires Linux, root and iproute2. */
-export function canMakeNamespaces(): boolean {
+export function canCreateNetworkNamespaces(): boolean {
   if (process.platform !== 'linux' || process.getuid?.() !== 0) return false;
   const probe = `quorate-${process.pid}`;
   try {
@@ -27,7 +27,7 @@ type Namespace = { readonly name: string; readonly outside: string; readonly exe
  * A set of network namespaces joined by a bridge, like machines on a switch. Each has its own interfaces and
  * can be disconnected.
  */
-export class Namespaces {
+export class NetworkNamespaces {
   /** This machine's address on the bridge. */
   readonly address: string;
   readonly #bridge: string;
@@ -43,8 +43,8 @@ export class Namespaces {
     this.#folder = folder;
   }
 
-  static async create(count: number): Promise<Namespaces> {
-    const namespaces = new Namespaces(await mkdtemp(path.join(tmpdir(), 'quorate-net-')));
+  static async create(count: number): Promise<NetworkNamespaces> {
+    const namespaces = new NetworkNamespaces(await mkdtemp(path.join(tmpdir(), 'quorate-net-')));
     try {
       await namespaces.#open(count);
     } catch (error) {
@@ -57,7 +57,7 @@ export class Namespaces {
   /**
    * Writes a script that runs `command` with the script's arguments inside a namespace, and returns its path.
    */
-  async program(index: number, command: string): Promise<string> {
+  async createLauncher(index: number, command: string): Promise<string> {
     const { name, executable } = this.#space(index);
     await writeFile(executable, `#!/bin/sh\nexec ip netns exec ${name} '${command}' "$@"\n`);
     await chmod(executable, 0o755);
@@ -65,11 +65,11 @@ export class Namespaces {
   }
 
   /** Disconnects a namespace from the bridge. */
-  async cut(index: number): Promise<void> {
+  async disconnect(index: number): Promise<void> {
     await ip('link', 'set', this.#space(index).outside, 'down');
   }
 
-  async join(index: number): Promise<void> {
+  async reconnect(index: number): Promise<void> {
     await ip('link', 'set', this.#space(index).outside, 'up');
   }
 

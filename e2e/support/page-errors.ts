@@ -1,7 +1,7 @@
 import type { BrowserContext, WebError } from '@playwright/test';
 
 /** Maximum number of errors collected. Further ones rarely add information. */
-const errorsMax = 20;
+const maxErrors = 20;
 
 /** Collects uncaught page errors from all watched browser contexts. */
 export class PageErrors {
@@ -25,7 +25,7 @@ export class PageErrors {
   #add(error: WebError): void {
     const cause = error.error();
     const text = `${error.page()?.url()}: ${cause.stack ?? cause.message}`;
-    if (this.#errors.length >= errorsMax) return;
+    if (this.#errors.length >= maxErrors) return;
     this.#errors.push(text);
     // Log it immediately, so that it is visible before any resulting failure, and in benchmarks, which never
     // check.

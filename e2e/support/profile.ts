@@ -7,7 +7,7 @@ import { type BrowserContext, chromium } from '@playwright/test';
 type Options = NonNullable<Parameters<typeof chromium.launchPersistentContext>[1]>;
 
 /** A browser with a persistent profile, which can be killed and restarted. */
-export class Profile {
+export class BrowserProfile {
   readonly #folder: string;
   readonly #options: Options;
   #context: BrowserContext | null = null;
@@ -21,8 +21,8 @@ export class Profile {
    * Creates a profile folder inside `within`. Pass a folder if the profile must be on disk, because the
    * temporary directory may be in memory.
    */
-  static async create(options: Options, within = tmpdir()): Promise<Profile> {
-    return new Profile(await mkdtemp(path.join(within, 'quorate-profile-')), options);
+  static async create(options: Options, within = tmpdir()): Promise<BrowserProfile> {
+    return new BrowserProfile(await mkdtemp(path.join(within, 'quorate-profile-')), options);
   }
 
   /** Returns the browser context, launching the browser if it is not running. */

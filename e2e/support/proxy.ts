@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, request as forward, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
-import { plainHost } from './harness.js';
+import { insecureHostname } from './harness.js';
 
 export type ReverseProxy = {
   /** The proxy's origin. It works only in browsers launched with `insecureHostnameArg`. */
@@ -41,7 +41,7 @@ export async function startProxy(port: number, prefix: string): Promise<ReverseP
   proxy.on('connection', (socket) => sockets.add(socket));
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   return {
-    origin: `http://${plainHost}:${(proxy.address() as AddressInfo).port}`,
+    origin: `http://${insecureHostname}:${(proxy.address() as AddressInfo).port}`,
     strays,
     close: () => {
       proxy.close();

@@ -1,5 +1,5 @@
 import type { OperationLine } from '@quorate/shared/check';
-import type { PlainCommand } from '@quorate/shared/store';
+import type { BasicCommand } from '@quorate/shared/store';
 import type { CommandResult, Json } from '../../client/src/api/types.js';
 import type { Tab } from './tabs.js';
 
@@ -7,7 +7,7 @@ import type { Tab } from './tabs.js';
  * Records an operation history in the test process, with the test's clock, because a killed tab loses its own
  * history.
  */
-export class Recorder {
+export class HistoryRecorder {
   readonly lines: OperationLine[] = [];
   #nextOp = 1;
   #acknowledged = 0;
@@ -18,7 +18,7 @@ export class Recorder {
   }
 
   /** Submits a command and records it. Returns its result, or null if the outcome is unknown. */
-  async submit(tab: Tab, process: string, command: PlainCommand): Promise<CommandResult | null> {
+  async submit(tab: Tab, process: string, command: BasicCommand): Promise<CommandResult | null> {
     const op = this.#nextOp++;
     const written = writtenBy(command);
     const write = (type: OperationLine['type'], value: Json): void => {
@@ -41,7 +41,7 @@ export class Recorder {
   }
 }
 
-function writtenBy(command: PlainCommand): Json {
+function writtenBy(command: BasicCommand): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;

@@ -5,14 +5,14 @@ import type { BrowserContext, Page } from '@playwright/test';
  * after a phone wakes up. `call` is the path of a method, such as `StorageManager.prototype.getDirectory`, or
  * a constructor's name.
  */
-export type Refusal = {
+export type BrowserApiFailure = {
   readonly call: string;
   /** `once`: one call fails. `always`: every call fails. `never`: calls never complete. */
-  readonly way: 'once' | 'always' | 'never';
+  readonly mode: 'once' | 'always' | 'never';
   /** Name of the `DOMException`. Default: `UnknownError`. */
   readonly error?: string;
   /** Number of calls that succeed before the failure starts. */
-  readonly spared?: number;
+  readonly skipCalls?: number;
   /**
    * Whether the failure affects the node worker, which handles the disk and signatures, instead of the page.
    */
@@ -23,7 +23,7 @@ export type Refusal = {
  * Injects an API failure into all pages loaded from now on. A failure in the worker needs a context with
  * `bypassCSP`.
  */
-export async function refuse(context: BrowserContext | Page, refusal: Refusal): Promise<void> {
+export async function injectApiFailure(context: BrowserContext | Page, refusal: BrowserApiFailure): Promise<void> {
   if (refusal.inWorker !== true) await context.addInitScript(breakCall, refusal);
   else await context.addInitScript(breakWorkers, `(${breakCall.toString()})(${JSON.stringify(refusal)});`);
 }
@@ -43,7 +43,7 @@ function breakWorkers(script: string): void {
 /**
  * Patches the failing API. This runs in the page or worker, so it cannot reference anything outside itself.
  */
-function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): void {
+function breakCall({ call, mode, skipCalls = 0, error = 'UnknownError' }: BrowserApiFailure): void {
   const parts = call.split('.');
   const last = parts.pop() ?? '';
   const owner = parts.reduce<unknown>((of, part) => Reflect.get(Object(of), part), globalThis);
@@ -55,7 +55,7 @@ function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): 
   let calls = 0;
   const fails = (): boolean => {
     calls += 1;
-    return way === 'once' ? calls === spared + 1 : calls > spared;
+    return mode === 'once' ? calls === skipCalls + 1 : calls > skipCalls;
   };
   const refused = (): DOMException => new DOMException(`${call} was refused by a test`, error);
   if (found.get !== undefined) {
@@ -78,7 +78,7 @@ function breakCall({ call, way, spared = 0, error = 'UnknownError' }: Refusal): 
     const answer = (): unknown =>
       isConstructor ? Reflect.construct(original, given) : Reflect.apply(original, this, given);
     if (!fails()) return answer();
-    if (way !== 'never') {
+    if (mode !== 'never') {
       if (answersByEvent || isConstructor || isSync) throw refused();
       return Promise.reject(refused());
     }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 
 /** Absolute path of the repository root. It is correct for both the sources and the compiled output. */
-export const root = find(import.meta.dirname);
+export const repositoryRoot = find(import.meta.dirname);
 
 function find(folder: string): string {
   if (existsSync(path.join(folder, 'package-lock.json'))) return folder;

@@ -10,7 +10,7 @@ import process from 'node:process';
  * (https://www.w3.org/TR/webdriver2/).
  */
 
-export type Safari = {
+export type WebKitBrowser = {
   goto(url: string): Promise<void>;
   reload(): Promise<void>;
   /** Runs a function in the page and returns its JSON-serializable result. */
@@ -25,7 +25,7 @@ export type Safari = {
 };
 
 /** Launches WebKit with an empty page of the given size. */
-export async function startSafari(width: number, height: number): Promise<Safari> {
+export async function startWebKit(width: number, height: number): Promise<WebKitBrowser> {
   const binary = findBrowser();
   const port = await freePort();
   const driver = spawn('xvfb-run', ['-a', 'WebKitWebDriver', `--port=${port}`], {
@@ -42,7 +42,7 @@ export async function startSafari(width: number, height: number): Promise<Safari
     if (!response.ok) throw new Error(`${method} ${route}: ${JSON.stringify(value)}`);
     return value;
   };
-  await started(() => call('GET', '/status'));
+  await waitUntilReady(() => call('GET', '/status'));
   const options = { binary, args: ['--automation', '--javascript-can-open-windows-automatically=true'] };
   const { sessionId } = (await call('POST', '/session', {
     capabilities: { alwaysMatch: { 'webkitgtk:browserOptions': options } },
@@ -96,7 +96,7 @@ function findBrowser(): string {
   return found;
 }
 
-async function started(ask: () => Promise<unknown>): Promise<void> {
+async function waitUntilReady(ask: () => Promise<unknown>): Promise<void> {
   for (let tries = 0; ; tries += 1) {
     try {
       await ask();

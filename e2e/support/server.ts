@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { plainHost } from './harness.js';
-import { root } from './root.js';
+import { insecureHostname } from './harness.js';
+import { repositoryRoot } from './root.js';
 
 export type RunningServer = {
   /** URL of the server as a secure context. */
@@ -20,13 +20,13 @@ export type RunningServer = {
  * free port.
  */
 export async function startServer(port = 0, ...options: readonly string[]): Promise<RunningServer> {
-  const main = path.join(root, 'signaling-server/dist/src/main.js');
+  const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
   const args = [main, '--port', String(port), '--host', '0.0.0.0', '--log-level', 'error', ...options];
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  const listening = await portOf(child);
+  const listening = await readServerPort(child);
   return {
     url: `http://localhost:${listening}`,
-    plainUrl: `http://${plainHost}:${listening}`,
+    plainUrl: `http://${insecureHostname}:${listening}`,
     port: listening,
     stop: async () => {
       if (child.exitCode !== null || child.signalCode !== null) return;
@@ -37,7 +37,7 @@ export async function startServer(port = 0, ...options: readonly string[]): Prom
 }
 
 /** Starts the signaling server with `--https`. It stores its certificate under `home`. */
-export function startHttps(
+export function startHttpsServer(
   port: number,
   home: string,
   ...options: readonly string[]
@@ -50,7 +50,7 @@ export function startHttps(
 }
 
 /** Reads the port from the addresses that the server prints. */
-export function portOf(child: ChildProcess): Promise<number> {
+export function readServerPort(child: ChildProcess): Promise<number> {
   return new Promise((resolve, reject) => {
     let printed = '';
     child.stdout?.on('data', (chunk: Buffer) => {

@@ -5,12 +5,12 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page, test } from '@playwright/test';
 import { build, preview } from 'vite';
-import type { SoloApp } from '../../client/src/live/solo-app.js';
-import { root } from './root.js';
+import type { SimulatedApp } from '../../client/src/live/solo-app.js';
+import { repositoryRoot } from './root.js';
 
 declare global {
   interface Window {
-    readonly solo: SoloApp;
+    readonly solo: SimulatedApp;
   }
 }
 
@@ -18,15 +18,15 @@ declare global {
  * The client package. Its `solo.html` runs the real UI on a simulated room in one page. See
  * client/src/solo-main.ts for its URL parameters.
  */
-const client = path.join(root, 'client');
+const client = path.join(repositoryRoot, 'client');
 
-export type SoloServer = { readonly address: string; close(): Promise<void> };
+export type SimulatedRoomServer = { readonly address: string; close(): Promise<void> };
 
 /** The output folder of the build, which is shared by all test files in this process. */
 let built: Promise<string> | undefined;
 
 /** Bundles the page like the app. Serving it module by module made each load a second slower. */
-async function buildSolo(): Promise<string> {
+async function buildSimulatedRoomPage(): Promise<string> {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-views-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   const input = path.join(client, 'solo.html');
@@ -39,8 +39,8 @@ async function buildSolo(): Promise<string> {
 }
 
 /** Builds the simulated room page and serves it. */
-export async function serveSolo(): Promise<SoloServer> {
-  built ??= buildSolo();
+export async function serveSimulatedRoom(): Promise<SimulatedRoomServer> {
+  built ??= buildSimulatedRoomPage();
   const folder = await built;
   const server = await preview({
     root: client,
@@ -58,7 +58,7 @@ export async function serveSolo(): Promise<SoloServer> {
  * Opens the simulated room page and waits for its lazily loaded screens, without which keyboard shortcuts do
  * nothing.
  */
-export async function openSolo({ address }: SoloServer, page: Page, query: string): Promise<void> {
+export async function openSimulatedRoom({ address }: SimulatedRoomServer, page: Page, query: string): Promise<void> {
   await page.goto(`${address}?${query}`);
   await page.locator('main').waitFor();
   await expect(page.locator('main > .what[role=status]')).toHaveCount(0);
@@ -68,10 +68,10 @@ export async function openSolo({ address }: SoloServer, page: Page, query: strin
  * Serves the simulated room page for the tests of one file, and returns a function that opens it. An uncaught
  * page error fails the test.
  */
-export function soloClass(): (page: Page, query: string) => Promise<void> {
-  let server: SoloServer;
+export function useSimulatedRoom(): (page: Page, query: string) => Promise<void> {
+  let server: SimulatedRoomServer;
   test.beforeAll(async () => {
-    server = await serveSolo();
+    server = await serveSimulatedRoom();
   });
   test.afterAll(() => server.close());
   test.beforeEach(({ page }) => {
@@ -79,5 +79,5 @@ export function soloClass(): (page: Page, query: string) => Promise<void> {
       throw error;
     });
   });
-  return (page, query) => openSolo(server, page, query);
+  return (page, query) => openSimulatedRoom(server, page, query);
 }

@@ -6,11 +6,11 @@ const names = { Safety: /^(Safety|[✓✗] .*)$/, 'Who votes': /^Who votes$/, Ev
 /** Switches to the cluster view and opens one of its side panels. */
 export async function openPanel(page: Page, panel: keyof typeof names): Promise<void> {
   await page.getByRole('button', { name: 'Stage', exact: true }).click();
-  await press(page.locator('.panel-buttons').getByRole('button', { name: names[panel] }));
+  await ensurePressed(page.locator('.panel-buttons').getByRole('button', { name: names[panel] }));
 }
 
 /** Opens the inspector of the node with this name. */
-export async function openNode(page: Page, name: string): Promise<void> {
+export async function openNodeInspector(page: Page, name: string): Promise<void> {
   const disc = page.getByRole('button', { name: new RegExp(`^${name}, `) });
   // Use the keyboard, because a node may be small and covered by its label.
   await disc.press('Enter');
@@ -18,7 +18,7 @@ export async function openNode(page: Page, name: string): Promise<void> {
 }
 
 /** Presses a toggle button unless it is already pressed. */
-async function press(button: Locator): Promise<void> {
+async function ensurePressed(button: Locator): Promise<void> {
   await button.waitFor();
   if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
 }

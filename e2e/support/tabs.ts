@@ -20,7 +20,7 @@ declare global {
 /**
  * Raft timeouts, in milliseconds of cluster time, that are long enough to avoid elections on a busy machine.
  */
-export const patient = {
+export const tolerantTimeouts = {
   electionTimeoutMinMs: 600,
   electionTimeoutMaxMs: 1_200,
   heartbeatMs: 150,
@@ -30,7 +30,7 @@ export const patient = {
 export class Tab {
   readonly page: Page;
   /** The run and log index of the last command that this tab is known to have committed. */
-  written: { readonly run: string | null; readonly index: number } = { run: null, index: 0 };
+  lastWrite: { readonly run: string | null; readonly index: number } = { run: null, index: 0 };
 
   constructor(page: Page) {
     this.page = page;
@@ -53,7 +53,7 @@ export class Tab {
   }
 
   /** Returns this tab's view of the tab `id`. */
-  async seen(id: string): Promise<TabInfo | undefined> {
+  async tabInfo(id: string): Promise<TabInfo | undefined> {
     return (await this.room()).tabs.find((tab) => tab.id === id);
   }
 
@@ -63,14 +63,14 @@ export class Tab {
       (text) => window.quorate.submit(JSON.parse(text)),
       JSON.stringify(command),
     );
-    if ('index' in result) this.written = { run: (await this.status()).run, index: result.index };
+    if ('index' in result) this.lastWrite = { run: (await this.status()).run, index: result.index };
     return result;
   }
 
   /**
    * Evaluates an expression such as `quorate.stop()` in the page. Returns its error code, or `ok` on success.
    */
-  codeOf(expression: string): Promise<string> {
+  errorCodeOf(expression: string): Promise<string> {
     // Pass source text, because most of these expressions would not type-check.
     return this.page.evaluate(
       `Promise.resolve().then(() => ${expression}).then(() => 'ok', (error) => error.code ?? String(error))`,
@@ -83,10 +83,10 @@ export class Tab {
 }
 
 /** Polls with a timer, because hidden pages get no animation frames. */
-const looking = { polling: 50 } as const;
+const timerPolling = { polling: 50 } as const;
 
 /** Waits until the page has joined its room. */
-export async function entered(page: Page): Promise<Tab> {
+export async function waitForJoin(page: Page): Promise<Tab> {
   await page.waitForFunction(
     () => {
       try {
@@ -96,7 +96,7 @@ export async function entered(page: Page): Promise<Tab> {
       }
     },
     undefined,
-    looking,
+    timerPolling,
   );
   return new Tab(page);
 }
@@ -106,7 +106,7 @@ export async function openTab(context: BrowserContext, url: string): Promise<Tab
   pageErrors.watch(context);
   const page = await context.newPage();
   await page.goto(url);
-  return entered(page);
+  return waitForJoin(page);
 }
 
 /** Opens a room with one tab per name and waits for a full mesh. The first tab is the host. */
@@ -116,18 +116,18 @@ export async function openRoom(
   names: readonly string[],
 ): Promise<Tab[]> {
   const [first, ...others] = names;
-  const host = await openTab(context, `${origin}/?host=1&name=${first}`);
-  const code = await host.code();
+  const hostTab = await openTab(context, `${origin}/?host=1&name=${first}`);
+  const code = await hostTab.code();
   const joined = await Promise.all(
     others.map((name) => openTab(context, `${origin}/?room=${code}&name=${name}`)),
   );
-  const tabs = [host, ...joined];
-  await meshed(tabs);
+  const tabs = [hostTab, ...joined];
+  await waitForFullMesh(tabs);
   return tabs;
 }
 
 /** Waits until each tab has WebRTC links to all the other tabs, and to `more` additional ones. */
-export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
+export async function waitForFullMesh(tabs: readonly Tab[], more = 0): Promise<void> {
   for (const tab of tabs) {
     await tab.page.waitForFunction(
       (count) => {
@@ -137,13 +137,13 @@ export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
         return linked.length >= count;
       },
       tabs.length + more,
-      looking,
+      timerPolling,
     );
   }
 }
 
 /** Waits until each tab is linked to all the other tabs by the given path. */
-export async function linkedBy(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
+export async function waitForLinks(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   for (const tab of tabs) {
     const paths = async () =>
@@ -152,27 +152,27 @@ export async function linkedBy(tabs: readonly Tab[], path: LinkPath, timeout = 6
   }
 }
 
-export function startRaft(tabs: readonly Tab[], options: Json = patient): Promise<Tab> {
+export function startRaft(tabs: readonly Tab[], options: Json = tolerantTimeouts): Promise<Tab> {
   return startRun(tabs, 'raft', options);
 }
 
 /** Starts a run from the first tab, with all tabs as voters, and returns the leader. */
 export async function startRun(tabs: readonly Tab[], protocol: string, options: Json): Promise<Tab> {
-  await host(tabs).page.evaluate(
+  await hostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol, options }),
   );
-  return leaderOf(tabs);
+  return waitForLeader(tabs);
 }
 
 /** Page script that returns whether all of these messages have been delivered. */
-export function hasHeard(words: readonly string[]): boolean {
-  const heard = window.quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
-  return words.every((word) => heard.some((preview) => preview.includes(word)));
+export function hasDelivered(words: readonly string[]): boolean {
+  const received = window.quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
+  return words.every((word) => received.some((preview) => preview.includes(word)));
 }
 
 /** Returns the first tab, which opened the room. */
-export function host(tabs: readonly Tab[]): Tab {
+export function hostTab(tabs: readonly Tab[]): Tab {
   return nth(tabs, 0);
 }
 
@@ -183,7 +183,7 @@ export function nth<T>(of: readonly T[], index: number): T {
 }
 
 /** Returns all tabs except `one`. */
-export function without(tabs: readonly Tab[], one: Tab): Tab[] {
+export function tabsExcept(tabs: readonly Tab[], one: Tab): Tab[] {
   return tabs.filter((tab) => tab !== one);
 }
 
@@ -194,11 +194,11 @@ export function without(tabs: readonly Tab[], one: Tab): Tab[] {
 const leaderTimeoutMs = 120_000;
 
 /** Waits until all tabs agree on one leader (or primary) among them, and returns its tab. */
-export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
+export async function waitForLeader(tabs: readonly Tab[]): Promise<Tab> {
   let leader: Tab | undefined;
   await expect(async () => {
     const statuses = await Promise.all(tabs.map((tab) => tab.status()));
-    const leaders = new Set(statuses.map((status) => `${status.leader} in ${status.reign}`));
+    const leaders = new Set(statuses.map((status) => `${status.leader} in ${status.epoch}`));
     expect([...leaders]).toHaveLength(1);
     const index = statuses.findIndex(
       ({ role }) => role === 'leader' || role === 'leading' || role === 'primary',
@@ -216,15 +216,15 @@ export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
  * their common digest. The writes must be checked because a status is only updated five times per second, so
  * equal statuses may all be stale.
  */
-export async function agreed(tabs: readonly Tab[]): Promise<string> {
+export async function waitForAgreement(tabs: readonly Tab[]): Promise<string> {
   let digest = '';
   await expect(async () => {
     const statuses = await Promise.all(tabs.map((tab) => tab.status()));
     const states = new Set(statuses.map((status) => `${status.appliedIndex} ${status.digest}`));
     expect([...states]).toHaveLength(1);
-    for (const { written } of tabs)
-      if (written.run === statuses[0]?.run)
-        expect(statuses[0]?.appliedIndex).toBeGreaterThanOrEqual(written.index);
+    for (const { lastWrite } of tabs)
+      if (lastWrite.run === statuses[0]?.run)
+        expect(statuses[0]?.appliedIndex).toBeGreaterThanOrEqual(lastWrite.index);
     digest = statuses[0]?.digest ?? '';
     expect(digest).not.toBe('');
   }).toPass();

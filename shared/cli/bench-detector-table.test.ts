@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { type DetectorFigures, detectorTable } from './bench-detector-table.js';
+import { type DetectorBenchRow, formatDetectorTable } from './bench-detector-table.js';
 
 const none = { suspectedMs: [], trustedMs: [], accusations: 0 };
-const row: DetectorFigures = {
+const row: DetectorBenchRow = {
   condition: '5 tabs',
   detector: 'phi',
   closed: { ...none, suspectedMs: [...Array.from({ length: 19 }, () => 100), 300] },
@@ -13,7 +13,7 @@ const row: DetectorFigures = {
 };
 
 test('formats the mean and 95th percentile, and marks undetected failures and missing measurements', () => {
-  expect(detectorTable([row]).split('\n').at(-1)).toBe(
+  expect(formatDetectorTable([row]).split('\n').at(-1)).toBe(
     '| 5 tabs | phi | 110 / 100 | 1000 / 1000, 1 of 2 never | 10 / 15 | 2.0 | - | 16.0 |',
   );
 });

@@ -1,16 +1,16 @@
-export type Times = {
+export type DetectionTimes = {
   readonly suspectedMs: readonly number[];
   readonly trustedMs: readonly number[];
   /** Mean number of other nodes that a frozen tab wrongly suspects after it resumes. */
   readonly accusations: number;
 };
 
-export type DetectorFigures = {
+export type DetectorBenchRow = {
   readonly condition: string;
   readonly detector: string;
-  readonly closed: Times;
-  readonly killed: Times;
-  readonly frozen: Times;
+  readonly closed: DetectionTimes;
+  readonly killed: DetectionTimes;
+  readonly frozen: DetectionTimes;
   /** False suspicions per hour, or null if the observation was too short to measure them. */
   readonly falsePerHour: number | null;
   readonly framesPerSecond: number;
@@ -28,7 +28,7 @@ const columns = [
 ] as const;
 
 /** Formats the results as a Markdown table. Times are shown as mean / 95th percentile. */
-export function detectorTable(rows: readonly DetectorFigures[]): string {
+export function formatDetectorTable(rows: readonly DetectorBenchRow[]): string {
   const lines = rows.map((row) => [
     row.condition,
     row.detector,

@@ -1,9 +1,9 @@
 #!/usr/bin/env node
 import { Command } from 'commander';
-import { measureCost, measureLoad, messagesOnPaper } from '../src/sim/index.js';
+import { measureCost, measureCostUnderLoad, expectedMessageCounts } from '../src/sim/index.js';
 
 const sizes = [3, 4, 5, 7];
-const pbftNodesMin = 4;
+const minPbftNodes = 4;
 const columns = [
   'protocol',
   'nodes',
@@ -30,8 +30,8 @@ const line = (cells: readonly (string | number)[]): string => `| ${cells.join(' 
 const head = (names: readonly string[]): string => `${line(names)}\n${line(names.map(() => '---'))}`;
 
 console.log(head(columns));
-for (const [protocol, onPaper] of Object.entries(messagesOnPaper)) {
-  for (const nodes of sizes.filter((size) => protocol !== 'pbft' || size >= pbftNodesMin)) {
+for (const [protocol, onPaper] of Object.entries(expectedMessageCounts)) {
+  for (const nodes of sizes.filter((size) => protocol !== 'pbft' || size >= minPbftNodes)) {
     const { delays, messages, bytes, messagesAfter, writes } = await measureCost(protocol, nodes, 'leader');
     const elsewhere = await measureCost(protocol, nodes, 'other');
     const counts = [messages, onPaper(nodes), bytes, messagesAfter, writes];
@@ -41,10 +41,10 @@ for (const [protocol, onPaper] of Object.entries(messagesOnPaper)) {
 
 console.log(`\n${head(loadColumns)}`);
 // Single-decree Paxos chooses only one value.
-for (const protocol of Object.keys(messagesOnPaper).filter((name) => name !== 'paxos')) {
-  const nodes = protocol === 'pbft' ? pbftNodesMin : loadedNodes;
+for (const protocol of Object.keys(expectedMessageCounts).filter((name) => name !== 'paxos')) {
+  const nodes = protocol === 'pbft' ? minPbftNodes : loadedNodes;
   for (const atOnce of loads) {
-    const { messages, bytes, writes } = await measureLoad(protocol, nodes, atOnce);
+    const { messages, bytes, writes } = await measureCostUnderLoad(protocol, nodes, atOnce);
     console.log(line([protocol, nodes, atOnce, messages.toFixed(1), bytes.toFixed(0), writes.toFixed(1)]));
   }
 }

@@ -13,7 +13,7 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
   if (protocol === null) throw new Error(`Unknown protocol ${protocolName}.`);
   const { parseOptions } = protocol;
   const defaults = parseOptions({}) as { readonly [name: string]: unknown };
-  const rows = documented(folder, defaults);
+  const rows = readOptionTable(folder, defaults);
 
   test('lists every option with its default', () => {
     const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
@@ -27,16 +27,16 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
 
   test.each(rows.filter(({ range }) => range !== ''))('rejects values of $name outside the documented range $range', ({ name, range }) => {
     const [min, max] = range.split(' to ').map(Number);
-    const refusal = `${name} must be a whole number from ${range}.`;
+    const message = `${name} must be a whole number from ${range}.`;
     for (const beyond of [Number(min) - 1, Number(max) + 1])
-      expect(() => parseOptions({ [name]: beyond })).toThrow(refusal);
+      expect(() => parseOptions({ [name]: beyond })).toThrow(message);
   });
 });
 
 type Row = { readonly name: string; readonly byDefault: string; readonly range: string };
 
 /** Parses the table of options in a protocol's README. */
-function documented(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
+function readOptionTable(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
   const readme = new URL(`../src/${folder}/README.md`, import.meta.url);
   return readFileSync(readme, 'utf8')
     .split('\n')

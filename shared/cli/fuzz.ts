@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { Command, Option } from 'commander';
-import { fuzzTarget, targets } from '../fuzz/index.js';
-import { wholeNumber } from './numbers.js';
+import { fuzzTarget, fuzzTargets } from '../fuzz/index.js';
+import { integerOption } from './numbers.js';
 
 type Given = { readonly target?: string; readonly count: number; readonly seed: number };
 
@@ -10,20 +10,20 @@ const program = new Command('npm run fuzz --')
     'Feeds malformed bytes and messages to the codec, and to four-voter clusters in which one voter floods the others. ' +
       'Exits with 1 if an error escapes a boundary, a runtime or the heap exceeds its bound, or the correct nodes stop making progress.',
   )
-  .addOption(new Option('--target <name>', 'fuzz only this target (default: all)').choices(targets))
-  .option('--count <n>', 'number of inputs per target', wholeNumber(1, 100_000_000), 20_000)
-  .option('--seed <n>', 'random seed; the same seed gives the same inputs', wholeNumber(0, 2 ** 32 - 1), 1);
+  .addOption(new Option('--target <name>', 'fuzz only this target (default: all)').choices(fuzzTargets))
+  .option('--count <n>', 'number of inputs per target', integerOption(1, 100_000_000), 20_000)
+  .option('--seed <n>', 'random seed; the same seed gives the same inputs', integerOption(0, 2 ** 32 - 1), 1);
 
 const { target, count, seed } = program.parse().opts<Given>();
 
-for (const name of target === undefined ? targets : [target]) {
+for (const name of target === undefined ? fuzzTargets : [target]) {
   const startedMs = performance.now();
-  const { inputs, accepted, refused, faults, heldMax, heapGrownBytes, ends } = fuzzTarget(name, seed, count);
+  const { inputs, accepted, refused, faults, maxRetained, heapGrownBytes, haltedNodes } = fuzzTarget(name, seed, count);
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   const grownKb = Math.round(heapGrownBytes / 1024);
   console.log(
-    `${name}: ${inputs} inputs, ${accepted} accepted, ${refused} rejected, ${ends} nodes halted, ` +
-      `at most ${heldMax} values retained per runtime component, heap grew by ${grownKb} KB in the second half, ${seconds} s`,
+    `${name}: ${inputs} inputs, ${accepted} accepted, ${refused} rejected, ${haltedNodes} nodes halted, ` +
+      `at most ${maxRetained} values retained per runtime component, heap grew by ${grownKb} KB in the second half, ${seconds} s`,
   );
   for (const fault of faults) console.error(`${name}: ${fault}`);
   if (faults.length > 0) process.exitCode = 1;

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 import { parseArgs } from 'node:util';
 import {
-  type Cell,
-  conditions,
-  measureCell,
-  plan,
-  type Row,
-  rowsOf,
+  type BenchmarkCell,
+  benchNetworkConditions,
+  runBenchmarkCell,
+  benchSchedule,
+  type BenchmarkRow,
+  toBenchmarkRows,
 } from '../src/broadcast/gossip/bench/index.js';
 
 const usage = `npm run bench -- gossip [--nodes LIST] [--failing LIST] [--seeds N] [--json]
@@ -71,17 +71,17 @@ function seedsFor(nodes: number): number {
   return nodes <= 1_000 ? 5 : 2;
 }
 
-function measureSize(nodes: number, options: BenchOptions): readonly Row[] {
+function measureSize(nodes: number, options: BenchOptions): readonly BenchmarkRow[] {
   const seeds = Array.from({ length: options.seeds ?? seedsFor(nodes) }, (_, i) => i + 1);
-  const cells: Cell[] = options.failing.map((percent) =>
-    measureCell(nodes, percent / 100, seeds, (seed) =>
+  const cells: BenchmarkCell[] = options.failing.map((percent) =>
+    runBenchmarkCell(nodes, percent / 100, seeds, (seed) =>
       console.error(`${nodes} nodes, ${percent} % fail, seed ${seed}: done`),
     ),
   );
-  return rowsOf(cells);
+  return toBenchmarkRows(cells);
 }
 
-function missesOf(rows: readonly Row[]): readonly string[] {
+function missesOf(rows: readonly BenchmarkRow[]): readonly string[] {
   return rows.flatMap(({ nodes, when, how, reliability, reliabilityMin, redundancy }) => {
     if (how !== 'plumtree') return [];
     const misses: string[] = [];
@@ -109,7 +109,7 @@ const headings = [
   'control',
 ];
 
-function cellsOf({ nodes, when, how, ...row }: Row): readonly string[] {
+function cellsOf({ nodes, when, how, ...row }: BenchmarkRow): readonly string[] {
   return [
     nodes.toLocaleString('en-US'),
     when,
@@ -124,7 +124,7 @@ function cellsOf({ nodes, when, how, ...row }: Row): readonly string[] {
 }
 
 /** Formats the rows as a Markdown table that can be pasted into the documentation. */
-function tableOf(rows: readonly Row[]): string {
+function tableOf(rows: readonly BenchmarkRow[]): string {
   const lines = [headings, headings.map(() => '---'), ...rows.map(cellsOf)];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
@@ -138,7 +138,7 @@ function main(args: readonly string[]): number {
   const startedMs = performance.now();
   const rows = options.nodes.flatMap((nodes) => measureSize(nodes, options));
   const misses = missesOf(rows);
-  if (options.json) console.log(JSON.stringify({ conditions, plan, targets, rows, misses }, null, 2));
+  if (options.json) console.log(JSON.stringify({ conditions: benchNetworkConditions, plan: benchSchedule, targets, rows, misses }, null, 2));
   else console.log(tableOf(rows));
   console.error(`in ${((performance.now() - startedMs) / 1_000).toFixed(0)} s`);
   for (const miss of misses) console.error(`MISSED: ${miss}`);

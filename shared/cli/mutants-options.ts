@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
 import { findMutants, type Mutant, protocolsWithMutants } from '../mutants/index.js';
-import { wholeNumber } from './numbers.js';
+import { integerOption } from './numbers.js';
 
 export type MutantsOptions = {
   readonly protocol: string;
@@ -52,7 +52,7 @@ export function createMutantsProgram(): Command {
       new Option('--protocol <name>', 'the protocol to mutate').choices(protocolsWithMutants()).default('raft'),
     )
     .option('--only <names>', 'comma-separated list of mutants to run')
-    .option('--workers <n>', 'number of mutants to run concurrently', wholeNumber(1, 256), availableParallelism())
+    .option('--workers <n>', 'number of mutants to run concurrently', integerOption(1, 256), availableParallelism())
     .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
     .option('--json', 'print one JSON line per mutant, and one for the original protocol', false);
 }

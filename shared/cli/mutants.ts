@@ -1,11 +1,11 @@
 #!/usr/bin/env node
-import { type Finding, huntOnThread, type Mutant, stepsPerSeed } from '../mutants/index.js';
-import { faultKinds, faultyMsMax } from '../src/sim/index.js';
+import { type MutantResult, runMutantOnThread, type Mutant, stepsPerSeed } from '../mutants/index.js';
+import { faultKinds, maxFaultyMs } from '../src/sim/index.js';
 import { parseMutantsArguments } from './mutants-options.js';
-import { complaintOf, mutantsTable } from './mutants-table.js';
-import { runInOrder } from './seed-pool.js';
-import { Summary } from './summary.js';
-import { Workers } from './workers.js';
+import { describeUnexpectedResult, formatMutantsTable } from './mutants-table.js';
+import { runSeedsInOrder } from './seed-pool.js';
+import { SeedSummary } from './summary.js';
+import { SeedWorkerPool } from './workers.js';
 
 const options = parseMutantsArguments(process.argv.slice(2));
 /** The original protocol must pass this multiple of the largest seed bound of any mutant. */
@@ -13,22 +13,22 @@ const baselineFactor = 10;
 
 async function main(): Promise<number> {
   const { mutants, protocol, workers, json } = options;
-  const findings: Finding[] = [];
-  const complaints: string[] = [];
-  const huntNext = (at: number): Promise<Finding> => huntOnThread({ protocol, mutant: mutantAt(at) });
+  const findings: MutantResult[] = [];
+  const problems: string[] = [];
+  const huntNext = (at: number): Promise<MutantResult> => runMutantOnThread({ protocol, mutant: mutantAt(at) });
   const runners = Array.from({ length: workers }, () => huntNext);
-  for await (const finding of runInOrder([...mutants.keys()], runners)) {
-    const complaint = complaintOf(mutantAt(findings.length), finding);
+  for await (const finding of runSeedsInOrder([...mutants.keys()], runners)) {
+    const problem = describeUnexpectedResult(mutantAt(findings.length), finding);
     findings.push(finding);
-    if (complaint !== null) complaints.push(complaint);
+    if (problem !== null) problems.push(problem);
     if (json) console.log(JSON.stringify(finding));
     else showProgress(`${findings.length} of ${mutants.length} mutants`);
   }
   showProgress('');
-  if (!json) console.log(mutantsTable(mutants, findings));
-  for (const complaint of complaints) console.error(complaint);
+  if (!json) console.log(formatMutantsTable(mutants, findings));
+  for (const problem of problems) console.error(problem);
   const isClean = options.baseline ? await runBaseline() : true;
-  return complaints.length === 0 && isClean ? 0 : 1;
+  return problems.length === 0 && isClean ? 0 : 1;
 }
 
 function mutantAt(at: number): Mutant {
@@ -42,21 +42,21 @@ async function runBaseline(): Promise<boolean> {
   const { mutants } = options;
   let isClean = true;
   for (const nodes of new Set(mutants.map((mutant) => mutant.nodes))) {
-    const bounds = mutants.filter((mutant) => mutant.nodes === nodes).map(({ seedsMax }) => seedsMax);
-    if (!(await runUnbroken(nodes, baselineFactor * Math.max(...bounds)))) isClean = false;
+    const bounds = mutants.filter((mutant) => mutant.nodes === nodes).map(({ maxSeeds }) => maxSeeds);
+    if (!(await runOriginal(nodes, baselineFactor * Math.max(...bounds)))) isClean = false;
   }
   return isClean;
 }
 
-async function runUnbroken(nodes: number, count: number): Promise<boolean> {
+async function runOriginal(nodes: number, count: number): Promise<boolean> {
   const { protocol, workers, json } = options;
   const startedMs = performance.now();
-  const summary = new Summary();
-  const task = { protocol, nodes, steps: stepsPerSeed, until: faultyMsMax, faults: new Set(faultKinds) };
-  const threads = new Workers({ ...task, liars: 'drawn', actions: null, images: false }, workers);
+  const summary = new SeedSummary();
+  const task = { protocol, nodes, steps: stepsPerSeed, until: maxFaultyMs, faults: new Set(faultKinds) };
+  const threads = new SeedWorkerPool({ ...task, byzantineNodes: 'drawn', actions: null, checkpoints: false }, workers);
   try {
     const seeds = Array.from({ length: count }, (_, i) => i + 1);
-    for await (const report of runInOrder(seeds, threads.runners)) {
+    for await (const report of runSeedsInOrder(seeds, threads.runners)) {
       summary.add(report);
       showProgress(`${summary.seeds} of ${count} seeds of the original ${protocol}`);
       const { verdict, seed, why } = report;
@@ -68,9 +68,9 @@ async function runUnbroken(nodes: number, count: number): Promise<boolean> {
   }
   showProgress('');
   const seconds = (performance.now() - startedMs) / 1000;
-  if (json) console.log(JSON.stringify({ unbroken: protocol, nodes, seeds: count, clean: summary.isGood }));
-  else console.log(`\noriginal protocol, ${nodes} nodes: ${summary.text(seconds, workers)}`);
-  return summary.isGood;
+  if (json) console.log(JSON.stringify({ unbroken: protocol, nodes, seeds: count, clean: summary.passed }));
+  else console.log(`\noriginal protocol, ${nodes} nodes: ${summary.format(seconds, workers)}`);
+  return summary.passed;
 }
 
 /** Overwrites the progress line. Prints nothing if stderr is not a terminal or the output is JSON. */

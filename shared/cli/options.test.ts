@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { faultKinds } from '../src/sim/index.js';
-import { createProgram, parseArguments, repeatCommand } from './options.js';
+import { createSimProgram, parseSimArguments, formatReproCommand } from './options.js';
 
 function words(command: string): string[] {
   return command.replace('npm run sim -- ', '').split(' ');
@@ -8,7 +8,7 @@ function words(command: string): string[] {
 
 describe("the simulator's command line", () => {
   test('defaults to 200 seeds of five Raft nodes with all fault kinds', () => {
-    const options = parseArguments([]);
+    const options = parseSimArguments([]);
     expect(options).toMatchObject({ protocol: 'raft', nodes: 5, steps: 4_000, actions: null, shrink: true });
     expect(options.seeds).toHaveLength(200);
     expect(options.seeds[0]).toBe(1);
@@ -16,14 +16,14 @@ describe("the simulator's command line", () => {
   });
 
   test('uses one thread for few seeds unless --workers is given', () => {
-    expect(parseArguments(['--seeds', '50']).workers).toBe(1);
-    expect(parseArguments(['--seeds', '5', '--workers', '3']).workers).toBe(3);
+    expect(parseSimArguments(['--seeds', '50']).workers).toBe(1);
+    expect(parseSimArguments(['--seeds', '5', '--workers', '3']).workers).toBe(3);
   });
 
   test('accepts a subset of fault kinds, all of them or none', () => {
-    expect(parseArguments(['--faults', 'pauses,loss']).faults).toEqual(new Set(['pauses', 'loss']));
-    expect(parseArguments(['--faults', 'none']).faults).toEqual(new Set());
-    expect(parseArguments(['--faults', 'swarm']).faults).toEqual(new Set(faultKinds));
+    expect(parseSimArguments(['--faults', 'pauses,loss']).faults).toEqual(new Set(['pauses', 'loss']));
+    expect(parseSimArguments(['--faults', 'none']).faults).toEqual(new Set());
+    expect(parseSimArguments(['--faults', 'swarm']).faults).toEqual(new Set(faultKinds));
   });
 
   test.each([
@@ -33,8 +33,8 @@ describe("the simulator's command line", () => {
     [['--seed', '7', '--actions', 'none']],
     [['--seed', '7', '--liars', 'beyond']],
   ])('prints a command that reproduces a seed run with %j', (argv) => {
-    const options = parseArguments(argv);
-    const again = parseArguments(words(repeatCommand(options, 7)));
+    const options = parseSimArguments(argv);
+    const again = parseSimArguments(words(formatReproCommand(options, 7)));
     expect(again).toEqual({ ...options, seeds: [7], workers: 1 });
   });
 
@@ -49,9 +49,9 @@ describe("the simulator's command line", () => {
     [['--seed', '7', '--actions', 'crashes'], '"crashes" is not an action. Expected a fault kind and a number'],
     [['--from', '4294967295', '--seeds', '2'], 'the largest seed is 4294967295'],
   ])('rejects %j with an explanation', (argv, message) => {
-    const program = createProgram()
+    const program = createSimProgram()
       .exitOverride()
       .configureOutput({ writeErr: () => undefined });
-    expect(() => parseArguments(argv, program)).toThrow(message);
+    expect(() => parseSimArguments(argv, program)).toThrow(message);
   });
 });

@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { type FaultKind, faultKinds, faultyMsMax, seedMax, simulated } from '../src/sim/index.js';
-import { wholeNumber } from './numbers.js';
+import { type FaultKind, faultKinds, maxFaultyMs, maxSeed, simulatedProtocolNames } from '../src/sim/index.js';
+import { integerOption } from './numbers.js';
 
 /**
  * How Byzantine nodes are selected. `drawn`: each seed samples them, if Byzantine faults are enabled.
  * `beyond`: every seed has one more than the protocol tolerates.
  */
-export type WhoLies = 'drawn' | 'beyond';
+export type ByzantineSelection = 'drawn' | 'beyond';
 
-export type CliOptions = {
+export type SimCliOptions = {
   readonly protocol: string;
   readonly nodes: number;
   readonly seeds: readonly number[];
@@ -17,11 +17,11 @@ export type CliOptions = {
   /** Virtual time in milliseconds at which fault injection ends at the latest. */
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly liars: WhoLies;
+  readonly byzantineNodes: ByzantineSelection;
   /** Restricts the seed's sampled fault actions to these IDs. Null allows all. */
   readonly actions: ReadonlySet<string> | null;
   /** Whether to restore every runtime from a checkpoint in the middle of each run. */
-  readonly images: boolean;
+  readonly checkpoints: boolean;
   readonly workers: number;
   readonly json: boolean;
   readonly shrink: boolean;
@@ -37,7 +37,7 @@ type Given = {
   readonly steps: number;
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly liars: WhoLies;
+  readonly liars: ByzantineSelection;
   readonly actions?: ReadonlySet<string>;
   readonly images: boolean;
   readonly workers?: number;
@@ -47,45 +47,45 @@ type Given = {
 };
 
 /** Up to this many seeds, starting worker threads takes longer than it saves. */
-const seedsForWorkersMin = 50;
+const minSeedsForWorkers = 50;
 
 /** Parses the command line. Prints a message and exits for invalid arguments or `--help`. */
-export function parseArguments(argv: readonly string[], program = createProgram()): CliOptions {
+export function parseSimArguments(argv: readonly string[], program = createSimProgram()): SimCliOptions {
   program.parse(argv, { from: 'user' });
   const given = program.opts<Given>();
-  const { seed, from, seeds: count, actions = null, liars, images, ...rest } = given;
+  const { seed, from, seeds: count, actions = null, liars: byzantineNodes, images: checkpoints, ...rest } = given;
   if (seed === undefined) {
     for (const name of ['transcript', 'actions'] as const) {
       if (given[name]) program.error(`error: --${name} applies to a single run and requires --seed.`);
     }
-    if (from + count - 1 > seedMax) {
-      program.error(`error: the largest seed is ${seedMax}: use a smaller --from or fewer --seeds.`);
+    if (from + count - 1 > maxSeed) {
+      program.error(`error: the largest seed is ${maxSeed}: use a smaller --from or fewer --seeds.`);
     }
   }
   const seeds = seed === undefined ? Array.from({ length: count }, (_, i) => from + i) : [seed];
-  const workers = given.workers ?? (seeds.length > seedsForWorkersMin ? availableParallelism() : 1);
-  return { ...rest, seeds, actions, liars, images, workers };
+  const workers = given.workers ?? (seeds.length > minSeedsForWorkers ? availableParallelism() : 1);
+  return { ...rest, seeds, actions, byzantineNodes, checkpoints, workers };
 }
 
 /** Returns the command line that reproduces one seed with these options. */
-export function repeatCommand(
+export function formatReproCommand(
   {
     protocol,
     nodes,
     steps,
     until,
     faults,
-    liars,
+    byzantineNodes,
     actions,
-    images,
-  }: Pick<CliOptions, 'protocol' | 'nodes' | 'steps' | 'until' | 'faults' | 'liars' | 'actions' | 'images'>,
+    checkpoints,
+  }: Pick<SimCliOptions, 'protocol' | 'nodes' | 'steps' | 'until' | 'faults' | 'byzantineNodes' | 'actions' | 'checkpoints'>,
   seed: number,
 ): string {
   const words = ['npm run sim --', `--protocol ${protocol} --nodes ${nodes} --seed ${seed} --steps ${steps}`];
-  if (until < faultyMsMax) words.push(`--until ${until}`);
+  if (until < maxFaultyMs) words.push(`--until ${until}`);
   if (faults.size < faultKinds.length) words.push(`--faults ${listOf(faults)}`);
-  if (liars === 'beyond') words.push('--liars beyond');
-  if (images) words.push('--images');
+  if (byzantineNodes === 'beyond') words.push('--liars beyond');
+  if (checkpoints) words.push('--images');
   if (actions !== null) words.push(`--actions ${listOf(actions)}`);
   return words.join(' ');
 }
@@ -97,27 +97,27 @@ function listOf(names: ReadonlySet<string>): string {
 /**
  * Defines the command-line interface. It is separate from parsing so that tests can make its errors throw.
  */
-export function createProgram(): Command {
-  const seedNumber = wholeNumber(0, seedMax);
+export function createSimProgram(): Command {
+  const seedNumber = integerOption(0, maxSeed);
   return new Command('npm run sim --')
     .description(
       'Simulates a protocol under injected faults for many seeds, and checks its invariants after every step. ' +
         'Exits with 1 if an invariant is violated or a history cannot be checked. It then prints the command that ' +
         'reproduces the run, and the smallest fault schedule that violates the same invariant.',
     )
-    .addOption(new Option('--protocol <name>', 'the protocol to simulate').choices(simulated()).default('raft'))
-    .option('--nodes <n>', 'number of nodes; in many seeds, not all of them are voters', wholeNumber(1, 16), 5)
-    .option('--seeds <n>', 'number of seeds', wholeNumber(1, 10_000_000), 200)
+    .addOption(new Option('--protocol <name>', 'the protocol to simulate').choices(simulatedProtocolNames()).default('raft'))
+    .option('--nodes <n>', 'number of nodes; in many seeds, not all of them are voters', integerOption(1, 16), 5)
+    .option('--seeds <n>', 'number of seeds', integerOption(1, 10_000_000), 200)
     .option('--from <seed>', 'the first seed', seedNumber, 1)
     .addOption(
       new Option('--seed <seed>', 'run only this seed').argParser(seedNumber).conflicts(['seeds', 'from']),
     )
-    .option('--steps <n>', 'number of process steps before fault injection ends', wholeNumber(100, 10_000_000), 4000)
+    .option('--steps <n>', 'number of process steps before fault injection ends', integerOption(100, 10_000_000), 4000)
     .option(
       '--until <ms>',
       'virtual time at which fault injection ends at the latest',
-      wholeNumber(1, faultyMsMax),
-      faultyMsMax,
+      integerOption(1, maxFaultyMs),
+      maxFaultyMs,
     )
     .addOption(
       new Option('--faults <list>', `swarm, none, or a comma-separated subset of ${faultKinds.join(', ')}`)
@@ -149,8 +149,8 @@ export function createProgram(): Command {
     )
     .option(
       '--workers <n>',
-      `number of threads (default: all cores for more than ${seedsForWorkersMin} seeds)`,
-      wholeNumber(1, 256),
+      `number of threads (default: all cores for more than ${minSeedsForWorkers} seeds)`,
+      integerOption(1, 256),
     )
     .option('--json', 'print one JSON line per seed', false)
     .option('--no-shrink', 'do not search for a smaller fault schedule after a violation')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { targets } from '../fuzz/index.js';
+import { fuzzTargets } from '../fuzz/index.js';
 import { protocolsWithMutants } from '../mutants/lists.js';
 import { protocolNames } from '../src/core/index.js';
 import { runnableProtocols } from '../src/facts.js';
@@ -15,7 +15,7 @@ test('every protocol name is registered', () => {
 test.each<[string, readonly string[]]>([
   ['the list of runnable protocols', runnableProtocols()],
   ['the swarm', planSwarm(0.001).map(({ protocol }) => protocol)],
-  ['the fuzzer', targets],
+  ['the fuzzer', fuzzTargets],
   ['the mutant catalogue', protocolsWithMutants()],
 ])('%s covers every registered protocol', (_name, covered) => {
   expect(registered.filter((name) => !covered.includes(name))).toEqual([]);

@@ -7,14 +7,14 @@ import {
   describeDifference,
   formatScript,
   parseScript,
-  play,
+  runScenario,
   rewriteScript,
   ScenarioError,
   type ScriptStep,
 } from '../src/scenario/index.js';
-import { VirtualStage } from '../src/sim/index.js';
+import { VirtualDriver } from '../src/sim/index.js';
 
-const queryMax = 8_000;
+const maxQueryLength = 8_000;
 
 type Options = { readonly rewrite: boolean };
 
@@ -31,9 +31,9 @@ function findScenarios(): readonly string[] {
 async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   const source = readFileSync(file, 'utf8');
   const script = parseScript(source);
-  const played = await play(
+  const played = await runScenario(
     script.map(({ step }) => step),
-    new VirtualStage(),
+    new VirtualDriver(),
   );
   // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
@@ -43,7 +43,7 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   }
   const difference = describeDifference(script, played);
   console.log(difference === null ? `${file}: ok` : `${file}:\n${difference}`);
-  if (difference !== null) console.log(`to view it: npm start, then open ${addressOf(script)}`);
+  if (difference !== null) console.log(`to view it: npm start, then open ${replayUrlOf(script)}`);
   return difference === null;
 }
 
@@ -51,11 +51,11 @@ async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
  * Returns the URL of a page that replays the script. If that would be too long for a server, returns
  * instructions for opening the file instead.
  */
-function addressOf(script: readonly ScriptStep[]): string {
+function replayUrlOf(script: readonly ScriptStep[]): string {
   const scenario = formatScript(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
   const page = 'http://localhost:3000/alone/';
-  return query.length <= queryMax ? `${page}?${query}` : `${page}?recorded and drop the file there`;
+  return query.length <= maxQueryLength ? `${page}?${query}` : `${page}?recorded and drop the file there`;
 }
 
 async function main(): Promise<number> {

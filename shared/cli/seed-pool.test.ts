@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { runInOrder, type SeedRunner } from './seed-pool.js';
+import { runSeedsInOrder, type SeedRunner } from './seed-pool.js';
 
 /** Creates runners whose seeds finish only when the test calls `end`. */
-function held(count: number) {
+function manualRunners(count: number) {
   const open = new Map<number, (report: string) => void>();
   const started: number[] = [];
   const runner: SeedRunner<string> = (seed) => {
@@ -22,15 +22,15 @@ async function collect(reports: AsyncGenerator<string>): Promise<string[]> {
 
 describe('runSeedsInOrder', () => {
   test('yields reports in seed order, regardless of which finishes first', async () => {
-    const { runners, end } = held(3);
-    const all = collect(runInOrder([1, 2, 3], runners));
+    const { runners, end } = manualRunners(3);
+    const all = collect(runSeedsInOrder([1, 2, 3], runners));
     for (const seed of [3, 2, 1]) end(seed);
     expect(await all).toEqual(['report 1', 'report 2', 'report 3']);
   });
 
   test('runs one seed at a time on each runner', async () => {
-    const { runners, started, end } = held(2);
-    const reports = runInOrder([1, 2, 3, 4], runners);
+    const { runners, started, end } = manualRunners(2);
+    const reports = runSeedsInOrder([1, 2, 3, 4], runners);
     const first = reports.next();
     expect(started).toEqual([1, 2]);
     end(1);
@@ -49,14 +49,14 @@ describe('runSeedsInOrder', () => {
       return seed === 1 ? slow : seed;
     };
     const seeds = Array.from({ length: 1_000 }, (_, i) => i + 1);
-    void runInOrder(seeds, [runner, runner]).next();
+    void runSeedsInOrder(seeds, [runner, runner]).next();
     for (let turn = 0; turn < 5_000; turn++) await Promise.resolve();
     expect(started).toHaveLength(32);
   });
 
   test('does not run ahead with a single runner', async () => {
-    const { runners, started, end } = held(1);
-    const first = runInOrder([1, 2, 3], runners).next();
+    const { runners, started, end } = manualRunners(1);
+    const first = runSeedsInOrder([1, 2, 3], runners).next();
     end(1);
     expect((await first).value).toBe('report 1');
     expect(started).toEqual([1]);
@@ -67,6 +67,6 @@ describe('runSeedsInOrder', () => {
       if (seed === 2) throw new RangeError('no such seed');
       return `report ${seed}`;
     };
-    await expect(collect(runInOrder([1, 2], [broken]))).rejects.toThrow('no such seed');
+    await expect(collect(runSeedsInOrder([1, 2], [broken]))).rejects.toThrow('no such seed');
   });
 });

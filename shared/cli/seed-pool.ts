@@ -2,16 +2,16 @@
 export type SeedRunner<Report> = (seed: number) => Promise<Report>;
 
 /** Maximum number of reports per runner that may wait for an earlier seed to finish. */
-const aheadMax = 16;
+const maxLookaheadPerRunner = 16;
 
 /** Runs seeds concurrently on all runners and yields the reports in seed order. */
-export async function* runInOrder<Report>(
+export async function* runSeedsInOrder<Report>(
   seeds: readonly number[],
   runners: readonly SeedRunner<Report>[],
 ): AsyncGenerator<Report> {
-  const pool = new Pool(runners);
+  const pool = new RunnerPool(runners);
   const started: Promise<Report>[] = [];
-  const startedMax = runners.length === 1 ? 1 : runners.length * aheadMax;
+  const startedMax = runners.length === 1 ? 1 : runners.length * maxLookaheadPerRunner;
   for (const seed of seeds) {
     started.push(pool.run(seed));
     if (started.length < startedMax) continue;
@@ -22,7 +22,7 @@ export async function* runInOrder<Report>(
 }
 
 /** Assigns each seed to the next idle runner. */
-class Pool<Report> {
+class RunnerPool<Report> {
   readonly #free: SeedRunner<Report>[];
   readonly #waiting: ((runner: SeedRunner<Report>) => void)[] = [];
 

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
-import { Summary } from './summary.js';
+import { SeedSummary } from './summary.js';
 
 function report(verdict: SeedVerdict): SeedReport {
   return {
     seed: 1,
     verdict,
     rule: null,
-    fall: null,
-    fallen: [],
+    violation: null,
+    violatedInvariants: [],
     why: '',
     steps: 4_000,
     virtualMs: 10_000,
@@ -16,62 +16,62 @@ function report(verdict: SeedVerdict): SeedReport {
     operations: 80,
     acknowledged: 30,
     schedule: [],
-    liars: {},
-    proven: [],
+    byzantineNodes: {},
+    provenByzantine: [],
     changes: 0,
-    images: 0,
+    checkpoints: 0,
     hash: '',
   };
 }
 
-function summaryOf(...verdicts: SeedVerdict[]): Summary {
-  const summary = new Summary();
+function summaryOf(...verdicts: SeedVerdict[]): SeedSummary {
+  const summary = new SeedSummary();
   for (const verdict of verdicts) summary.add(report(verdict));
   return summary;
 }
 
 describe('the summary of a batch of seeds', () => {
   test('sums the results of all seeds', () => {
-    expect(summaryOf('clean', 'clean').text(2, 1)).toBe(
+    expect(summaryOf('clean', 'clean').format(2, 1)).toBe(
       '2 seeds: 2 clean, 0 violated, 0 undecided; 8000 steps, 4000 per second, 60 writes acknowledged, ' +
         '20 s of virtual time in 2.0 s',
     );
   });
 
   test('reports the steps per second for each thread', () => {
-    expect(summaryOf('clean', 'clean').text(2, 2)).toContain('2000 per second on each of 2 threads');
+    expect(summaryOf('clean', 'clean').format(2, 2)).toContain('2000 per second on each of 2 threads');
   });
 
   test('counts runs with too few nodes separately, as neither clean nor failed', () => {
     const summary = summaryOf('clean', 'too-few-nodes');
-    expect(summary.text(1, 1)).toContain(
+    expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 1 safe with too few nodes for progress;',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
   test('counts runs with clocks beyond the drift bound separately, and how many had stale reads', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
     summary.add({ ...report('beyond-clock-bound'), rule: 'linearizability' });
-    expect(summary.text(1, 1)).toContain(
+    expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 2 with clocks beyond the bound, 1 of them with stale reads;',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
   test('counts runs with too many Byzantine nodes separately, and how many violated an invariant', () => {
-    const summary = summaryOf('clean', 'too-many-liars');
-    const fell = { ...report('too-many-liars'), rule: 'one-prepared' };
-    summary.add({ ...fell, fallen: ['one-prepared'] });
-    summary.add({ ...fell, fallen: ['one-prepared', 'agreement'] });
-    expect(summary.text(1, 1)).toContain(
+    const summary = summaryOf('clean', 'too-many-byzantine');
+    const violated = { ...report('too-many-byzantine'), rule: 'one-prepared' };
+    summary.add({ ...violated, violatedInvariants: ['one-prepared'] });
+    summary.add({ ...violated, violatedInvariants: ['one-prepared', 'agreement'] });
+    expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 3 with too many Byzantine nodes, 2 of them with a violation (one-prepared 2, agreement 1);',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
   test('fails if an invariant was violated or a history was undecided', () => {
-    expect(summaryOf('clean', 'violated').isGood).toBe(false);
-    expect(summaryOf('clean', 'undecided').isGood).toBe(false);
+    expect(summaryOf('clean', 'violated').passed).toBe(false);
+    expect(summaryOf('clean', 'undecided').passed).toBe(false);
   });
 });

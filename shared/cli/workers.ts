@@ -3,19 +3,19 @@ import { runSeed, type SeedOptions, type SeedReport, type SeedTask } from '../sr
 import type { SeedRunner } from './seed-pool.js';
 
 /** Returns a seed runner that runs on the calling thread. */
-export function runHere(options: (seed: number) => SeedOptions): SeedRunner<SeedReport> {
+export function createInlineRunner(options: (seed: number) => SeedOptions): SeedRunner<SeedReport> {
   return async (seed) => runSeed(options(seed));
 }
 
 /** A pool of worker threads, each of which provides one seed runner until `close` is called. */
-export class Workers {
+export class SeedWorkerPool {
   readonly runners: readonly SeedRunner<SeedReport>[];
   readonly #workers: readonly Worker[];
 
   constructor(task: SeedTask, count: number) {
     const script = new URL('./sim-worker.js', import.meta.url);
     this.#workers = Array.from({ length: count }, () => new Worker(script, { workerData: task }));
-    this.runners = this.#workers.map((worker) => (seed) => ask(worker, seed));
+    this.runners = this.#workers.map((worker) => (seed) => runOnWorker(worker, seed));
   }
 
   async close(): Promise<void> {
@@ -23,7 +23,7 @@ export class Workers {
   }
 }
 
-function ask(worker: Worker, seed: number): Promise<SeedReport> {
+function runOnWorker(worker: Worker, seed: number): Promise<SeedReport> {
   return new Promise((resolve, reject) => {
     const answered = (report: SeedReport): void => {
       worker.off('error', reject);

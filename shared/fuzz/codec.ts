@@ -1,8 +1,8 @@
 import { seedRandom } from '../src/core/index.js';
-import { fuzzBytes, isRefusal } from '../src/fuzz/index.js';
+import { fuzzBytes, isValidationError } from '../src/fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
-import { HeapGrowth } from './heap.js';
-import { Faults, type Outcome } from './outcome.js';
+import { HeapGrowthMeter } from './heap.js';
+import { FuzzFailures, type FuzzResult } from './outcome.js';
 
 const message = {
   kind: 'message',
@@ -10,7 +10,7 @@ const message = {
   from: 'server',
   to: 'server',
   message: 7,
-  life: 1,
+  incarnation: 1,
   clock: 9,
 } as const;
 const transfer = { run: 'run1', to: 'server', transfer: 3 } as const;
@@ -32,13 +32,13 @@ const valid: readonly Uint8Array[] = [
  * Fuzzes the codec and the frame decoder. Any frame that decodes must survive another round of encoding and
  * decoding unchanged.
  */
-export function fuzzCodec(seed: number, count: number): Outcome {
+export function fuzzCodec(seed: number, count: number): FuzzResult {
   const random = seedRandom(seed, 'fuzz codec');
-  const faults = new Faults();
-  const heap = new HeapGrowth();
+  const faults = new FuzzFailures();
+  const heap = new HeapGrowthMeter();
   let accepted = 0;
   for (let input = 0; input < count; input++) {
-    if (input === Math.floor(count / 2)) heap.isHalfway();
+    if (input === Math.floor(count / 2)) heap.markHalfway();
     const bytes = fuzzBytes(random, valid, 1);
     try {
       const frame = decodeFrame(bytes);
@@ -48,7 +48,7 @@ export function fuzzCodec(seed: number, count: number): Outcome {
         faults.add(`input ${input} changes in a round trip`);
       encodeValue(decodeValue(encodeValue(frame)));
     } catch (error) {
-      if (!isRefusal(error)) faults.add(`input ${input}: ${error}`);
+      if (!isValidationError(error)) faults.add(`input ${input}: ${error}`);
     }
   }
   if (({} as { polluted?: unknown }).polluted !== undefined)
@@ -60,8 +60,8 @@ export function fuzzCodec(seed: number, count: number): Outcome {
     accepted,
     refused: count - accepted,
     faults: faults.found,
-    heldMax: 0,
+    maxRetained: 0,
     heapGrownBytes,
-    ends: 0,
+    haltedNodes: 0,
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fuzzTarget, targets } from './index.js';
+import { fuzzTarget, fuzzTargets } from './index.js';
 
 /**
  * The full suite runs about a million inputs, in addition to those for the client and the signaling server.
@@ -14,20 +14,20 @@ function countFor(target: string): number {
 
 // Even the shortest flood simulates minutes on three runtimes. The short suite skips forged messages for
 // protocols that promise little under them.
-describe.each(targets.filter((target) => full || !target.endsWith('-lies')))(
+describe.each(fuzzTargets.filter((target) => full || !target.endsWith('-lies')))(
   'fuzzing %s',
   { timeout: full ? 900_000 : 120_000 },
   (target) => {
     test('lets no error escape, keeps memory bounded and reports the sender of invalid input', () => {
       const count = countFor(target);
-      const { faults, inputs, accepted, refused, ends } = fuzzTarget(target, seed, count);
+      const { faults, inputs, accepted, refused, haltedNodes } = fuzzTarget(target, seed, count);
       expect(faults).toEqual([]);
       expect(inputs).toBe(count);
       expect(accepted + refused).toBe(count);
       // A flood would test little if nothing were rejected or nothing were accepted.
       expect(refused).toBeGreaterThan(count / 10);
       expect(accepted).toBeGreaterThan(count / 50);
-      if (!target.endsWith('-lies')) expect(ends).toBe(0);
+      if (!target.endsWith('-lies')) expect(haltedNodes).toBe(0);
     });
   },
 );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { heldBy } from './held.js';
+import { countRetained } from './held.js';
 
 class Queue {
   readonly #waiting: string[] = [];
@@ -30,9 +30,9 @@ class Heap {
 
 test('counts values in private fields under the name of their class', () => {
   const queue = new Queue();
-  const before = heldBy(new Heap(queue), []);
+  const before = countRetained(new Heap(queue), []);
   queue.add('one').add('x'.repeat(640));
-  expect(heldBy(new Heap(queue), [])).toEqual(
+  expect(countRetained(new Heap(queue), [])).toEqual(
     new Map([...before, ['Queue', (before.get('Queue') ?? 0) + 12]]),
   );
 });
@@ -40,8 +40,8 @@ test('counts values in private fields under the name of their class', () => {
 test('counts each object once and skips excluded objects', () => {
   const [outer, inner] = [new Queue(), new Queue().add('one')];
   outer.hold('a', inner);
-  const once = heldBy(outer, []).get('Queue') ?? 0;
+  const once = countRetained(outer, []).get('Queue') ?? 0;
   // Only the new map key is added to the count.
-  expect(heldBy(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
-  expect(heldBy(outer, [inner]).get('Queue')).toBeLessThan(once);
+  expect(countRetained(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
+  expect(countRetained(outer, [inner]).get('Queue')).toBeLessThan(once);
 });

@@ -2,35 +2,35 @@ import { Session } from 'node:inspector';
 import * as v from 'valibot';
 
 /** The number of values reachable from an object, grouped by the class that retains them. */
-export type Held = ReadonlyMap<string, number>;
+export type RetainedCounts = ReadonlyMap<string, number>;
 
 /**
  * Counts the values reachable from `root`, each once. Strings and binary data count once more per 64 units.
  * Private fields are included, so classes do not have to report their own size. Values captured only by
  * closures, and those reachable only through `except`, are not counted.
  */
-export function heldBy(root: object, except: readonly object[]): Held {
+export function countRetained(root: object, except: readonly object[]): RetainedCounts {
   const fields = new PrivateFields();
-  const held = new Map<string, number>();
+  const counts = new Map<string, number>();
   const seen = new Set<unknown>(except);
-  const todo: [value: unknown, keeper: string][] = [[root, root.constructor.name]];
+  const todo: [value: unknown, owner: string][] = [[root, root.constructor.name]];
   for (let next = todo.pop(); next !== undefined; next = todo.pop()) {
-    const [value, keeper] = next;
+    const [value, owner] = next;
     if (isObject(value) && seen.has(value)) continue;
-    held.set(keeper, (held.get(keeper) ?? 0) + weightOf(value));
+    counts.set(owner, (counts.get(owner) ?? 0) + weightOf(value));
     if (!isObject(value) || ArrayBuffer.isView(value)) continue;
     seen.add(value);
-    if (value instanceof Map) for (const [key, item] of value) todo.push([key, keeper], [item, keeper]);
+    if (value instanceof Map) for (const [key, item] of value) todo.push([key, owner], [item, owner]);
     else if (value instanceof Set || Array.isArray(value))
-      for (const item of value) todo.push([item, keeper]);
+      for (const item of value) todo.push([item, owner]);
     else {
       const isPlain = [Object.prototype, null].includes(Object.getPrototypeOf(value));
-      for (const item of Object.values(value)) todo.push([item, isPlain ? keeper : value.constructor.name]);
+      for (const item of Object.values(value)) todo.push([item, isPlain ? owner : value.constructor.name]);
       if (!isPlain) for (const item of fields.of(value)) todo.push([item, value.constructor.name]);
     }
   }
   fields.close();
-  return held;
+  return counts;
 }
 
 function isObject(value: unknown): value is object {
@@ -53,7 +53,7 @@ const PropertiesSchema = v.object({
   ),
 });
 /** Name of the global through which an object is passed to the inspector and its fields are returned. */
-const place = 'quorateUnderInspection';
+const globalKey = 'quorateUnderInspection';
 
 /**
  * Reads private fields through an inspector session on the current thread, because the language hides them
@@ -68,19 +68,19 @@ class PrivateFields {
 
   of(instance: object): readonly unknown[] {
     const passed: { readonly instance: object; fields: readonly unknown[] } = { instance, fields: [] };
-    Reflect.set(globalThis, place, passed);
-    const { result } = this.#ask(FoundSchema, 'Runtime.evaluate', { expression: `${place}.instance` });
+    Reflect.set(globalThis, globalKey, passed);
+    const { result } = this.#post(FoundSchema, 'Runtime.evaluate', { expression: `${globalKey}.instance` });
     const { objectId } = result;
     const asked = { objectId, ownProperties: true };
-    const { privateProperties } = this.#ask(PropertiesSchema, 'Runtime.getProperties', asked);
-    this.#ask(v.unknown(), 'Runtime.callFunctionOn', {
+    const { privateProperties } = this.#post(PropertiesSchema, 'Runtime.getProperties', asked);
+    this.#post(v.unknown(), 'Runtime.callFunctionOn', {
       objectId,
-      functionDeclaration: `function (...fields) { ${place}.fields = fields; }`,
+      functionDeclaration: `function (...fields) { ${globalKey}.fields = fields; }`,
       arguments: privateProperties.map(({ value }) =>
         value?.objectId === undefined ? { value: value?.value } : { objectId: value.objectId },
       ),
     });
-    Reflect.deleteProperty(globalThis, place);
+    Reflect.deleteProperty(globalThis, globalKey);
     return passed.fields;
   }
 
@@ -89,7 +89,7 @@ class PrivateFields {
   }
 
   /** Sends an inspector command. On the same thread, the response arrives before `post` returns. */
-  #ask<Schema extends v.GenericSchema>(
+  #post<Schema extends v.GenericSchema>(
     schema: Schema,
     method: string,
     params: object,

@@ -1,2 +1,2 @@
-export type { Outcome } from './outcome.js';
-export { fuzzTarget, targets } from './targets.js';
+export type { FuzzResult } from './outcome.js';
+export { fuzzTarget, fuzzTargets } from './targets.js';

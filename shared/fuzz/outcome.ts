@@ -1,5 +1,5 @@
 /** The result of fuzzing one target. */
-export type Outcome = {
+export type FuzzResult = {
   readonly target: string;
   readonly inputs: number;
   readonly accepted: number;
@@ -8,18 +8,18 @@ export type Outcome = {
   /** Descriptions of the failures, each naming the input or node. Empty if all checks passed. */
   readonly faults: readonly string[];
   /** The largest number of values that any runtime component retained, or 0 if the target has no runtime. */
-  readonly heldMax: number;
+  readonly maxRetained: number;
   /** Heap growth in the second half of the run, after garbage collection. */
   readonly heapGrownBytes: number;
   /**
    * Number of times that a node halted on an assertion. A protocol without Byzantine fault tolerance may do
    * so on a forged message.
    */
-  readonly ends: number;
+  readonly haltedNodes: number;
 };
 
 /** Collects the first ten failures of a fuzzing run. Further ones are usually repeats. */
-export class Faults {
+export class FuzzFailures {
   readonly found: string[] = [];
 
   add(fault: string): void {

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { applyEdit } from './edits.js';
-import type { Edit } from './mutant.js';
+import type { SourceEdit } from './mutant.js';
 
 /** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
 export type EditedCopy = {
@@ -20,7 +20,7 @@ const copies = path.join(import.meta.dirname, '../../../.cache/mutants');
  * Copies the compiled code and applies the edits to it. Throws an `EditError` if an edit does not match
  * exactly once.
  */
-export function copyEdited(name: string, edits: readonly Edit[]): EditedCopy {
+export function createEditedCopy(name: string, edits: readonly SourceEdit[]): EditedCopy {
   mkdirSync(copies, { recursive: true });
   const folder = mkdtempSync(path.join(copies, `${name}-`));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });

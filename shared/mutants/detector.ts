@@ -1,7 +1,7 @@
 import type { MutantList } from './mutant.js';
 
 /** The mutants of the failure detector, each of which breaks one of its rules. */
-export const detector: MutantList = {
+export const detectorMutants: MutantList = {
   protocol: 'detector',
   mutants: [
     {
@@ -15,22 +15,22 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-rises'],
     },
     {
-      name: 'speak-before-durable',
+      name: 'use-incarnation-before-durable',
       breaks: 'A node uses an incarnation number only after reserving it on disk.',
       edits: [
         {
           file: 'detector/detector',
           find: "if (event.type === 'start') recoverIncarnation(current, event.disk);",
           replace:
-            "if (event.type === 'start') { recoverIncarnation(current, event.disk); state.incarnation.current = state.incarnation.writing.wanted; begin(current); }",
+            "if (event.type === 'start') { recoverIncarnation(current, event.disk); state.incarnation.current = state.incarnation.writing.wanted; startProbing(current); }",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-needs-disk'],
     },
     {
@@ -39,27 +39,27 @@ export const detector: MutantList = {
       edits: [
         {
           file: 'detector/members',
-          find: 'if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation;',
+          find: "if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;",
           replace:
-            "if (news.incarnation !== known.incarnation && news.status === 'alive') return news.incarnation > known.incarnation;",
+            "if (update.incarnation !== known.incarnation && update.status === 'alive') return update.incarnation > known.incarnation;",
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['newest-verdict-wins'],
     },
     {
-      name: 'confirmed-for-good',
+      name: 'never-recover-confirmed-node',
       breaks: 'A node that is confirmed as failed can return with a higher incarnation number.',
       edits: [
         {
           file: 'detector/members',
-          find: 'return news.incarnation > known.incarnation;',
-          replace: "return known.status !== 'confirmed' && news.incarnation > known.incarnation;",
+          find: "return update.incarnation > known.incarnation;",
+          replace: "return known.status !== 'confirmed' && update.incarnation > known.incarnation;",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
@@ -73,7 +73,7 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
@@ -82,12 +82,12 @@ export const detector: MutantList = {
       edits: [
         {
           file: 'detector/judging',
-          find: "learn(step, { node, status: 'suspect', incarnation }, true)",
-          replace: "learn(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
+          find: "applyUpdate(step, { node, status: 'suspect', incarnation }, true)",
+          replace: "applyUpdate(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-is-own'],
     },
     {
@@ -101,11 +101,11 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['helpers-before-suspicion'],
     },
     {
-      name: 'believe-the-first-refusal',
+      name: 'suspect-after-first-helper-failure',
       breaks: 'An indirect probe ends early only if all helpers report failure.',
       edits: [
         {
@@ -115,7 +115,7 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['helpers-before-suspicion'],
     },
     {
@@ -123,7 +123,7 @@ export const detector: MutantList = {
       breaks: 'Time for which a node was paused does not count as its peers’ silence.',
       edits: [{ file: 'detector/awake', find: 'if (now <= latest) return now;', replace: 'return now;' }],
       nodes: 3,
-      seedsMax: 30,
+      maxSeeds: 30,
       foundBy: ['silence-before-suspicion'],
     },
     {
@@ -132,12 +132,12 @@ export const detector: MutantList = {
       edits: [
         {
           file: 'detector/state',
-          find: 'suspectDeviations: deviationsAt(options.suspectPhiTenths)',
-          replace: 'suspectDeviations: deviationsAt(options.probePhiTenths)',
+          find: "suspectDeviations: deviationsForPhi(options.suspectPhiTenths)",
+          replace: 'suspectDeviations: deviationsForPhi(options.probePhiTenths)',
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['silence-before-suspicion'],
     },
     {
@@ -151,11 +151,11 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['refutation-has-time'],
     },
     {
-      name: 'believe-hearsay',
+      name: 'trust-reported-suspicion',
       breaks: 'Another node’s suspicion is indicated only if the suspect is also silent locally.',
       edits: [
         {
@@ -165,29 +165,29 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
-      foundBy: ['hearsay-needs-silence'],
+      maxSeeds: 20,
+      foundBy: ['reported-suspicion-needs-silence'],
     },
     {
       name: 'spread-for-ever',
       breaks: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
       edits: [{ file: 'detector/step', find: 'member.toSend -= 1;', replace: '' }],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['bounded-dissemination'],
     },
     {
-      name: 'accuse-behind-the-back',
+      name: 'omit-suspicion-from-messages',
       breaks: 'Every message to a suspected node carries the suspicion until the node refutes it.',
       edits: [
-        { file: 'detector/step', find: 'accuses: accusation(state.members[to]),', replace: 'accuses: null,' },
+        { file: 'detector/step', find: "accuses: suspectedIncarnation(state.members[to]),", replace: 'accuses: null,' },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
-      name: 'watch-everybody',
+      name: 'watch-all-nodes',
       breaks: 'The number of watched nodes stays within its limit.',
       edits: [
         {
@@ -197,7 +197,7 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['caps'],
     },
     {
@@ -211,11 +211,11 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['caps'],
     },
     {
-      name: 'indicate-again-and-again',
+      name: 'repeat-suspect-indication',
       breaks: 'A suspicion is indicated once.',
       edits: [
         {
@@ -225,21 +225,21 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['indications-alternate'],
     },
     {
-      name: 'suspect-the-confirmed-anew',
+      name: 'reset-confirmed-to-suspect',
       breaks: 'A confirmed failure remains until the node refutes it. Another report does not reset it.',
       edits: [
         {
           file: 'detector/members',
-          find: "return news.status === 'suspect' && known.status === 'alive';",
-          replace: "return news.status === 'suspect' && known.status !== 'suspect';",
+          find: "return update.status === 'suspect' && known.status === 'alive';",
+          replace: "return update.status === 'suspect' && known.status !== 'suspect';",
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['newest-verdict-wins'],
     },
   ],

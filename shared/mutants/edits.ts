@@ -1,4 +1,4 @@
-import type { Edit } from './mutant.js';
+import type { SourceEdit } from './mutant.js';
 
 /**
  * Thrown when an edit's search text occurs in the file either not at all or more than once. The source has
@@ -11,7 +11,7 @@ export class EditError extends Error {
 /**
  * Returns the text with one edit applied. Throws an `EditError` unless the search text occurs exactly once.
  */
-export function applyEdit(text: string, { file, find, replace }: Edit): string {
+export function applyEdit(text: string, { file, find, replace }: SourceEdit): string {
   const found = [...text.matchAll(patternOf(find))];
   const [match] = found;
   if (match === undefined || found.length > 1) {

@@ -1,12 +1,12 @@
 import { Worker } from 'node:worker_threads';
-import type { Finding } from './hunt.js';
+import type { MutantResult } from './hunt.js';
 import type { Mutant } from './mutant.js';
 
 /** The input of a mutant's worker thread, as serializable data. */
-export type HuntTask = { readonly protocol: string; readonly mutant: Mutant };
+export type MutantTask = { readonly protocol: string; readonly mutant: Mutant };
 
 /** Runs one mutant on its own worker thread, so that no state carries over to the next mutant. */
-export function huntOnThread(task: HuntTask): Promise<Finding> {
+export function runMutantOnThread(task: MutantTask): Promise<MutantResult> {
   const worker = new Worker(new URL('./hunt-worker.js', import.meta.url), { workerData: task });
   return new Promise((resolve, reject) => {
     worker.once('message', resolve);

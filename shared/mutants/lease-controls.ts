@@ -1,10 +1,10 @@
 import type { Mutant } from './mutant.js';
 
 const file = 'consensus/log/lease';
-const search = { nodes: 3, seedsMax: 3000, foundBy: ['leads-alone', 'fresh-reads', 'linearizability'] };
+const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
 /** Mutants of the lease code that Raft and Multi-Paxos share. Only the `controls` faults expose them. */
-export const leaseControls: readonly Mutant[] = [
+export const leaseControlMutants: readonly Mutant[] = [
   {
     name: 'grant-ignores-leader-speed',
     breaks: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",

@@ -1,23 +1,23 @@
-import { bestEffort, gossip, reliable } from './broadcast/index.js';
-import { detector } from './detector.js';
-import { multiPaxos } from './multi-paxos.js';
+import { bestEffortMutants, gossipMutants, reliableMutants } from './broadcast/index.js';
+import { detectorMutants } from './detector.js';
+import { multiPaxosMutants } from './multi-paxos.js';
 import type { MutantList } from './mutant.js';
-import { paxos } from './paxos.js';
-import { pbft } from './pbft/index.js';
-import { raft } from './raft/index.js';
-import { zab } from './zab.js';
+import { paxosMutants } from './paxos.js';
+import { pbftMutants } from './pbft/index.js';
+import { raftMutants } from './raft/index.js';
+import { zabMutants } from './zab.js';
 
 /** The mutant lists of all protocols. Register a new protocol's mutants here. */
 const lists: readonly MutantList[] = [
-  raft,
-  zab,
-  pbft,
-  paxos,
-  multiPaxos,
-  bestEffort,
-  reliable,
-  gossip,
-  detector,
+  raftMutants,
+  zabMutants,
+  pbftMutants,
+  paxosMutants,
+  multiPaxosMutants,
+  bestEffortMutants,
+  reliableMutants,
+  gossipMutants,
+  detectorMutants,
 ];
 
 /** Returns the mutants of a protocol, or null if it has none. */

@@ -1,4 +1,4 @@
-import { leaseControls } from './lease-controls.js';
+import { leaseControlMutants } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'consensus/multi-paxos/acceptor';
@@ -17,20 +17,20 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, informed);',
+        find: "if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);",
         replace: '',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement', 'fresh-reads'],
   },
   {
     name: 'no-op-over-what-was-accepted',
     breaks: 'A no-op fills a slot only if no promise reports an accepted value for it.',
-    edits: [{ file: proposer, find: 'return bound.get(slot)?.value ?? null;', replace: 'return null;' }],
+    edits: [{ file: proposer, find: "return highestProposals.get(slot)?.value ?? null;", replace: 'return null;' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
@@ -39,12 +39,12 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: 'if (ballot > (bound.get(slot)?.ballot ?? 0))',
-        replace: 'if (ballot < (bound.get(slot)?.ballot ?? Infinity))',
+        find: "if (ballot > (highestProposals.get(slot)?.ballot ?? 0))",
+        replace: 'if (ballot < (highestProposals.get(slot)?.ballot ?? Infinity))',
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
@@ -58,15 +58,15 @@ const preparing: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['one-value-chosen', 'agreement', 'leads-alone', 'fresh-reads'],
+    maxSeeds: 2000,
+    foundBy: ['one-value-chosen', 'agreement', 'lease-exclusivity', 'fresh-reads'],
   },
   {
-    name: 'count-half-a-promise',
+    name: 'count-incomplete-promise',
     breaks: 'A promise counts only once all its accepted values have been received.',
     edits: [{ file: proposer, find: 'filter(([, { isWhole }]) => isWhole)', replace: 'filter(() => true)' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
@@ -76,7 +76,7 @@ const preparing: readonly Mutant[] = [
       { file: acceptor, find: 'if (slot <= after) continue;', replace: 'if (slot <= after + 1) continue;' },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
@@ -90,7 +90,7 @@ const preparing: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-needs-disk', 'promise-kept', 'one-value-chosen'],
   },
   {
@@ -104,7 +104,7 @@ const preparing: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-needs-disk', 'new-ballot'],
   },
 ];
@@ -116,7 +116,7 @@ const accepting: readonly Mutant[] = [
     breaks: 'An acceptor rejects proposals with a ballot below its promise.',
     edits: [{ file: acceptor, find: 'if (ballot < state.promised) {', replace: 'if (false) {' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-kept', 'one-value-chosen'],
   },
   {
@@ -130,7 +130,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -144,7 +144,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-needs-disk', 'agreement', 'chosen-needs-majority'],
   },
   {
@@ -158,7 +158,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     // After a restart, no node may have a copy of the overwritten value, and later slots are then never
     // applied.
     foundBy: ['promise-needs-disk', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
@@ -174,7 +174,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['chosen-needs-majority'],
   },
   {
@@ -182,21 +182,21 @@ const accepting: readonly Mutant[] = [
     breaks: 'Each acceptor counts once, however often it repeats its acknowledgement.',
     edits: [{ file: leader, find: 'open.votes.includes(from)', replace: 'false' }],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['chosen-needs-majority'],
   },
   {
-    name: 'count-what-an-earlier-ballot-heard',
+    name: 'count-accepts-from-earlier-ballot',
     breaks: 'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
     edits: [
       {
         file: leader,
-        find: 'if (ballot !== role.ballot) return; hear(step, role, from, 0);',
-        replace: 'hear(step, role, from, 0);',
+        find: "if (ballot !== role.ballot) return; recordResponse(step, role, from, 0);",
+        replace: 'recordResponse(step, role, from, 0);',
       },
     ],
     nodes: 5,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['chosen-needs-majority', 'agreement'],
   },
   {
@@ -210,7 +210,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['chosen-needs-majority', 'agreement'],
   },
   {
@@ -224,7 +224,7 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['agreement', 'chosen-needs-majority'],
   },
 ];
@@ -242,7 +242,7 @@ const restarts: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['promise-kept', 'new-ballot', 'promise-needs-disk'],
   },
   {
@@ -256,7 +256,7 @@ const restarts: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
 ];
@@ -264,12 +264,12 @@ const restarts: readonly Mutant[] = [
 /** Mutants of reads and leases. */
 const reads: readonly Mutant[] = [
   {
-    name: 'read-from-limbo',
+    name: 'read-before-recovered-slots-are-chosen',
     breaks:
       'No read is answered while a slot with a value found in phase 1 is still open, because that value may be chosen.',
-    edits: [{ file: leader, find: 'return lastIndex(state.log) >= limboIndex;', replace: 'return true;' }],
+    edits: [{ file: leader, find: "return lastIndex(state.log) >= lastRecoveredSlot;", replace: 'return true;' }],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -277,7 +277,7 @@ const reads: readonly Mutant[] = [
     breaks: 'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
     edits: [{ file: leader, find: '|| confirmed < role.readRound) return;', replace: ') return;' }],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -285,34 +285,34 @@ const reads: readonly Mutant[] = [
     breaks: 'A restarted node waits for a full lease period before it supports any leader.',
     edits: [{ file: server, find: 'waitOutLease(state, event.now, null);', replace: '' }],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'grant-two-leases',
     breaks: 'A node that has granted a lease supports no other leader until the lease expires.',
-    edits: [{ file: lease, find: 'isGuardedFrom(candidate, guard, now)', replace: 'false' }],
+    edits: [{ file: lease, find: "isBlockedByGrant(candidate, grant, now)", replace: 'false' }],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 2000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lost-link-ends-the-lease',
     breaks: 'A lease does not end when the link to its holder closes.',
     edits: [
-      { file: lease, find: 'if (!state.options.leaseReads && state.guard', replace: 'if (state.guard' },
+      { file: lease, find: "if (!state.options.leaseReads && state.grant", replace: 'if (state.grant' },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-without-a-majority',
     breaks: 'A lease starts only once a majority has answered the leader’s heartbeat.',
     edits: [{ file: leader, find: '[majority(voters.length) - 1] ?? 0;', replace: '[0] ?? 0;' }],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 2000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-longer-than-granted',
@@ -325,8 +325,8 @@ const reads: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'grant-not-renewed',
@@ -339,21 +339,21 @@ const reads: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControls,
+  ...leaseControlMutants,
   {
-    name: 'lease-kept-asleep',
+    name: 'keep-lease-after-clock-stop',
     breaks: 'A leader whose clock has stopped gives up its lease.',
     edits: [{ file: server, find: 'endLease(role.lease);', replace: ';' }],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
 ];
 
-export const multiPaxos: MutantList = {
+export const multiPaxosMutants: MutantList = {
   protocol: 'multi-paxos',
   mutants: [...preparing, ...accepting, ...restarts, ...reads],
 };

@@ -1,7 +1,7 @@
-import type { Strategy } from '../src/faults/index.js';
+import type { ByzantineStrategy } from '../src/faults/index.js';
 
 /** A find-and-replace edit of one module. Any whitespace in the search text matches any other whitespace. */
-export type Edit = {
+export type SourceEdit = {
   /** The module's path under `shared/src`, without an extension, such as `consensus/raft/election`. */
   readonly file: string;
   /** The text to replace. It must occur exactly once. */
@@ -15,14 +15,14 @@ export type Mutant = {
   readonly name: string;
   /** One sentence that states the rule that this mutant breaks, with its source. */
   readonly breaks: string;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly SourceEdit[];
   readonly nodes: number;
   /**
    * For a bug that only one Byzantine strategy exposes: in every seed, exactly one node uses this strategy.
    */
-  readonly lie?: Strategy;
+  readonly byzantineStrategy?: ByzantineStrategy;
   /** The simulator must detect the mutant within this many seeds, starting from seed 1. */
-  readonly seedsMax: number;
+  readonly maxSeeds: number;
   /** The invariants whose violation counts as detecting this mutant, most specific first. */
   readonly foundBy: readonly string[];
 };
@@ -33,9 +33,9 @@ export type MutantList = { readonly protocol: string; readonly mutants: readonly
 /**
  * The names of the invariants that the simulator checks itself, as opposed to those of a protocol's checker.
  */
-export const simulatorRules: readonly string[] = [
-  'own-code',
-  'durable-stays',
+export const simulatorInvariants: readonly string[] = [
+  'node-assertion',
+  'durability',
   'administrators',
   'equal-stores',
   'progress',
@@ -44,9 +44,9 @@ export const simulatorRules: readonly string[] = [
   'linearizability',
   'client-order',
   'fresh-reads',
-  'leads-alone',
-  'event-first',
-  'event-once',
-  'owned-stays',
-  'session-lives',
+  'lease-exclusivity',
+  'watch-before-read',
+  'watch-once',
+  'ephemeral-retention',
+  'session-liveness',
 ];

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findSimulated } from '../src/sim/index.js';
+import { findSimulatedProtocol } from '../src/sim/index.js';
 import { applyEdit } from './edits.js';
 import { findMutants, protocolsWithMutants } from './lists.js';
-import { simulatorRules } from './mutant.js';
+import { simulatorInvariants } from './mutant.js';
 
 /** The minimum number of mutants for each protocol. */
 const counts: { readonly [protocol: string]: number } = {
@@ -40,8 +40,8 @@ describe.each(protocolsWithMutants())('the mutants of %s', (name) => {
   });
 
   test.each(mutants)('$name lists only invariants that exist', ({ foundBy }) => {
-    const rules = findSimulated(name)?.rules.createChecker(['node1'], {}).rules ?? [];
-    const known = [...rules.map((rule) => rule.name), ...simulatorRules];
+    const rules = findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
+    const known = [...rules.map((rule) => rule.name), ...simulatorInvariants];
     expect(foundBy.length).toBeGreaterThan(0);
     for (const rule of foundBy) expect(known).toContain(rule);
   });

@@ -18,7 +18,7 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['promise-kept'],
   },
   {
@@ -32,7 +32,7 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['promise-kept'],
   },
   {
@@ -42,21 +42,21 @@ const acceptors: readonly Mutant[] = [
       { file: acceptor, find: 'acceptor.promised = ballot; acceptor.accepted', replace: 'acceptor.accepted' },
     ],
     nodes: 5,
-    seedsMax: 4000,
+    maxSeeds: 4000,
     foundBy: ['promise-kept', 'highest-reported'],
   },
   {
-    name: 'promise-tells-nothing',
+    name: 'promise-omits-accepted',
     breaks: 'A promise reports the accepted proposal (phase 1b).',
     edits: [
       { file: acceptor, find: 'ballot, accepted: acceptor.accepted }', replace: 'ballot, accepted: null }' },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['highest-reported'],
   },
   {
-    name: 'promise-tells-the-first',
+    name: 'promise-reports-first-accepted',
     breaks:
       'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
@@ -67,7 +67,7 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
   {
@@ -81,7 +81,7 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['promise-kept', 'highest-reported'],
   },
   {
@@ -95,7 +95,7 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
   {
@@ -104,12 +104,12 @@ const acceptors: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'acceptor.promised = held.acceptor.promised;',
-        replace: 'acceptor.promised = held.acceptor.accepted?.ballot ?? 0;',
+        find: "acceptor.promised = stored.acceptor.promised;",
+        replace: 'acceptor.promised = stored.acceptor.accepted?.ballot ?? 0;',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-kept'],
   },
   {
@@ -118,12 +118,12 @@ const acceptors: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'acceptor.accepted = held.acceptor.accepted;',
+        find: "acceptor.accepted = stored.acceptor.accepted;",
         replace: 'acceptor.accepted = null;',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
 ];
@@ -141,7 +141,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['safe-proposal'],
   },
   {
@@ -155,7 +155,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['safe-proposal'],
   },
   {
@@ -169,7 +169,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['safe-proposal'],
   },
   {
@@ -183,7 +183,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['safe-proposal'],
   },
   {
@@ -197,7 +197,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['safe-proposal'],
   },
   {
@@ -206,12 +206,12 @@ const proposers: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'proposer.begun = held.proposer;',
-        replace: 'proposer.begun = 0;',
+        find: "proposer.lastBallot = stored.proposer;",
+        replace: 'proposer.lastBallot = 0;',
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['new-ballot'],
   },
   {
@@ -225,7 +225,7 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['new-ballot'],
   },
   {
@@ -234,12 +234,12 @@ const proposers: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: "else if (phase !== 'idle') askAcceptors(step);",
+        find: "else if (phase !== 'idle') sendToAcceptors(step);",
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['progress', 'all-learn'],
   },
 ];
@@ -257,7 +257,7 @@ const learners: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['learned-is-chosen'],
   },
   {
@@ -266,27 +266,27 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: 'other.ballot === ballot && valueName',
-        replace: 'valueName',
+        find: "other.ballot === ballot && valueId",
+        replace: 'valueId',
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['learned-is-chosen'],
   },
   {
-    name: 'tell-accepted-as-chosen',
+    name: 'report-accepted-as-chosen',
     breaks: 'A node reports a value as chosen only once it has learnt that it is chosen.',
     edits: [
       {
         file: learner,
-        find: 'if (step.state.learner.chosen === null) tellAccepted(step, from);',
+        find: "if (step.state.learner.chosen === null) sendAccepted(step, from);",
         replace:
           "if (step.state.acceptor.accepted !== null) send(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['learned-is-chosen'],
   },
   {
@@ -296,7 +296,7 @@ const learners: readonly Mutant[] = [
       { file: learner, find: "send(step, pick(random, known), { type: 'ask' })", replace: 'void known' },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['all-learn', 'progress'],
   },
   {
@@ -305,31 +305,31 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: 'if (isUnfinished && learner.wasUnfinished && mayFinish) prepare(step);',
+        find: "if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);",
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 4000,
+    maxSeeds: 4000,
     foundBy: ['all-learn'],
   },
   {
-    name: 'answer-with-the-wish',
+    name: 'reply-with-own-value',
     breaks: 'The user receives the chosen value, which may be another node’s proposal.',
     edits: [
       {
         file: learner,
-        find: 'state.proposer.value = null; endBallot(step); answerAll(step, value);',
+        find: "state.proposer.value = null; endBallot(step); replyToAll(step, value);",
         replace:
-          'answerAll(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
+          'replyToAll(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['one-value-chosen', 'learned-is-chosen'],
   },
   {
-    name: 'hand-over-once',
+    name: 'forward-only-once',
     breaks: 'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
     edits: [
       {
@@ -339,10 +339,10 @@ const learners: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['progress', 'all-learn'],
   },
 ];
 
 /** The mutants of single-decree Paxos, each of which breaks one rule from "Paxos Made Simple". */
-export const paxos: MutantList = { protocol: 'paxos', mutants: [...acceptors, ...proposers, ...learners] };
+export const paxosMutants: MutantList = { protocol: 'paxos', mutants: [...acceptors, ...proposers, ...learners] };

@@ -4,10 +4,10 @@ import { paxosFacts } from './consensus/paxos/index.js';
 import { pbftFacts } from './consensus/pbft/index.js';
 import { raftFacts } from './consensus/raft/index.js';
 import { zabFacts } from './consensus/zab/index.js';
-import type { AnyFacts, ProtocolKind, ProtocolName } from './core/index.js';
+import type { AnyManifest, ProtocolKind, ProtocolName } from './core/index.js';
 
 /** The manifests of all registered protocols, in registry order. */
-const facts: readonly AnyFacts[] = [
+const manifests: readonly AnyManifest[] = [
   paxosFacts,
   multiPaxosFacts,
   raftFacts,
@@ -19,11 +19,11 @@ const facts: readonly AnyFacts[] = [
 ];
 
 /** Returns the manifest of the named protocol, or null if there is none. */
-export function findFacts(name: string): AnyFacts | null {
-  return facts.find((each) => each.name === name) ?? null;
+export function findManifest(name: string): AnyManifest | null {
+  return manifests.find((each) => each.name === name) ?? null;
 }
 
 /** Returns the names of all registered protocols, or only of those of the given kind. */
 export function runnableProtocols(kind?: ProtocolKind): readonly ProtocolName[] {
-  return facts.filter((each) => kind === undefined || each.kind === kind).map(({ name }) => name);
+  return manifests.filter((each) => kind === undefined || each.kind === kind).map(({ name }) => name);
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { findFacts, runnableProtocols } from './facts.js';
+import { findManifest, runnableProtocols } from './facts.js';
 import { findProtocol } from './registry.js';
 
 describe('the protocol registry', () => {
   it('finds a matching protocol for every manifest, and returns null for an unknown name', () => {
     for (const name of runnableProtocols()) {
       expect(findProtocol(name)?.name).toBe(name);
-      expect(findProtocol(name)).toMatchObject(findFacts(name) ?? {});
+      expect(findProtocol(name)).toMatchObject(findManifest(name) ?? {});
     }
     expect(runnableProtocols()).toContain('raft');
     expect(findProtocol('paxoss')).toBeNull();

@@ -1,6 +1,6 @@
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { expect, it } from 'vitest';
-import { eventually, iceServersAt, metric, nodeIdOf, openRoom, stall, startServer } from './testing/tabs.js';
+import { eventually, fetchIceServers, readMetric, testNodeId, openRoom, pauseReading, startServer } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 
@@ -9,8 +9,8 @@ it('closes a connection that opens a second socket, and releases its queued byte
   const { sid } = JSON.parse((await (await fetch(server.url + polling)).text()).slice(1));
   const body = Array(1000).fill(`40{"version":${signalingVersion}}`).join('\x1e');
   await fetch(`${server.url}${polling}&sid=${sid}`, { method: 'POST', body });
-  await eventually(async () => expect(await metric(server, 'quorate_connections')).toBe(0));
-  expect(await metric(server, 'quorate_waiting_bytes')).toBe(0);
+  await eventually(async () => expect(await readMetric(server, 'quorate_connections')).toBe(0));
+  expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0);
 });
 
 it.each(['j=0', '%6a=0', 'j'])('rejects the JSONP handshake ?%s, which any origin could read', async (query) => {
@@ -25,19 +25,19 @@ it('accepts a forwarded IPv6 address whose zone id contains colons', async () =>
 });
 
 it('delivers signals to a slow member while another member floods it', async () => {
-  const server = await startServer({ limits: { relayTabRateMax: 1e12 } });
+  const server = await startServer({ limits: { maxRelayRatePerTab: 1e12 } });
   const [eve, ann, ben] = (await openRoom(server, 'eve', 'ann', 'ben')).tabs;
-  stall(ben);
-  while ((await metric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 1_000) {
+  pauseReading(ben);
+  while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 1_000) {
     for (let i = 0; i < 10; i++)
-      eve?.socket.emit('relay', nodeIdOf('ben'), Buffer.alloc(signalingLimits.relayPacketBytesMax));
-    await eve?.say('ping', {});
+      eve?.socket.emit('relay', testNodeId('ben'), Buffer.alloc(signalingLimits.maxRelayPacketBytes));
+    await eve?.request('ping', {});
   }
-  expect(await ann?.say('signal', { to: nodeIdOf('ben'), generation: 1, data: 1 })).toEqual({ ok: true });
+  expect(await ann?.request('signal', { to: testNodeId('ben'), generation: 1, data: 1 })).toEqual({ ok: true });
 });
 
 it('issues different TURN usernames for the same node id in different rooms', async () => {
   const server = await startServer({ turn: { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) } });
-  const user = async () => (await iceServersAt(server.url))[0]?.username?.split(':')[1];
+  const user = async () => (await fetchIceServers(server.url))[0]?.username?.split(':')[1];
   expect(await user()).not.toBe(await user());
 });

@@ -2,11 +2,11 @@ import { get } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { json } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isLocalRequest, lanAddresses, type Place } from './addresses.js';
-import { type Interfaces, type Network, NetworkMonitor, sourceAddressFor } from './network.js';
+import { isLocalRequest, listLanUrls, type ListenAddress } from './addresses.js';
+import { type NetworkInterfaceMap, type NetworkSnapshot, NetworkMonitor, sourceAddressFor } from './network.js';
 import { eventually, openRoom, startServer } from './testing/tabs.js';
 
-const place: Place = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
+const listenAddress: ListenAddress = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
 const noMac = '00:00:00:00:00:00';
 
 function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): NetworkInterfaceInfo[] {
@@ -17,7 +17,7 @@ function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): Netw
 describe('listLanUrls', () => {
   const wifi = '203.0.113.9';
 
-  it.each<[string, Interfaces, string[]]>([
+  it.each<[string, NetworkInterfaceMap, string[]]>([
     ['an adapter with an unknown name', { misc0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
     ['a second physical adapter', { eth0: nic('192.168.7.2'), wlan0: nic(wifi) }, [wifi]],
     [
@@ -38,11 +38,11 @@ describe('listLanUrls', () => {
     ['a VPN with an unknown name', { NordLynx: nic('10.8.0.2', noMac), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
     ['Cisco’s VPN', { 'Ethernet 3': nic('10.8.0.2', '00:05:9a:3c:7a:00'), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
   ])('ranks the Wi-Fi address above %s, and lists both', (_, interfaces, routed) => {
-    expect(lanAddresses(place, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
+    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
   });
 
   it('prefers the machine’s own hotspot to a container bridge', () => {
-    expect(lanAddresses(place, { docker0: nic('172.17.0.1'), wlan0: nic('10.42.0.1') })[0]).toBe(
+    expect(listLanUrls(listenAddress, { docker0: nic('172.17.0.1'), wlan0: nic('10.42.0.1') })[0]).toBe(
       'http://10.42.0.1:3000',
     );
   });
@@ -54,16 +54,16 @@ describe('listLanUrls', () => {
       en0: [...nic('192.0.0.2'), ...nic('fe80::1'), ...nic('2001:db8::7')],
     };
     const routed = ['192.0.0.2', '2001:db8::7'];
-    expect(lanAddresses(place, interfaces, routed)).toEqual([]);
-    expect(lanAddresses({ ...place, host: '::' }, interfaces, routed)).toEqual(['http://[2001:db8::7]:3000']);
+    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([]);
+    expect(listLanUrls({ ...listenAddress, host: '::' }, interfaces, routed)).toEqual(['http://[2001:db8::7]:3000']);
   });
 
   it('uses the address of --host, or the names in the certificate', () => {
     const interfaces = { wlan0: nic(wifi) };
-    expect(lanAddresses({ ...place, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
-    expect(lanAddresses({ ...place, host: '127.0.0.1' }, interfaces)).toEqual([]);
-    const certified: Place = { ...place, scheme: 'https', port: 443, names: ['localhost', 'school.example'] };
-    expect(lanAddresses(certified, interfaces)).toEqual(['https://school.example']);
+    expect(listLanUrls({ ...listenAddress, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
+    expect(listLanUrls({ ...listenAddress, host: '127.0.0.1' }, interfaces)).toEqual([]);
+    const certified: ListenAddress = { ...listenAddress, scheme: 'https', port: 443, names: ['localhost', 'school.example'] };
+    expect(listLanUrls(certified, interfaces)).toEqual(['https://school.example']);
   });
 });
 
@@ -79,9 +79,9 @@ it('does not treat a port that is forwarded into a container as local', () => {
 it('keeps the last network snapshot while the interfaces cannot be listed, and reports the error once', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const network: Network = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
+  const network: NetworkSnapshot = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
   const read = vi
-    .fn<() => Promise<Network>>()
+    .fn<() => Promise<NetworkSnapshot>>()
     .mockResolvedValueOnce(network)
     .mockRejectedValue(new Error('EACCES'));
   const [onChange, onError] = [vi.fn(), vi.fn()];
@@ -93,7 +93,7 @@ it('keeps the last network snapshot while the interfaces cannot be listed, and r
 });
 
 describe('LAN addresses of a running server', () => {
-  const networkAt = (address: string): Network => ({
+  const networkAt = (address: string): NetworkSnapshot => ({
     interfaces: { wlan0: nic(address) },
     routed: [address],
   });

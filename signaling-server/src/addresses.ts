@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Logger } from 'pino';
-import { type Interfaces, type Network, NetworkMonitor } from './network.js';
+import { type NetworkInterfaceMap, type NetworkSnapshot, NetworkMonitor } from './network.js';
 
 type Candidate = NetworkInterfaceInfo & { readonly name: string };
 
@@ -40,11 +40,11 @@ function rank({ name, mac, netmask, family, address }: Candidate, routed: readon
   return penalties.reduce((sum, applies) => 2 * sum + Number(applies), 0);
 }
 
-const everywhere = ['0.0.0.0', '::'];
+const wildcardHosts = ['0.0.0.0', '::'];
 const loopback = /^((.+\.)?localhost|(::ffff:)?127\.[\d.]+|::1)$/;
 
 /** The scheme, host and port on which the server listens. */
-export type Place = {
+export type ListenAddress = {
   readonly scheme: 'http' | 'https';
   readonly host: string;
   readonly port: number;
@@ -53,7 +53,7 @@ export type Place = {
 };
 
 /** Formats the server's origin for `host`, with IPv6 addresses in brackets and without a default port. */
-function urlOf({ scheme, port }: Place, host: string): string {
+function formatUrl({ scheme, port }: ListenAddress, host: string): string {
   return new URL(`${scheme}://${host.includes(':') ? `[${host}]` : host}:${port}`).origin;
 }
 
@@ -61,9 +61,9 @@ function urlOf({ scheme, port }: Place, host: string): string {
  * Returns the URL for a browser on this machine. It prefers `localhost`, which is a secure context even
  * without HTTPS.
  */
-export function localAddress(place: Place): string {
-  const [name = everywhere.includes(place.host) ? 'localhost' : place.host] = place.names;
-  return urlOf(place, name);
+export function localUrl(listen: ListenAddress): string {
+  const [name = wildcardHosts.includes(listen.host) ? 'localhost' : listen.host] = listen.names;
+  return formatUrl(listen, name);
 }
 
 /** Returns the host name in a Host header, or null if it means the machine that sent the request. */
@@ -72,7 +72,7 @@ function remoteHostname(hostHeader: string | undefined): string | null {
   if (!URL.canParse(url)) return null;
   const { hostname } = new URL(url);
   const bare = hostname.replaceAll(/[[\]]/g, '');
-  return loopback.test(bare) || everywhere.includes(bare) ? null : hostname;
+  return loopback.test(bare) || wildcardHosts.includes(bare) ? null : hostname;
 }
 
 /** Whether a request from the address `peer` comes from a browser on this machine that opened a loopback URL. */
@@ -92,26 +92,26 @@ export function reachableHost(pageHost: string | undefined, [first]: readonly st
  * Returns the URLs at which other machines can reach the server, best first. `routed` holds the source
  * addresses of the default routes.
  */
-export function lanAddresses(place: Place, interfaces: Interfaces, routed: readonly string[] = []): string[] {
-  const { host } = place;
+export function listLanUrls(listen: ListenAddress, interfaces: NetworkInterfaceMap, routed: readonly string[] = []): string[] {
+  const { host } = listen;
   if (loopback.test(host)) return [];
-  const names = place.names.filter((name) => !loopback.test(name));
-  if (names.length > 0) return names.map((name) => urlOf(place, name));
-  if (!everywhere.includes(host)) return [urlOf(place, host)];
+  const names = listen.names.filter((name) => !loopback.test(name));
+  if (names.length > 0) return names.map((name) => formatUrl(listen, name));
+  if (!wildcardHosts.includes(host)) return [formatUrl(listen, host)];
   return Object.entries(interfaces)
     .flatMap(([name, addresses = []]) => addresses.map((address) => ({ name, ...address })))
     .filter(({ family }) => family === 'IPv4' || host === '::')
     .filter(({ internal, address }) => !internal && !unreachableAddress.test(address))
     .sort((a, b) => rank(a, routed) - rank(b, routed))
-    .map(({ address }) => urlOf(place, address));
+    .map(({ address }) => formatUrl(listen, address));
 }
 
 /** The current LAN addresses of a running server. */
-export class LanAddresses extends NetworkMonitor {
+export class LanAddressMonitor extends NetworkMonitor {
   /** `onChange` is called when the best-ranked address changes. */
   constructor(
-    private readonly place: () => Place,
-    read: () => Promise<Network>,
+    private readonly listen: () => ListenAddress,
+    read: () => Promise<NetworkSnapshot>,
     log: Logger,
     onChange: () => void,
   ) {
@@ -126,7 +126,7 @@ export class LanAddresses extends NetworkMonitor {
   }
 
   list({ interfaces, routed } = this.current): string[] {
-    return lanAddresses(this.place(), interfaces, routed);
+    return listLanUrls(this.listen(), interfaces, routed);
   }
 
   /**

@@ -1,7 +1,7 @@
 import { renderUnicodeCompact } from 'uqr';
 
 /** Formats the startup message for the terminal: the server's URLs and a QR code of the first LAN URL. */
-export function banner(localUrl: string, lanUrls: readonly string[], isSelfSigned: boolean): string {
+export function formatBanner(localUrl: string, lanUrls: readonly string[], isSelfSigned: boolean): string {
   const [first] = lanUrls;
   const lines = ['', `  Quorate is running.`, '', `  On this machine:  ${localUrl}`];
   for (const url of lanUrls) lines.push(`  In this network:  ${url}`);

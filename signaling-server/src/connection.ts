@@ -1,53 +1,53 @@
 import {
-  type DoneAnswer,
+  type AckResponse,
   JoinRequestSchema,
   LeaveRequestSchema,
   OpenRequestSchema,
   PingRequestSchema,
-  type RoomAnswer,
-  refusalOf,
+  type RoomResponse,
+  refusalForIssues,
   SignalRequestSchema,
   signalingLimits,
 } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
 import * as v from 'valibot';
-import type { Backlog } from './bounds/backlog.js';
-import { Limiter } from './bounds/limiter.js';
-import type { Refusals } from './bounds/refusals.js';
-import { Meter, packetCostBytes } from './bounds/relay.js';
+import type { SendBacklog } from './bounds/backlog.js';
+import { RateLimiter } from './bounds/limiter.js';
+import type { RefusalLog } from './bounds/refusals.js';
+import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
 import {
-  floodFactor,
-  type Limits,
-  refusalCost,
-  waitingMessagesMax,
-  waitingSignalsLengthMax,
+  floodDisconnectFactor,
+  type ServerLimits,
+  refusalPenaltyPoints,
+  maxPendingMessages,
+  maxPendingSignalLength,
 } from './limits.js';
-import type { Lobby } from './lobby.js';
-import type { Post } from './post.js';
-import type { Caller } from './proxy.js';
-import { isOversize, malformed, oversized, refuse, refuseRate } from './refuse.js';
-import type { ServerSocket, Visitor } from './visitor.js';
+import type { RoomService } from './lobby.js';
+import type { MessageRouter } from './post.js';
+import type { CallerInfo } from './proxy.js';
+import { isOversizedPacketError, malformedPacketReason, oversizedPacketReason, createRefusal, createRateLimitRefusal } from './refuse.js';
+import type { ServerSocket, ConnectedClient } from './visitor.js';
 
-type Answer = RoomAnswer | DoneAnswer;
-type Acknowledge = (answer: Answer) => void;
+type Reply = RoomResponse | AckResponse;
+type Acknowledge = (answer: Reply) => void;
 
 /**
  * A validated message that is waiting for its turn. It must not refer to the received payload, which can take twenty
  * times as much memory as its text.
  */
 type Task = {
-  readonly run: (visitor: Visitor) => Answer | Promise<Answer>;
+  readonly run: (client: ConnectedClient) => Reply | Promise<Reply>;
   /** Length of the serialised signal data that the task holds, if any. */
   readonly signalLength?: number;
 };
 
 type Handler = (payload: unknown) => Task;
 
-function reply(answer: Answer): Task {
+function reply(answer: Reply): Task {
   return { run: () => answer };
 }
 
-function checked<Schema extends v.GenericSchema>(
+function validatingHandler<Schema extends v.GenericSchema>(
   event: string,
   schema: Schema,
   toTask: (request: v.InferOutput<Schema>) => Task,
@@ -56,32 +56,32 @@ function checked<Schema extends v.GenericSchema>(
     const parsed = v.safeParse(schema, payload, { abortEarly: true });
     return parsed.success
       ? toTask(parsed.output)
-      : reply({ ok: false, error: refusalOf(event, parsed.issues) });
+      : reply({ ok: false, error: refusalForIssues(event, parsed.issues) });
   };
   return [event, handler];
 }
 
-const badPacket = refuse(
+const badPacket = createRefusal(
   'bad-message',
-  `The "relay" message takes a node id and at most ${signalingLimits.relayPacketBytesMax} bytes, and no acknowledgement callback.`,
+  `The "relay" message takes a node id and at most ${signalingLimits.maxRelayPacketBytes} bytes, and no acknowledgement callback.`,
 );
 
 function isPacket(args: readonly unknown[]): args is [to: string, packet: Uint8Array] {
   const [to, packet] = args;
-  const isBytes = packet instanceof Uint8Array && packet.length <= signalingLimits.relayPacketBytesMax;
+  const isBytes = packet instanceof Uint8Array && packet.length <= signalingLimits.maxRelayPacketBytes;
   return args.length === 2 && typeof to === 'string' && to.length <= 64 && isBytes;
 }
 
-function handlersOf(lobby: Lobby, post: Post): ReadonlyMap<string, Handler> {
+function createHandlers(roomService: RoomService, router: MessageRouter): ReadonlyMap<string, Handler> {
   return new Map<string, Handler>([
-    checked('open', OpenRequestSchema, (request) => ({ run: (visitor) => lobby.open(visitor, request) })),
-    checked('join', JoinRequestSchema, (request) => ({ run: (visitor) => lobby.join(visitor, request) })),
-    checked('signal', SignalRequestSchema, ({ to, generation, data }) => {
+    validatingHandler('open', OpenRequestSchema, (request) => ({ run: (client) => roomService.open(client, request) })),
+    validatingHandler('join', JoinRequestSchema, (request) => ({ run: (client) => roomService.join(client, request) })),
+    validatingHandler('signal', SignalRequestSchema, ({ to, generation, data }) => {
       const json = JSON.stringify(data);
-      return { run: (visitor) => post.signal(visitor, to, generation, json), signalLength: json.length };
+      return { run: (client) => router.signal(client, to, generation, json), signalLength: json.length };
     }),
-    checked('leave', LeaveRequestSchema, () => ({ run: (visitor) => lobby.leave(visitor) })),
-    checked('ping', PingRequestSchema, () => reply({ ok: true })),
+    validatingHandler('leave', LeaveRequestSchema, () => ({ run: (client) => roomService.leave(client) })),
+    validatingHandler('ping', PingRequestSchema, () => reply({ ok: true })),
     // Only malformed relay messages reach this handler. `accept` forwards valid packets directly.
     ['relay', () => reply(badPacket)],
   ]);
@@ -91,41 +91,41 @@ function handlersOf(lobby: Lobby, post: Post): ReadonlyMap<string, Handler> {
  * Handles the messages of all client connections. Each message is validated, rate-limited, handled and
  * acknowledged, in that order. Relay packets bypass this pipeline and are forwarded immediately.
  */
-export class Desk {
-  readonly #messages: Limiter;
+export class MessageDispatcher {
+  readonly #messages: RateLimiter;
   readonly #handlers: ReadonlyMap<string, Handler>;
 
   constructor(
-    private readonly lobby: Lobby,
-    private readonly post: Post,
-    private readonly limits: Limits,
-    private readonly backlog: Backlog,
-    private readonly refusals: Refusals,
+    private readonly roomService: RoomService,
+    private readonly router: MessageRouter,
+    private readonly limits: ServerLimits,
+    private readonly backlog: SendBacklog,
+    private readonly refusals: RefusalLog,
     private readonly log: Logger,
   ) {
-    this.#handlers = handlersOf(lobby, post);
-    this.#messages = new Limiter(limits.messagePointsMax, limits.messageWindowMs);
+    this.#handlers = createHandlers(roomService, router);
+    this.#messages = new RateLimiter(limits.maxMessagePoints, limits.messageWindowMs);
   }
 
-  accept(socket: ServerSocket, caller: Caller): Visitor {
-    const visitor: Visitor = {
+  accept(socket: ServerSocket, caller: CallerInfo): ConnectedClient {
+    const client: ConnectedClient = {
       ...caller,
       socket,
-      place: undefined,
-      waiting: this.backlog.watch(socket.conn),
-      relayed: new Meter(),
-      wasted: new Meter(),
+      membership: undefined,
+      sendQueue: this.backlog.track(socket.conn),
+      relayRate: new RateMeter(),
+      droppedRate: new RateMeter(),
     };
     // The rate limiter is asynchronous, so messages are queued: a signal sent right after a join must be
     // handled after that join.
-    let turn = Promise.resolve();
+    let queue = Promise.resolve();
     let waiting = 0;
     let waitingSignalsLength = 0;
     const fail = (error: unknown) => this.log.error({ err: error, socket: socket.id }, 'could not reply to a message');
     // This middleware never calls `next`. socket.io would otherwise emit the event on the socket itself, where a name
     // chosen by the client, such as "error", reaches listeners that are meant for local events.
     socket.use(([event, ...args]: readonly unknown[]) => {
-      if (event === 'relay' && isPacket(args)) return this.#forward(visitor, ...args);
+      if (event === 'relay' && isPacket(args)) return this.#forward(client, ...args);
       const { run, signalLength = 0 } = this.#validate(String(event), args[0]);
       const last = args.at(-1);
       const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
@@ -133,39 +133,39 @@ export class Desk {
       waitingSignalsLength += signalLength;
       // A join can be delayed, and the messages queued behind it are not rate-limited yet, so the queue is
       // bounded.
-      if (!visitor.place && (waiting > waitingMessagesMax || waitingSignalsLength > waitingSignalsLengthMax))
-        return this.#endFlood(visitor);
-      turn = turn
-        .then(() => this.#serve(visitor, run, acknowledge))
+      if (!client.membership && (waiting > maxPendingMessages || waitingSignalsLength > maxPendingSignalLength))
+        return this.#disconnectFlooder(client);
+      queue = queue
+        .then(() => this.#serve(client, run, acknowledge))
         .catch(fail)
         .finally(() => {
           waiting -= 1;
           waitingSignalsLength -= signalLength;
         });
     });
-    socket.on('error', () => this.refusals.note(visitor.address, { ...malformed, socket: socket.id }));
+    socket.on('error', () => this.refusals.record(client.address, { ...malformedPacketReason, socket: socket.id }));
     socket.on('disconnect', (reason, details: unknown) => {
       this.log.debug({ socket: socket.id, reason }, 'disconnected');
-      if (isOversize(details)) this.refusals.note(visitor.address, { ...oversized, socket: socket.id });
-      this.lobby.disconnected(visitor);
+      if (isOversizedPacketError(details)) this.refusals.record(client.address, { ...oversizedPacketReason, socket: socket.id });
+      this.roomService.disconnected(client);
     });
-    return visitor;
+    return client;
   }
 
-  #forward(visitor: Visitor, to: string, packet: Uint8Array): void {
+  #forward(client: ConnectedClient, to: string, packet: Uint8Array): void {
     const nowMs = performance.now();
-    const drop = this.post.forward(visitor, to, packet, nowMs);
+    const drop = this.router.forward(client, to, packet, nowMs);
     if (drop === undefined) return;
-    this.post.relay.noteDropped(drop);
+    this.router.relay.recordDropped(drop);
     // A correct client waits for its peers' acknowledgements, so its dropped traffic never reaches its rate
     // limit.
-    if (visitor.wasted.add(packet.length + packetCostBytes, nowMs) > this.limits.relayTabRateMax)
-      this.#endFlood(visitor);
+    if (client.droppedRate.add(packet.length + relayPacketOverheadBytes, nowMs) > this.limits.maxRelayRatePerTab)
+      this.#disconnectFlooder(client);
   }
 
-  #endFlood({ socket, address }: Visitor): void {
+  #disconnectFlooder({ socket, address }: ConnectedClient): void {
     if (!socket.connected) return;
-    this.refusals.note(address, {
+    this.refusals.record(address, {
       code: 'flood',
       message: 'The connection was closed because it sent too many messages.',
       socket: socket.id,
@@ -173,27 +173,27 @@ export class Desk {
     socket.disconnect(true);
   }
 
-  async #serve(visitor: Visitor, run: Task['run'], acknowledge: Acknowledge | undefined): Promise<void> {
-    const { socket } = visitor;
+  async #serve(client: ConnectedClient, run: Task['run'], acknowledge: Acknowledge | undefined): Promise<void> {
+    const { socket } = client;
     if (!socket.connected) return;
-    const overdrawn = await this.#messages.pay(socket.id, 1);
-    const answer = overdrawn ? refuseRate(overdrawn.retryAfterMs) : await this.#handle(visitor, run);
+    const exceeded = await this.#messages.consume(socket.id, 1);
+    const answer = exceeded ? createRateLimitRefusal(exceeded.retryAfterMs) : await this.#handle(client, run);
     if (!answer.ok) {
       const { code, message } = answer.error;
-      this.refusals.note(visitor.address, { code, message, socket: socket.id });
-      if (!overdrawn) await this.#messages.fine(socket.id, refusalCost);
+      this.refusals.record(client.address, { code, message, socket: socket.id });
+      if (!exceeded) await this.#messages.penalise(socket.id, refusalPenaltyPoints);
     }
     if (acknowledge) acknowledge(answer);
     else if (!answer.ok) socket.emit('refused', answer.error);
-    if (overdrawn && overdrawn.pointsUsed > floodFactor * this.limits.messagePointsMax)
-      this.#endFlood(visitor);
+    if (exceeded && exceeded.pointsUsed > floodDisconnectFactor * this.limits.maxMessagePoints)
+      this.#disconnectFlooder(client);
   }
 
   #validate(event: string, payload: unknown): Task {
     const handler = this.#handlers.get(event);
     if (!handler) {
       const known = [...this.#handlers.keys()].join(', ');
-      return reply(refuse('bad-message', `Unknown message type. Supported types: ${known}.`));
+      return reply(createRefusal('bad-message', `Unknown message type. Supported types: ${known}.`));
     }
     try {
       return handler(payload);
@@ -202,16 +202,16 @@ export class Desk {
     }
   }
 
-  async #handle(visitor: Visitor, run: Task['run']): Promise<Answer> {
+  async #handle(client: ConnectedClient, run: Task['run']): Promise<Reply> {
     try {
-      return await run(visitor);
+      return await run(client);
     } catch (error) {
       return this.#internalError(error);
     }
   }
 
-  #internalError(error: unknown): Answer {
+  #internalError(error: unknown): Reply {
     this.log.error({ err: error }, 'failed to handle a message');
-    return refuse('internal', 'Internal server error. Try again; the server log has details.');
+    return createRefusal('internal', 'Internal server error. Try again; the server log has details.');
   }
 }

@@ -1,5 +1,5 @@
 import { type Refusal, signalingVersion } from '@quorate/shared/wire';
-import type { Reason } from './bounds/refusals.js';
+import type { RefusalReason } from './bounds/refusals.js';
 
 /** Returns the normalised origin of an HTTP or HTTPS URL, or undefined if `text` is not such a URL. */
 export function parseOrigin(text: string): string | undefined {
@@ -15,11 +15,11 @@ export function parseOrigin(text: string): string | undefined {
  * an Origin header are allowed, because they come from non-browser clients, which could forge the header
  * anyway.
  */
-export function refuseOrigin(
+export function checkOrigin(
   origin: string | undefined,
   host: string | undefined,
   allowed: readonly string[],
-): Reason | undefined {
+): RefusalReason | undefined {
   if (origin === undefined) return undefined;
   const parsed = parseOrigin(origin);
   // Parsing drops a default port, which some proxies add. The scheme is the origin's, because a proxy may terminate TLS.
@@ -34,7 +34,7 @@ export function refuseOrigin(
  * Returns a refusal if the client uses another version of the signaling protocol, and otherwise undefined.
  * `auth` is the unvalidated handshake payload.
  */
-export function refuseVersion(auth: unknown): Refusal | undefined {
+export function checkProtocolVersion(auth: unknown): Refusal | undefined {
   const version = typeof auth === 'object' && auth !== null && 'version' in auth ? auth.version : undefined;
   if (version === signalingVersion) return undefined;
   return {

@@ -8,12 +8,12 @@ import {
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
-import { sendRaw } from './testing/raw-websocket.js';
-import { eventually, openRoom, openTab, settled, startServer } from './testing/tabs.js';
+import { sendRawWebSocketData } from './testing/raw-websocket.js';
+import { eventually, openRoom, openTab, flushServerEvents, startServer } from './testing/tabs.js';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const timeout = full ? 600_000 : 30_000;
-const roomy = { messagePointsMax: 10_000_000, connectionsMax: 10_000 };
+const highLimits = { maxMessagePoints: 10_000_000, maxConnections: 10_000 };
 const nodeId = 'a'.repeat(26);
 const requests = {
   open: { name: 'ann', nodeId },
@@ -39,7 +39,7 @@ test('replies to every fuzzed event without an internal error, and other rooms a
   timeout,
 }, async () => {
   const random = seedRandom(2, 'events');
-  const server = await startServer({ limits: roomy });
+  const server = await startServer({ limits: highLimits });
   const { tabs } = await openRoom(server, 'ann', 'ben');
   const [ann, ben] = tabs;
   if (ann === undefined || ben === undefined) throw new Error('expected a room with two tabs');
@@ -49,16 +49,16 @@ test('replies to every fuzzed event without an internal error, and other rooms a
   for (let input = 0; input < count; input++) {
     const name = [...names, 'leave', 'constructor'][input % 5] ?? 'open';
     const request = mutateValue(random, Object.values(requests)[input % 3], requests);
-    const answer = await eve.say(name, request);
+    const answer = await eve.request(name, request);
     expect(answer).toMatchObject({ ok: expect.any(Boolean) });
     if ((answer as { ok: boolean }).ok) continue;
     expect((answer as { error: { code: string } }).error.code).not.toBe('internal');
     refused += 1;
   }
   expect(refused).toBeGreaterThan(count / 4);
-  await settled(ben);
+  await flushServerEvents(ben);
   expect(ben.signals).toEqual([]);
-  expect(await ann.say('signal', { to: ben.nodeId, generation: 1, data: 'still here' })).toEqual({
+  expect(await ann.request('signal', { to: ben.nodeId, generation: 1, data: 'still here' })).toEqual({
     ok: true,
   });
   await eventually(() => expect(ben.signals).toHaveLength(1));
@@ -66,7 +66,7 @@ test('replies to every fuzzed event without an internal error, and other rooms a
 
 test('keeps serving clients after other connections send garbage packets', { timeout }, async () => {
   const random = seedRandom(3, 'packets');
-  const server = await startServer({ limits: roomy });
+  const server = await startServer({ limits: highLimits });
   const valid = [
     `40{"version":${signalingVersion}}`,
     `420["open",${JSON.stringify(requests.open)}]`,
@@ -81,8 +81,8 @@ test('keeps serving clients after other connections send garbage packets', { tim
     const packets = Array.from({ length: 20 }, (_, i) =>
       mutateBytes(random, valid[i % 5] ?? garbage, valid[1] ?? garbage),
     );
-    await sendRaw(server.port, [hello, ...packets], randomBytes(random, 200));
+    await sendRawWebSocketData(server.port, [hello, ...packets], randomBytes(random, 200));
   }
   const tiger = await openTab(server, 'tiger');
-  expect(await tiger.say('open', { name: 'Tiger', nodeId: tiger.nodeId })).toMatchObject({ ok: true });
+  expect(await tiger.request('open', { name: 'Tiger', nodeId: tiger.nodeId })).toMatchObject({ ok: true });
 });

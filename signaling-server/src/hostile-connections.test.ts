@@ -4,7 +4,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SignalingServer } from './server.js';
-import { eventually, metric, nodeIdOf, openTab, startServer } from './testing/tabs.js';
+import { eventually, readMetric, testNodeId, openTab, startServer } from './testing/tabs.js';
 
 const hello = `40{"version":${signalingVersion}}`;
 const polling = '/socket.io/?EIO=4&transport=polling';
@@ -35,7 +35,7 @@ async function pollingSessionId({ url }: SignalingServer): Promise<string> {
 }
 
 const violations = (server: SignalingServer) =>
-  metric(server, 'quorate_refusals_total{reason="bad-message"}');
+  readMetric(server, 'quorate_refusals_total{reason="bad-message"}');
 
 it.each([
   ['no argument', '42["error"]'],
@@ -90,26 +90,26 @@ it('does not queue pongs for a client that does not read', async () => {
 });
 
 it('closes a connection that queues large signals behind a delayed join', async () => {
-  const server = await startServer({ limits: { addressAttemptsMax: 1, slowAttemptMs: 600_000 } });
+  const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 600_000 } });
   const eve = await openTab(server, 'eve');
   const join = { code: 'maple-otter-42', name: 'eve', nodeId: eve.nodeId };
-  await eve.say('join', join);
+  await eve.request('join', join);
   eve.socket.emit('join', join, () => undefined);
-  const signal = { to: nodeIdOf('ann'), generation: 1, data: 'x'.repeat(40_000) };
+  const signal = { to: testNodeId('ann'), generation: 1, data: 'x'.repeat(40_000) };
   for (let i = 0; i < 4; i++) eve.socket.emit('signal', signal, () => undefined);
   await eventually(() => expect(eve.socket.connected).toBe(false));
 });
 
 it('applies the total backlog limit to answers that are never read', async () => {
-  const server = await startServer({ limits: { waitingBytesInAllMax: 50_000 } });
+  const server = await startServer({ limits: { maxTotalQueuedBytes: 50_000 } });
   const ann = await openTab(server, 'ann');
   const session = `${server.url}${polling}&sid=${await pollingSessionId(server)}`;
   await fetch(session, { method: 'POST', body: hello });
   // About 170 KB of answers, far below the limit for one connection.
   for (let i = 0; i < 20; i++)
     await fetch(session, { method: 'POST', body: Array(30).fill('421["ping",{}]').join('\x1e') });
-  expect(await metric(server, 'quorate_connections')).toBe(1);
-  expect(await ann.say('ping', {})).toEqual({ ok: true });
+  expect(await readMetric(server, 'quorate_connections')).toBe(1);
+  expect(await ann.request('ping', {})).toEqual({ ok: true });
 });
 
 it('closes a connection that pipelines hundreds of requests, and opens no sessions for them', async () => {
@@ -119,7 +119,7 @@ it('closes a connection that pipelines hundreds of requests, and opens no sessio
   const closed = new Promise((resolve) => socket.on('error', resolve).on('close', resolve));
   socket.write(`GET ${polling} HTTP/1.1\r\nHost: localhost\r\n\r\n`.repeat(500));
   await closed;
-  expect(await metric(server, 'quorate_connections')).toBeLessThanOrEqual(16);
+  expect(await readMetric(server, 'quorate_connections')).toBeLessThanOrEqual(16);
 });
 
 it('releases the socket of an upgrade to an unknown path, even if the client keeps it open', async () => {
@@ -146,5 +146,5 @@ it('survives a reset between a response and a pipelined upgrade', async () => {
   const headers = 'Host: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket';
   socket.write(`${request}GET /socket.io/?EIO=4&transport=websocket HTTP/1.1\r\n${headers}\r\n\r\n`);
   socket.resetAndDestroy();
-  expect(await metric(server, 'quorate_connections')).toBe(0);
+  expect(await readMetric(server, 'quorate_connections')).toBe(0);
 });

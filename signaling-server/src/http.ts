@@ -3,12 +3,12 @@ import { extname } from 'node:path';
 import { type ServerConfig, signalingVersion } from '@quorate/shared/wire';
 import { serveFile } from './static-files.js';
 
-export type HttpParts = {
+export type HttpHandlerOptions = {
   readonly staticDir: string | undefined;
   readonly relay: boolean;
   readonly lanAddresses: (request: IncomingMessage) => string[];
   /** Returns an error message if the request's origin may not use this server, and otherwise undefined. */
-  readonly refusePage: (request: IncomingMessage) => string | undefined;
+  readonly checkPageOrigin: (request: IncomingMessage) => string | undefined;
   /** Returns `ready` if the server should receive new clients, and otherwise the reason why not. */
   readonly readiness: () => 'ready' | 'stopping' | 'no Redis';
   readonly metrics: () => string;
@@ -60,14 +60,14 @@ async function serveClient(
   const hint =
     'The built client was not found. Pass its directory with --static. In a source checkout, npm start builds it.';
   if (path === '/') sendText(response, 404, hint);
-  else sendUnknown(request, response);
+  else handleUnknownPath(request, response);
 }
 
 /**
  * Redirects an unknown path to the start page, or responds with 404 if the path has a file extension. The
  * page cannot be served at the unknown path, because it loads its assets by relative URLs.
  */
-function sendUnknown({ url = '/' }: IncomingMessage, response: ServerResponse): void {
+function handleUnknownPath({ url = '/' }: IncomingMessage, response: ServerResponse): void {
   const [path = ''] = url.split('?', 1);
   if (extname(path) !== '') sendText(response, 404, 'Not found.');
   else redirect(response, `./${'../'.repeat(path.slice(1).split('/').length - 1)}${url.slice(path.length)}`);
@@ -94,11 +94,11 @@ export function createHttpHandler({
   staticDir,
   relay,
   lanAddresses,
-  refusePage,
+  checkPageOrigin,
   readiness,
   metrics,
   onError,
-}: HttpParts): Handler {
+}: HttpHandlerOptions): Handler {
   const route = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     for (const [name, value] of Object.entries(securityHeaders)) response.setHeader(name, value);
     if (request.method !== 'GET' && request.method !== 'HEAD') {
@@ -119,7 +119,7 @@ export function createHttpHandler({
         relay,
         lanAddresses: lanAddresses(request),
       };
-      const refusal = refusePage(request);
+      const refusal = checkPageOrigin(request);
       // A rejected origin may read the 403 response, so that a statically hosted client can show the hint
       // about --origin.
       const { origin } = request.headers;

@@ -1,2 +1,2 @@
-export { defaultLimits, type Limits } from './limits.js';
+export { defaultServerLimits, type ServerLimits } from './limits.js';
 export { createSignalingServer, type SignalingServer, type SignalingServerOptions } from './server.js';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { invocation } from './invocation.js';
+import { detectLaunchCommand } from './invocation.js';
 
 // e2e/hosting/package.spec.ts covers starting a tarball with the real npx.
 it.each([
@@ -8,5 +8,5 @@ it.each([
   ['/usr/local/bin/quorate', undefined, 'quorate'],
   ['/q/dist/main.js', undefined, 'node dist/main.js'],
 ])('reports program %s with npm script %s as the command "%s"', (program, script, typed) => {
-  expect(invocation(program, { npm_lifecycle_event: script }, '/q')).toBe(typed);
+  expect(detectLaunchCommand(program, { npm_lifecycle_event: script }, '/q')).toBe(typed);
 });

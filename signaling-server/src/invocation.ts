@@ -5,7 +5,7 @@ import path from 'node:path';
  * Returns the command that started this program, without its options, so that messages can suggest a
  * corrected command line.
  */
-export function invocation(program: string, env: NodeJS.ProcessEnv, cwd: string): string {
+export function detectLaunchCommand(program: string, env: NodeJS.ProcessEnv, cwd: string): string {
   const script = env['npm_lifecycle_event'];
   if (script === 'start') return 'npm start --';
   if (script === 'npx') return `npx ${packageGivenToNpx(program, cwd)}`;

@@ -6,82 +6,82 @@ import {
   signalingLimits,
 } from '@quorate/shared/wire';
 import { Server, type Socket } from 'socket.io';
-import type { Refusals } from './bounds/refusals.js';
+import type { RefusalLog } from './bounds/refusals.js';
 import { BoundedWebSocketServer, restrictPackets } from './bounds/transport.js';
-import type { ServerEvents } from './campus/servers.js';
-import { refuseOrigin, refuseVersion } from './gate.js';
-import type { Limits } from './limits.js';
-import type { Caller } from './proxy.js';
-import { malformed, oversized } from './refuse.js';
+import type { InterServerEvents } from './campus/servers.js';
+import { checkOrigin, checkProtocolVersion } from './gate.js';
+import type { ServerLimits } from './limits.js';
+import type { CallerInfo } from './proxy.js';
+import { malformedPacketReason, oversizedPacketReason } from './refuse.js';
 
-export type IoServer = Server<ClientToServerEvents, ServerToClientEvents, ServerEvents>;
+export type SocketServer = Server<ClientToServerEvents, ServerToClientEvents, InterServerEvents>;
 
 /**
  * Number of connections accepted beyond the limit so that their clients can receive a `too-many-connections`
  * error. Further connections are rejected at the transport level.
  */
-const connectionsSpare = 32;
+const spareConnections = 32;
 
-type Door = {
-  readonly limits: Limits;
+type SocketServerOptions = {
+  readonly limits: ServerLimits;
   readonly origins: readonly string[];
-  readonly refusals: Refusals;
-  readonly callerOf: (request: IncomingMessage) => Caller;
+  readonly refusals: RefusalLog;
+  readonly identifyCaller: (request: IncomingMessage) => CallerInfo;
   /**
    * Whether the server runs behind a load balancer, which needs a cookie to keep a long-polling session on
    * one server.
    */
-  readonly isBalanced: boolean;
+  readonly isLoadBalanced: boolean;
 };
 
 /**
  * Creates the socket.io server, which checks each client's origin and protocol version and enforces the
  * connection limit.
  */
-export function createIo(
+export function createSocketServer(
   http: HttpServer,
-  { limits, origins, refusals, callerOf, isBalanced }: Door,
-): IoServer {
-  const io: IoServer = new Server(http, {
+  { limits, origins, refusals, identifyCaller, isLoadBalanced }: SocketServerOptions,
+): SocketServer {
+  const io: SocketServer = new Server(http, {
     serveClient: false,
     wsEngine: BoundedWebSocketServer,
-    maxHttpBufferSize: signalingLimits.packetBytesMax,
+    maxHttpBufferSize: signalingLimits.maxPacketBytes,
     connectTimeout: 10_000,
     pingInterval: 10_000,
     pingTimeout: 8_000,
     // The load balancer reads this cookie for session affinity (deploy/haproxy.cfg).
-    cookie: isBalanced,
+    cookie: isLoadBalanced,
     ...(origins.length > 0 ? { cors: { origin: [...origins] } } : {}),
     allowRequest: (request, decide) => {
       // Node goes on parsing pipelined requests after their connection was destroyed.
       if (request.socket.destroyed) return decide('The connection is closed.', false);
-      const { address, host } = callerOf(request);
+      const { address, host } = identifyCaller(request);
       const reason =
-        refuseOrigin(originOf(request), host, origins) ??
-        refuseCrowd(io.engine.clientsCount, limits.connectionsMax + connectionsSpare);
-      if (reason) refusals.note(address, reason);
+        checkOrigin(originOf(request), host, origins) ??
+        checkConnectionLimit(io.engine.clientsCount, limits.maxConnections + spareConnections);
+      if (reason) refusals.record(address, reason);
       decide(reason?.message, reason === undefined);
     },
   });
   io.engine.on('connection', (connection: Socket['conn']) => {
-    const { address } = callerOf(connection.request);
-    restrictPackets(connection, () => refusals.note(address, malformed));
+    const { address } = identifyCaller(connection.request);
+    restrictPackets(connection, () => refusals.record(address, malformedPacketReason));
   });
-  const begun = new WeakSet<object>();
+  const hasSocket = new WeakSet<object>();
   io.use((socket, next) => {
     // The limits apply per connection, but socket.io allows any number of sockets on one connection.
-    if (begun.has(socket.conn)) return void socket.conn.close(true);
-    begun.add(socket.conn);
+    if (hasSocket.has(socket.conn)) return void socket.conn.close(true);
+    hasSocket.add(socket.conn);
     const refusal =
-      refuseVersion(socket.handshake.auth) ?? refuseCrowd(io.engine.clientsCount, limits.connectionsMax);
+      checkProtocolVersion(socket.handshake.auth) ?? checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);
     if (!refusal) return next();
-    refusals.note(callerOf(socket.request).address, { code: refusal.code, message: refusal.message });
+    refusals.record(identifyCaller(socket.request).address, { code: refusal.code, message: refusal.message });
     next(Object.assign(new Error(refusal.message), { data: refusal }));
   });
   // With long polling, the 413 status is the only sign of an oversized packet.
   http.on('request', (request, response) => {
     response.once('finish', () => {
-      if (response.statusCode === 413) refusals.note(callerOf(request).address, oversized);
+      if (response.statusCode === 413) refusals.record(identifyCaller(request).address, oversizedPacketReason);
     });
   });
   return io;
@@ -95,8 +95,8 @@ function originOf({ url = '', headers }: IncomingMessage): string | undefined {
   return new URLSearchParams(url.slice(url.indexOf('?') + 1)).has('j') ? 'null' : headers.origin;
 }
 
-function refuseCrowd(count: number, connectionsMax: number): Refusal | undefined {
-  if (count <= connectionsMax) return undefined;
+function checkConnectionLimit(count: number, maxConnections: number): Refusal | undefined {
+  if (count <= maxConnections) return undefined;
   const message = 'This server has reached its connection limit. Try again later.';
   return { code: 'too-many-connections', message, retryAfterMs: 10_000 };
 }

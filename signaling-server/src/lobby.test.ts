@@ -1,17 +1,17 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { nodeIdOf as seatIdOf, seatStatement, signalingLimits } from '@quorate/shared/wire';
+import { nodeIdOf as seatIdOf, membershipStatement, signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it, vi } from 'vitest';
 import {
-  connected,
+  waitForConnection,
   createSocket,
   eventually,
-  metric,
-  nodeIdOf,
+  readMetric,
+  testNodeId,
   openRoom,
   openTab,
-  settled,
+  flushServerEvents,
   startServer,
-  type Tab,
+  type TestTab,
 } from './testing/tabs.js';
 
 const refusal = (code: string) => ({ ok: false, error: expect.objectContaining({ code }) });
@@ -20,7 +20,7 @@ describe('rooms', () => {
   it('opens a room with a pronounceable code and makes the opener its first member', async () => {
     const server = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] });
     const tiger = await openTab(server, 'tiger');
-    expect(await tiger.say('open', { name: '  Tiger ', nodeId: tiger.nodeId })).toEqual({
+    expect(await tiger.request('open', { name: '  Tiger ', nodeId: tiger.nodeId })).toEqual({
       ok: true,
       code: expect.stringMatching(/^[a-z]+-[a-z]+-\d\d$/),
       members: [{ nodeId: tiger.nodeId, name: 'Tiger', watch: false }],
@@ -33,7 +33,7 @@ describe('rooms', () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
-    const answer = await eve.say('join', { code, name: 'eve', nodeId: eve.nodeId, watch: true });
+    const answer = await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId, watch: true });
     expect(answer).toMatchObject({
       ok: true,
       members: [{ name: 'ann' }, { name: 'ben' }, { name: 'eve', watch: true }],
@@ -48,8 +48,8 @@ describe('rooms', () => {
   it('passes configured TURN credentials to members unchanged', async () => {
     const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
     const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');
-    await tabs[0]?.say('leave', {});
-    expect(await tabs[0]?.say('open', { name: 'ann', nodeId: nodeIdOf('ann') })).toMatchObject({
+    await tabs[0]?.request('leave', {});
+    expect(await tabs[0]?.request('open', { name: 'ann', nodeId: testNodeId('ann') })).toMatchObject({
       iceServers,
     });
   });
@@ -61,31 +61,31 @@ describe('rooms', () => {
     const x = keys.publicKey.export({ format: 'jwk' }).x ?? '';
     const publicKey = Buffer.from(x, 'base64url').toString('hex');
     const nodeId = seatIdOf(Buffer.from(x, 'base64url'));
-    const proofOf = ({ socket }: Tab) => ({
+    const proofOf = ({ socket }: TestTab) => ({
       publicKey,
-      signature: sign(null, seatStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
+      signature: sign(null, membershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
     });
-    const [ben, thief, again] = [
+    const [ben, impostor, again] = [
       await openTab(server, 'ben'),
       await openTab(server, 'thief'),
       await openTab(server, 'again'),
     ];
-    const asks = { code, name: 'ben', nodeId };
-    expect(await thief.say('join', asks)).toMatchObject({ ok: true });
-    expect(await ben.say('join', { ...asks, proof: proofOf(ben) })).toMatchObject({ ok: true });
+    const request = { code, name: 'ben', nodeId };
+    expect(await impostor.request('join', request)).toMatchObject({ ok: true });
+    expect(await ben.request('join', { ...request, proof: proofOf(ben) })).toMatchObject({ ok: true });
     const other = await openTab(server, 'other');
     const noPoint = { publicKey: 'ff'.repeat(32), signature: '00'.repeat(64) };
     for (const proof of [undefined, proofOf(ben), noPoint])
-      expect(await other.say('join', { ...asks, ...(proof && { proof }) })).toEqual(refusal('not-your-seat'));
+      expect(await other.request('join', { ...request, ...(proof && { proof }) })).toEqual(refusal('not-your-seat'));
     expect(ben.socket.connected).toBe(true);
-    expect(await again.say('join', { ...asks, proof: proofOf(again) })).toMatchObject({ ok: true });
+    expect(await again.request('join', { ...request, proof: proofOf(again) })).toMatchObject({ ok: true });
     await eventually(() => expect(ben.socket.connected).toBe(false));
   });
 
   it('reports whether a member left or was disconnected', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
-    expect(await ben?.say('leave', {})).toEqual({ ok: true });
+    expect(await ben?.request('leave', {})).toEqual({ ok: true });
     await eventually(() => expect(ann?.left).toEqual([{ nodeId: ben?.nodeId, reason: 'left' }]));
     eve?.socket.disconnect();
     await eventually(() => expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }));
@@ -98,11 +98,11 @@ describe('rooms', () => {
     const replaced = vi.fn();
     ann?.socket.on('replaced', replaced);
     const again = await openTab(server, 'ann');
-    const answer = await again.say('join', { code, name: 'ann', nodeId: again.nodeId });
+    const answer = await again.request('join', { code, name: 'ann', nodeId: again.nodeId });
     expect(answer).toMatchObject({ members: [{ name: 'ann' }, { name: 'ben' }] });
     await eventually(() => expect(ann?.socket.connected).toBe(false));
     expect(replaced).toHaveBeenCalledOnce();
-    await ben?.say('signal', { to: again.nodeId, generation: 1, data: 'hello' });
+    await ben?.request('signal', { to: again.nodeId, generation: 1, data: 'hello' });
     await eventually(() => expect(again.signals).toHaveLength(1));
     expect(ben?.left).toEqual([]);
   });
@@ -111,14 +111,14 @@ describe('rooms', () => {
     const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
-    await ann?.say('leave', {});
-    expect(await ann?.say('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
-    await ann?.say('leave', {});
+    await ann?.request('leave', {});
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
+    await ann?.request('leave', {});
     await eventually(async () => {
       const metrics = await (await fetch(`${server.url}/metrics`)).text();
       expect(metrics).toContain('quorate_rooms 0\n');
     });
-    expect(await ann?.say('join', { code, name: 'ann', nodeId: ann.nodeId })).toEqual(
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toEqual(
       refusal('unknown-room'),
     );
   });
@@ -128,21 +128,21 @@ describe('rooms', () => {
     const ann = await openTab(server, 'ann');
     const ben = await openTab(server, 'ben');
     const code = 'maple-otter-42';
-    expect(await ben.say('join', { code, name: 'ben', nodeId: ben.nodeId })).toEqual(refusal('unknown-room'));
-    const known = await ann.say('join', { code, name: 'ann', nodeId: ann.nodeId, known: true });
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toEqual(refusal('unknown-room'));
+    const known = await ann.request('join', { code, name: 'ann', nodeId: ann.nodeId, known: true });
     expect(known).toMatchObject({ ok: true, code, members: [{ name: 'ann' }] });
-    expect(await ben.say('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
   });
 
   it('allows a connection to be in only one room', async () => {
     const server = await startServer();
     const { code, tabs } = await openRoom(server, 'ann');
     const [ann] = tabs;
-    expect(await ann?.say('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(refusal('already-in-room'));
-    expect(await ann?.say('join', { code, name: 'ann', nodeId: nodeIdOf('other') })).toEqual(
+    expect(await ann?.request('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(refusal('already-in-room'));
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: testNodeId('other') })).toEqual(
       refusal('already-in-room'),
     );
-    expect(await ann?.say('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
   });
 });
 
@@ -152,9 +152,9 @@ describe('signals', () => {
     const [ann, ben, eve] = tabs;
     const data = { type: 'offer', sdp: 'v=0', nested: [1, null, true] };
     const forged = { to: ben?.nodeId, from: eve?.nodeId, generation: 7, data };
-    expect(await ann?.say('signal', forged)).toEqual({ ok: true });
+    expect(await ann?.request('signal', forged)).toEqual({ ok: true });
     await eventually(() => expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 7, data }]));
-    if (eve) await settled(eve);
+    if (eve) await flushServerEvents(eve);
     expect(eve?.signals).toEqual([]);
   });
 
@@ -164,10 +164,10 @@ describe('signals', () => {
     const { tabs: there } = await openRoom(server, 'eve');
     const [ann, ben] = here;
     const [eve] = there;
-    const answer = await ann?.say('signal', { to: eve?.nodeId, generation: 1, data: {} });
+    const answer = await ann?.request('signal', { to: eve?.nodeId, generation: 1, data: {} });
     expect(answer).toEqual(refusal('unknown-member'));
-    if (eve) await settled(eve);
-    if (ben) await settled(ben);
+    if (eve) await flushServerEvents(eve);
+    if (ben) await flushServerEvents(ben);
     expect([eve?.signals, ben?.signals]).toEqual([[], []]);
   });
 
@@ -176,8 +176,8 @@ describe('signals', () => {
     const { code, tabs } = await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
     const answers = await Promise.all([
-      ben.say('join', { code, name: 'ben', nodeId: ben.nodeId }),
-      ben.say('signal', { to: tabs[0]?.nodeId, generation: 1, data: 'at once' }),
+      ben.request('join', { code, name: 'ben', nodeId: ben.nodeId }),
+      ben.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: 'at once' }),
     ]);
     expect(answers).toEqual([expect.objectContaining({ ok: true }), { ok: true }]);
   });
@@ -186,7 +186,7 @@ describe('signals', () => {
     const server = await startServer();
     const { tabs } = await openRoom(server, 'ann');
     const stranger = await openTab(server, 'stranger');
-    const answer = await stranger.say('signal', { to: tabs[0]?.nodeId, generation: 1, data: {} });
+    const answer = await stranger.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: {} });
     expect(answer).toEqual(refusal('not-in-room'));
   });
 });
@@ -196,16 +196,16 @@ describe('invalid requests', () => {
   const join = (change: object) => ({
     code: 'maple-otter-42',
     name: 'eve',
-    nodeId: nodeIdOf('eve'),
+    nodeId: testNodeId('eve'),
     ...change,
   });
-  const signal = (change: object) => ({ to: nodeIdOf('ben'), generation: 1, data: {}, ...change });
+  const signal = (change: object) => ({ to: testNodeId('ben'), generation: 1, data: {}, ...change });
 
   it.each([
     ['an empty name', 'join', join({ name: '  ' }), 'bad-name', 'is empty'],
     ['an overlong name', 'join', join({ name: 'x'.repeat(33) }), 'bad-name', 'too long'],
     ['a name with control characters', 'join', join({ name: 'e\u202eve' }), 'bad-name', 'control characters'],
-    ['a missing name', 'open', { nodeId: nodeIdOf('eve') }, 'bad-name', 'name'],
+    ['a missing name', 'open', { nodeId: testNodeId('eve') }, 'bad-name', 'name'],
     ['a malformed room code', 'join', join({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
     ['a bad node id', 'join', join({ nodeId: 'Eve' }), 'bad-message', 'nodeId must be 16 to 64'],
     ['a negative generation', 'signal', signal({ generation: -1 }), 'bad-message', 'generation'],
@@ -221,11 +221,11 @@ describe('invalid requests', () => {
     const server = await startServer();
     const { tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
-    expect(await ann?.say(event, payload)).toEqual({
+    expect(await ann?.request(event, payload)).toEqual({
       ok: false,
       error: { code, message: expect.stringContaining(hint) },
     });
-    expect(await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: 'fine' })).toEqual({ ok: true });
+    expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 'fine' })).toEqual({ ok: true });
     await eventually(() =>
       expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 1, data: 'fine' }]),
     );
@@ -235,23 +235,23 @@ describe('invalid requests', () => {
   it('emits a "refused" event if the request has no acknowledgement callback', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann');
     const [ann] = tabs;
-    ann?.socket.emit('signal', { to: nodeIdOf('nobody'), generation: 1, data: {} }, undefined as never);
+    ann?.socket.emit('signal', { to: testNodeId('nobody'), generation: 1, data: {} }, undefined as never);
     await eventually(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
   });
 
   it('closes only the sender’s connection when a packet exceeds the size limit', async () => {
     const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
     const [ann, ben, eve] = tabs;
-    const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.packetBytesMax) };
-    await expect(ann?.say('signal', oversized)).rejects.toThrow('disconnected');
+    const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.maxPacketBytes) };
+    await expect(ann?.request('signal', oversized)).rejects.toThrow('disconnected');
     await eventually(() => expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]));
-    expect(await ben?.say('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    expect(await ben?.request('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
   });
 
   it('rejects a handshake with a different protocol version', async () => {
     const server = await startServer();
     for (const auth of [{ version: 2 }, {}]) {
-      const error = await connected(createSocket(server.url, auth)).catch((reason: unknown) => reason);
+      const error = await waitForConnection(createSocket(server.url, auth)).catch((reason: unknown) => reason);
       expect(error).toMatchObject({
         message: expect.stringContaining('Reload'),
         data: { code: 'version-mismatch' },
@@ -267,14 +267,14 @@ describe('limits', () => {
     const [ann] = tabs;
     const others = await Promise.all(Array.from({ length: 99 }, (_, i) => openTab(server, `tab${i}x`)));
     const answers = await Promise.all(
-      others.map(({ say, nodeId }) => say('join', { code, name: nodeId, nodeId })),
+      others.map(({ request, nodeId }) => request('join', { code, name: nodeId, nodeId })),
     );
     expect(answers.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
     await eventually(() => expect(ann?.joined).toHaveLength(99));
     // One session description and ten ICE candidates per peer.
     const signals = others.flatMap(({ nodeId }) => Array.from({ length: 11 }, () => nodeId));
     const passed = await Promise.all(
-      signals.map((to) => ann?.say('signal', { to, generation: 1, data: 'a candidate' })),
+      signals.map((to) => ann?.request('signal', { to, generation: 1, data: 'a candidate' })),
     );
     expect(passed.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
     await eventually(() =>
@@ -283,38 +283,38 @@ describe('limits', () => {
   });
 
   it('rejects new members when the room is full, but lets existing members rejoin', async () => {
-    const server = await startServer({ limits: { membersMax: 2 } });
+    const server = await startServer({ limits: { maxMembers: 2 } });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const eve = await openTab(server, 'eve');
-    expect(await eve.say('join', { code, name: 'eve', nodeId: eve.nodeId })).toEqual(refusal('room-full'));
+    expect(await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId })).toEqual(refusal('room-full'));
     const ben = await openTab(server, 'ben');
-    expect(await ben.say('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
     expect(tabs[0]?.refused).toEqual([]);
   });
 
   it('rejects new rooms at the room limit', async () => {
-    const server = await startServer({ limits: { roomsMax: 1 } });
+    const server = await startServer({ limits: { maxRooms: 1 } });
     await openRoom(server, 'ann');
     const ben = await openTab(server, 'ben');
     const { nodeId } = ben;
-    expect(await ben.say('open', { name: 'ben', nodeId })).toEqual(refusal('too-many-rooms'));
+    expect(await ben.request('open', { name: 'ben', nodeId })).toEqual(refusal('too-many-rooms'));
     const known = { code: 'maple-otter-42', name: 'ben', nodeId, known: true };
-    expect(await ben.say('join', known)).toEqual(refusal('too-many-rooms'));
+    expect(await ben.request('join', known)).toEqual(refusal('too-many-rooms'));
   });
 
   it('rejects new connections at the connection limit', async () => {
-    const server = await startServer({ limits: { connectionsMax: 1 } });
+    const server = await startServer({ limits: { maxConnections: 1 } });
     await openTab(server, 'ann');
-    const error = await connected(createSocket(server.url)).catch((reason: unknown) => reason);
+    const error = await waitForConnection(createSocket(server.url)).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ data: { code: 'too-many-connections' } });
   });
 
   it('rate-limits and then disconnects a flooding client while serving other clients', async () => {
-    const server = await startServer({ limits: { messagePointsMax: 20, messageWindowMs: 60_000 } });
+    const server = await startServer({ limits: { maxMessagePoints: 20, messageWindowMs: 60_000 } });
     const { tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
-    const chatter = () => ann?.say('signal', { to: ben?.nodeId, generation: 1, data: 1 });
-    const answers = await Promise.all(Array.from({ length: 20 }, chatter));
+    const sendSignal = () => ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 });
+    const answers = await Promise.all(Array.from({ length: 20 }, sendSignal));
     expect(answers.filter((answer) => (answer as { ok: boolean }).ok)).toHaveLength(19);
     expect(answers.at(-1)).toMatchObject({
       ok: false,
@@ -324,17 +324,17 @@ describe('limits', () => {
         message: expect.stringContaining('Try again'),
       },
     });
-    expect(await ben?.say('signal', { to: ann?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
-    await Promise.allSettled(Array.from({ length: 100 }, chatter));
+    expect(await ben?.request('signal', { to: ann?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    await Promise.allSettled(Array.from({ length: 100 }, sendSignal));
     await eventually(() => expect(ann?.socket.connected).toBe(false));
     expect(ben?.socket.connected).toBe(true);
   });
 
   it('evicts an empty room to create a new one at the room limit', async () => {
-    const server = await startServer({ limits: { roomsMax: 1 } });
+    const server = await startServer({ limits: { maxRooms: 1 } });
     const { tabs } = await openRoom(server, 'ann');
-    await tabs[0]?.say('leave', {});
+    await tabs[0]?.request('leave', {});
     await openRoom(server, 'ben');
-    expect(await metric(server, 'quorate_rooms')).toBe(1);
+    expect(await readMetric(server, 'quorate_rooms')).toBe(1);
   });
 });

@@ -12,7 +12,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createCommand } from './options.js';
-import { connected, createSocket, eventually, iceServersAt, startServer } from './testing/tabs.js';
+import { waitForConnection, createSocket, eventually, fetchIceServers, startServer } from './testing/tabs.js';
 
 const workspace = fileURLToPath(new URL('..', import.meta.url));
 const main = path.join(workspace, 'dist/src/main.js');
@@ -60,7 +60,7 @@ it.each(['SIGINT', 'SIGTERM'] as const)(
   async (signal) => {
     const { child, printed, ended, url } = await start();
     const socket = createSocket(url);
-    await connected(socket);
+    await waitForConnection(socket);
     child.kill(signal);
     expect(await ended).toEqual({ code: 0, signal: null });
     expect(printed.stderr).toBe('');
@@ -71,7 +71,7 @@ it('with --drain, fails /readyz after SIGTERM but keeps serving until a second s
   const { child, ended, url } = await start('--drain', '3600');
   expect((await fetch(`${url}/readyz`)).status).toBe(200);
   const socket = createSocket(url);
-  await connected(socket);
+  await waitForConnection(socket);
   child.kill('SIGTERM');
   await eventually(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
   expect((await fetch(`${url}/healthz`)).status).toBe(200);
@@ -145,11 +145,11 @@ it('suggests another port when the port is in use', async () => {
 it('logs refusal codes by default, without addresses, names, room codes or node ids', async () => {
   const { url, printed } = await start();
   const socket = createSocket(url);
-  await connected(socket);
+  await waitForConnection(socket);
   const nodeId = 'a'.repeat(26);
   await socket.emitWithAck('join', { code: 'maple-otter-42', name: 'ada', nodeId });
   await socket.emitWithAck('open', { name: '', nodeId });
-  await expect(connected(createSocket(url, { version: 0 }))).rejects.toThrow();
+  await expect(waitForConnection(createSocket(url, { version: 0 }))).rejects.toThrow();
   await eventually(() => {
     for (const code of ['unknown-room', 'bad-name', 'version-mismatch'])
       expect(printed.stderr).toContain(`"code":"${code}"`);
@@ -214,7 +214,7 @@ it('does not start the server if an argument is invalid', async () => {
 it('accepts repeated --ice options as URLs or JSON', async () => {
   const turn = { urls: 'turn:10.0.0.2', username: 'u', credential: 'c' };
   const { url } = await start('--ice', 'stun:10.0.0.1', '--ice', JSON.stringify([turn]));
-  expect(await iceServersAt(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
+  expect(await fetchIceServers(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
 });
 
 it('reads the --turn secret from the environment, and fails if it is missing', async () => {
@@ -225,7 +225,7 @@ it('reads the --turn secret from the environment, and fails if it is missing', a
   expect(printed.stderr).toMatch(/^[^\n]+ QUORATE_TURN_SECRET[^\n]+\n$/);
   vi.stubEnv('QUORATE_TURN_SECRET', 's'.repeat(32));
   const { url } = await start('--turn', 'turn:10.0.0.2');
-  expect(await iceServersAt(url)).toMatchObject([{ urls: ['turn:10.0.0.2'], username: expect.any(String) }]);
+  expect(await fetchIceServers(url)).toMatchObject([{ urls: ['turn:10.0.0.2'], username: expect.any(String) }]);
 });
 
 it('--help lists every option', async () => {

@@ -5,52 +5,52 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { pino } from 'pino';
 import pretty from 'pino-pretty';
-import { banner } from './banner.js';
+import { formatBanner } from './banner.js';
 import { type Certificate, readCertificate } from './https/certificate.js';
-import { keptCertificate } from './https/kept-certificate.js';
-import { secretVariable, turnOf } from './ice/turn.js';
-import { invocation } from './invocation.js';
+import { loadOrCreateCertificate } from './https/kept-certificate.js';
+import { turnSecretEnvName, createTurnConfig } from './ice/turn.js';
+import { detectLaunchCommand } from './invocation.js';
 import { type CliOptions, createCommand } from './options.js';
 import { createSignalingServer } from './server.js';
 
-const typed = invocation(process.argv[1] ?? '', process.env, process.cwd());
+const launchCommand = detectLaunchCommand(process.argv[1] ?? '', process.env, process.cwd());
 
 /** Returns a one-line message that explains a startup error and suggests a fix. */
-function explain(error: unknown, { port, host, stun }: CliOptions): string {
+function describeStartupError(error: unknown, { port, host, stun }: CliOptions): string {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
   const isStun = error instanceof Error && 'syscall' in error && error.syscall === 'bind';
   if (isStun && (code === 'EADDRINUSE' || code === 'EACCES'))
     return `UDP port ${stun} cannot be used. Omit --stun to use a free port.`;
   if (code === 'EADDRINUSE')
-    return `Port ${port} is taken. Try: ${typed} --port ${port < 65_535 ? port + 1 : 3000}`;
-  if (code === 'EACCES') return `Port ${port} requires elevated privileges. Try: ${typed} --port 3000`;
+    return `Port ${port} is taken. Try: ${launchCommand} --port ${port < 65_535 ? port + 1 : 3000}`;
+  if (code === 'EACCES') return `Port ${port} requires elevated privileges. Try: ${launchCommand} --port 3000`;
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') {
-    return `This machine has no address ${host}. Try: ${typed} --host 0.0.0.0`;
+    return `This machine has no address ${host}. Try: ${launchCommand} --host 0.0.0.0`;
   }
   return `The server could not start: ${error instanceof Error ? error.message : String(error)}`;
 }
 
-function certificateOf({ https, cert, key }: CliOptions): Certificate | undefined {
-  if (https) return keptCertificate(path.join(homedir(), '.quorate', 'https.pem'));
+function loadCertificate({ https, cert, key }: CliOptions): Certificate | undefined {
+  if (https) return loadOrCreateCertificate(path.join(homedir(), '.quorate', 'https.pem'));
   return cert === undefined && key === undefined ? undefined : readCertificate(cert, key);
 }
 
 async function main(): Promise<void> {
   // The path is relative to dist/src/main.js.
   const staticDefault = fileURLToPath(new URL('../../../client/dist', import.meta.url));
-  const options: CliOptions = createCommand(staticDefault).name(typed).parse().opts();
+  const options: CliOptions = createCommand(staticDefault).name(launchCommand).parse().opts();
   // Logs go to stderr so that scripts can read the addresses from stdout. They are pretty-printed on a
   // terminal.
   const stream = process.stderr.isTTY ? pretty({ destination: 2, sync: true }) : pino.destination(2);
   // By default, pino adds the hostname to every line, and a hostname often contains its owner's name.
   const logger = pino({ level: options.logLevel, base: null }, stream);
   try {
-    const certificate = certificateOf(options);
+    const certificate = loadCertificate(options);
     const server = await createSignalingServer({
       port: options.port,
       host: options.host,
       iceServers: options.ice,
-      turn: turnOf(options.turn, process.env[secretVariable]),
+      turn: createTurnConfig(options.turn, process.env[turnSecretEnvName]),
       stunPort: options.stun,
       relay: options.relay === 'on',
       redis: options.redis,
@@ -58,12 +58,12 @@ async function main(): Promise<void> {
       origins: options.origin,
       certificate,
       staticDir: options.static,
-      limits: { membersMax: options.members },
+      limits: { maxMembers: options.members },
       logger,
       onAddressChange: () => printBanner(),
     });
     const printBanner = (): void => {
-      process.stdout.write(banner(server.url, server.lanAddresses(), options.https));
+      process.stdout.write(formatBanner(server.url, server.lanAddresses(), options.https));
     };
     const close = () => {
       server.close().then(
@@ -83,7 +83,7 @@ async function main(): Promise<void> {
     process.on('SIGINT', stop).on('SIGTERM', stop);
     printBanner();
   } catch (error) {
-    process.stderr.write(`${explain(error, options)}\n`);
+    process.stderr.write(`${describeStartupError(error, options)}\n`);
     process.exitCode = 1;
   }
 }

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 
-export type Interfaces = Readonly<Record<string, NetworkInterfaceInfo[] | undefined>>;
+export type NetworkInterfaceMap = Readonly<Record<string, NetworkInterfaceInfo[] | undefined>>;
 
 /** A snapshot of this machine's network configuration. */
-export type Network = {
-  readonly interfaces: Interfaces;
+export type NetworkSnapshot = {
+  readonly interfaces: NetworkInterfaceMap;
   /** Source addresses of the default routes: at most one for IPv4 and one for IPv6. */
   readonly routed: readonly string[];
 };
@@ -31,7 +31,7 @@ export async function sourceAddressFor(destination: string): Promise<string | nu
 }
 
 /** Reads the current configuration. Rejects if the system does not allow listing its interfaces. */
-export async function readNetwork(): Promise<Network> {
+export async function readNetwork(): Promise<NetworkSnapshot> {
   // Addresses reserved for documentation (RFC 5737, RFC 3849) normally match only the default route.
   const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(sourceAddressFor));
   return { interfaces: networkInterfaces(), routed: sources.filter((source) => source !== null) };
@@ -40,22 +40,22 @@ export async function readNetwork(): Promise<Network> {
 const pollMs = 1_000;
 
 type MonitorOptions = {
-  readonly read: () => Promise<Network>;
+  readonly read: () => Promise<NetworkSnapshot>;
   /** Called after each change, but not for the first snapshot. */
-  readonly onChange: (previous: Network) => void;
+  readonly onChange: (previous: NetworkSnapshot) => void;
   /** Called once per series of failed reads. The last snapshot stays in use. */
   readonly onError: (error: unknown) => void;
 };
 
 /** Keeps a snapshot of the network up to date by polling, because Node has no event for a change of Wi-Fi. */
 export class NetworkMonitor {
-  #current: Network = { interfaces: {}, routed: [] };
+  #current: NetworkSnapshot = { interfaces: {}, routed: [] };
   #timer: NodeJS.Timeout | undefined;
   #isFailing = false;
 
   constructor(private readonly options: MonitorOptions) {}
 
-  get current(): Network {
+  get current(): NetworkSnapshot {
     return this.#current;
   }
 

@@ -8,9 +8,9 @@ import {
 import { Command, InvalidArgumentError, Option } from 'commander';
 import * as v from 'valibot';
 import { parseOrigin } from './gate.js';
-import { secretVariable, turnUrlsOf } from './ice/turn.js';
-import { defaultLimits } from './limits.js';
-import { trustProxies } from './proxy.js';
+import { turnSecretEnvName, parseTurnUrls } from './ice/turn.js';
+import { defaultServerLimits } from './limits.js';
+import { createCallerResolver } from './proxy.js';
 
 export const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
 
@@ -52,8 +52,8 @@ function parseStun(text: string): number | 'off' {
 
 function parseMembers(text: string): number {
   const members = Number(text);
-  if (!/^\d+$/.test(text) || members < 1 || members > signalingLimits.membersMax) {
-    throw new InvalidArgumentError(`A room holds 1 to ${signalingLimits.membersMax} tabs.`);
+  if (!/^\d+$/.test(text) || members < 1 || members > signalingLimits.maxMembers) {
+    throw new InvalidArgumentError(`A room holds 1 to ${signalingLimits.maxMembers} tabs.`);
   }
   return members;
 }
@@ -66,7 +66,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-function parsed<Schema extends v.GenericSchema>(
+function validate<Schema extends v.GenericSchema>(
   schema: Schema,
   value: unknown,
   whole: string,
@@ -82,19 +82,19 @@ function parsed<Schema extends v.GenericSchema>(
  */
 function parseIce(text: string, previous: readonly IceServer[]): readonly IceServer[] {
   const value = /^\s*[[{]/.test(text) ? parseJson(text) : { urls: text };
-  const added = [value].flat().map((entry) => parsed(IceServerSchema, entry, 'the ICE server'));
-  return parsed(IceServersSchema, [...previous, ...added], 'the list');
+  const added = [value].flat().map((entry) => validate(IceServerSchema, entry, 'the ICE server'));
+  return validate(IceServersSchema, [...previous, ...added], 'the list');
 }
 
 function parseTurn(text: string, previous: readonly string[]): readonly string[] {
-  const urls = turnUrlsOf(text);
+  const urls = parseTurnUrls(text);
   if (urls === undefined)
     throw new InvalidArgumentError(
       'A TURN address looks like turn.school.example or turns:turn.school.example:5349.',
     );
-  if (previous.length + urls.length > signalingLimits.iceServersMax)
+  if (previous.length + urls.length > signalingLimits.maxIceServers)
     throw new InvalidArgumentError(
-      `At most ${signalingLimits.iceServersMax} TURN addresses are allowed; a bare hostname counts as three.`,
+      `At most ${signalingLimits.maxIceServers} TURN addresses are allowed; a bare hostname counts as three.`,
     );
   return [...previous, ...urls];
 }
@@ -109,7 +109,7 @@ function parseOriginOption(text: string, previous: readonly string[]): readonly 
 
 function parseProxy(text: string, previous: readonly string[]): readonly string[] {
   try {
-    trustProxies([text]);
+    createCallerResolver([text]);
   } catch {
     throw new InvalidArgumentError('Expected an address (10.0.0.5), a network (10.0.0.0/8), loopback or uniquelocal.');
   }
@@ -129,7 +129,7 @@ function addIceOptions(command: Command): Command {
     .addOption(
       new Option(
         '--turn <host>',
-        `hostname of your coturn server (UDP 3478, TCP and TLS 443), or a single turn: or turns: URL; may be repeated. The shared secret is read from ${secretVariable}`,
+        `hostname of your coturn server (UDP 3478, TCP and TLS 443), or a single turn: or turns: URL; may be repeated. The shared secret is read from ${turnSecretEnvName}`,
       )
         .argParser(parseTurn)
         .default([], 'none'),
@@ -163,7 +163,7 @@ function addHttpsOptions(command: Command): Command {
     .addOption(new Option('--key <file>', 'private key for --cert (PEM)'));
 }
 
-function addCampusOptions(command: Command): Command {
+function addClusterOptions(command: Command): Command {
   return command
     .addOption(
       new Option(
@@ -212,7 +212,7 @@ export function createCommand(staticDefault: string): Command {
     .addOption(
       new Option('--members <number>', 'maximum number of tabs in a room, including watchers')
         .argParser(parseMembers)
-        .default(defaultLimits.membersMax),
+        .default(defaultServerLimits.maxMembers),
     )
     .addOption(
       new Option('--relay <state>', 'relay encrypted packets between tabs that cannot connect directly')
@@ -243,5 +243,5 @@ export function createCommand(staticDefault: string): Command {
       outputError: (text, write) =>
         write(`${text.trim().replaceAll('\n', ' ').replace(/\.?$/, '.')} See --help.\n`),
     });
-  return addCampusOptions(addHttpsOptions(addIceOptions(command)));
+  return addClusterOptions(addHttpsOptions(addIceOptions(command)));
 }

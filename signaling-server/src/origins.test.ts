@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { refuseOrigin } from './gate.js';
-import { connected, createSocket, startServer } from './testing/tabs.js';
+import { checkOrigin } from './gate.js';
+import { waitForConnection, createSocket, startServer } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 /** Any folder with an index.html serves as a client here. */
@@ -14,7 +14,7 @@ it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', '
   'rejects a page from %s, although the origin is on the local network',
   async (origin) => {
     const { url } = await startServer();
-    await expect(connected(createSocket(url, undefined, origin))).rejects.toThrow();
+    await expect(waitForConnection(createSocket(url, undefined, origin))).rejects.toThrow();
     const handshake = await fetch(url + polling, { headers: { origin } });
     expect([handshake.status, handshake.headers.get(allowOrigin)]).toEqual([403, null]);
     const config = await fetch(`${url}/config.json`, { headers: { origin } });
@@ -45,8 +45,8 @@ it('allows the inline script of the client’s page by its hash', async () => {
 });
 
 it('accepts its own origin when a proxy adds the default port to Host', () => {
-  expect(refuseOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();
-  expect(refuseOrigin('https://school.example', 'school.example:8443', [])).toMatchObject({
+  expect(checkOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();
+  expect(checkOrigin('https://school.example', 'school.example:8443', [])).toMatchObject({
     code: 'foreign-origin',
   });
 });

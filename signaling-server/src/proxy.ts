@@ -3,7 +3,7 @@ import { isIPv6 } from 'node:net';
 import proxyAddr from 'proxy-addr';
 
 /** The client address of a request and the host that it asked for, taking trusted proxies into account. */
-export type Caller = {
+export type CallerInfo = {
   /** The key for per-address rate limits: an IPv4 address or an IPv6 /64 prefix. */
   readonly address: string;
   readonly host: string | undefined;
@@ -14,7 +14,7 @@ export type Caller = {
  * Returns the /64 prefix of an IPv6 address, because one machine can use any address in its /64. Returns
  * other addresses unchanged.
  */
-function networkOf(address: string): string {
+function rateLimitKey(address: string): string {
   if (!isIPv6(address) || address.includes('.')) return address;
   // A zone id can contain colons.
   const [bare = ''] = address.split('%');
@@ -27,15 +27,15 @@ function networkOf(address: string): string {
  * only from `proxies`, which are addresses, networks such as 10.0.0.0/8, `loopback` or `uniquelocal`. Throws
  * a `TypeError` for any other entry.
  */
-export function trustProxies(proxies: readonly string[]): (request: IncomingMessage) => Caller {
+export function createCallerResolver(proxies: readonly string[]): (request: IncomingMessage) => CallerInfo {
   const isTrusted = proxyAddr.compile([...proxies]);
   return (request) => {
     const { socket, headers } = request;
     // `remoteAddress` is undefined once the connection has closed.
     const peer = socket.remoteAddress ?? '';
     if (!isTrusted(peer, 0) || headers['x-forwarded-for'] === undefined)
-      return { address: networkOf(peer), host: headers.host, isProxied: false };
+      return { address: rateLimitKey(peer), host: headers.host, isProxied: false };
     const host = headers['x-forwarded-host']?.toString().split(',', 1)[0]?.trim() ?? headers.host;
-    return { address: networkOf(proxyAddr(request, isTrusted)), host, isProxied: true };
+    return { address: rateLimitKey(proxyAddr(request, isTrusted)), host, isProxied: true };
   };
 }

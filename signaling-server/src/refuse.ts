@@ -1,7 +1,7 @@
 import { type RefusalCode, type Refused, signalingLimits } from '@quorate/shared/wire';
 
 /** Builds an error reply with a machine-readable code and a human-readable message. */
-export function refuse(code: RefusalCode, message: string, retryAfterMs?: number): Refused {
+export function createRefusal(code: RefusalCode, message: string, retryAfterMs?: number): Refused {
   return {
     ok: false,
     error: {
@@ -12,23 +12,23 @@ export function refuse(code: RefusalCode, message: string, retryAfterMs?: number
   };
 }
 
-export const notInRoom = refuse('not-in-room', 'You are not in a room. Open or join one first.');
+export const notInRoomRefusal = createRefusal('not-in-room', 'You are not in a room. Open or join one first.');
 
-export function refuseRate(retryAfterMs: number): Refused {
+export function createRateLimitRefusal(retryAfterMs: number): Refused {
   const seconds = Math.max(1, Math.ceil(retryAfterMs / 1000));
-  return refuse('rate-limited', `Too many requests. Try again in ${seconds} s.`, retryAfterMs);
+  return createRefusal('rate-limited', `Too many requests. Try again in ${seconds} s.`, retryAfterMs);
 }
 
 /**
  * Logged when a connection is closed because a packet exceeded the size limit. The client receives no reply.
  */
-export const oversized = {
+export const oversizedPacketReason = {
   code: 'oversized',
-  message: `The connection was closed because a packet exceeded ${signalingLimits.packetBytesMax} bytes.`,
+  message: `The connection was closed because a packet exceeded ${signalingLimits.maxPacketBytes} bytes.`,
 } as const;
 
 /** Logged when a connection is closed because of a packet that could not be decoded or is not supported. */
-export const malformed = {
+export const malformedPacketReason = {
   code: 'bad-message',
   message: 'The connection was closed because of a malformed packet.',
 } as const;
@@ -37,6 +37,6 @@ export const malformed = {
  * Whether a WebSocket was closed because of an oversized packet. It matches the error message, because
  * engine.io passes on only the text of the error from `ws`.
  */
-export function isOversize(details: unknown): boolean {
+export function isOversizedPacketError(details: unknown): boolean {
   return details instanceof Error && details.message.includes('Max payload size exceeded');
 }

@@ -5,10 +5,10 @@ import { gzipSync } from 'node:zlib';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {
-  connected,
+  waitForConnection,
   createSocket,
   eventually,
-  nodeIdOf,
+  testNodeId,
   openRoom,
   openTab,
   startServer,
@@ -38,11 +38,11 @@ it('reports rooms, members, signals and refusals in the Prometheus text format',
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   const [ann, ben] = tabs;
-  await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: {} });
-  await ann?.say('signal', { to: nodeIdOf('nobody'), generation: 1, data: {} });
-  await ann?.say('leave', 'nonsense');
-  await ann?.say('nonsense');
-  await expect(connected(createSocket(server.url, undefined, 'https://evil.example'))).rejects.toThrow();
+  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: {} });
+  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: {} });
+  await ann?.request('leave', 'nonsense');
+  await ann?.request('nonsense');
+  await expect(waitForConnection(createSocket(server.url, undefined, 'https://evil.example'))).rejects.toThrow();
   const response = await fetch(`${server.url}/metrics`);
   expect(response.headers.get('content-type')).toMatch(/^text\/plain/);
   const text = await response.text();
@@ -121,7 +121,7 @@ it('sends the security headers, but not COOP or COEP, with every response', asyn
 
 it('accepts connections from its own origin and allowed origins, and rejects others', async () => {
   const server = await startServer({ origins: ['https://school.example'] });
-  const attempt = (origin?: string) => connected(createSocket(server.url, undefined, origin));
+  const attempt = (origin?: string) => waitForConnection(createSocket(server.url, undefined, origin));
   await attempt();
   await attempt(server.url);
   await attempt('https://school.example');
@@ -141,13 +141,13 @@ it('logs refusals without session descriptions, names, addresses or room codes',
   const server = await startServer({ logger });
   const { code, tabs } = await openRoom(server, 'annabelle', 'ben');
   const [ann, ben] = tabs;
-  await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: { sdp: 'v=0 secret-sdp' } });
-  await ann?.say('signal', {
+  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: { sdp: 'v=0 secret-sdp' } });
+  await ann?.request('signal', {
     to: 'v=0 secret-sdp',
     generation: 'v=0 secret-sdp',
     data: { sdp: 'v=0 secret-sdp' },
   });
-  await ann?.say('signal', { to: nodeIdOf('nobody'), generation: 1, data: { sdp: 'v=0 secret-sdp' } });
+  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: { sdp: 'v=0 secret-sdp' } });
   const refused = lines
     .map((line): unknown => JSON.parse(line))
     .filter((line) => (line as { msg: string }).msg === 'refused');
@@ -160,9 +160,9 @@ it('logs refusals without session descriptions, names, addresses or room codes',
 it('logs refusals at debug level once an address exceeds the warning limit', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
-  const server = await startServer({ logger, limits: { refusalLinesMax: 3 } });
+  const server = await startServer({ logger, limits: { maxRefusalWarnings: 3 } });
   const tab = await openTab(server, 'ann');
-  for (let i = 0; i < 5; i += 1) await tab.say('leave', 'nonsense');
+  for (let i = 0; i < 5; i += 1) await tab.request('leave', 'nonsense');
   const levels = lines
     .map((line) => JSON.parse(line) as { readonly msg: string; readonly level: number })
     .filter(({ msg }) => msg === 'refused')

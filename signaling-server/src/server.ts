@@ -3,30 +3,30 @@ import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
-import { LanAddresses, localAddress, type Place, reachableHost } from './addresses.js';
-import { Backlog } from './bounds/backlog.js';
+import { LanAddressMonitor, localUrl, type ListenAddress, reachableHost } from './addresses.js';
+import { SendBacklog } from './bounds/backlog.js';
 import { throttledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
-import { Refusals } from './bounds/refusals.js';
-import { Relay } from './bounds/relay.js';
-import { alone, type Campus } from './campus/notes.js';
+import { RefusalLog } from './bounds/refusals.js';
+import { RelayLimiter } from './bounds/relay.js';
+import { singleServerCluster, type ServerCluster } from './campus/notes.js';
 import { connectRedis } from './campus/redis.js';
-import { Servers } from './campus/servers.js';
-import { Desk } from './connection.js';
-import { refuseOrigin } from './gate.js';
+import { RedisServerCluster } from './campus/servers.js';
+import { MessageDispatcher } from './connection.js';
+import { checkOrigin } from './gate.js';
 import { createHttpHandler } from './http.js';
-import { type Certificate, namesOf } from './https/certificate.js';
-import { Ice } from './ice/ice.js';
+import { type Certificate, certificateDnsNames } from './https/certificate.js';
+import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
-import type { Turn } from './ice/turn.js';
-import { createIo, type IoServer } from './io.js';
-import { defaultLimits, type Limits } from './limits.js';
-import { Lobby } from './lobby.js';
-import { metricsOf } from './metrics.js';
-import { type Network, readNetwork } from './network.js';
-import { Post } from './post.js';
-import { trustProxies } from './proxy.js';
-import { Rooms } from './rooms/rooms.js';
+import type { TurnConfig } from './ice/turn.js';
+import { createSocketServer, type SocketServer } from './io.js';
+import { defaultServerLimits, type ServerLimits } from './limits.js';
+import { RoomService } from './lobby.js';
+import { formatMetrics } from './metrics.js';
+import { type NetworkSnapshot, readNetwork } from './network.js';
+import { MessageRouter } from './post.js';
+import { createCallerResolver } from './proxy.js';
+import { RoomRegistry } from './rooms/rooms.js';
 
 export type SignalingServerOptions = {
   /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */
@@ -35,7 +35,7 @@ export type SignalingServerOptions = {
   readonly host?: string;
   readonly iceServers?: readonly IceServer[];
   /** The TURN server for which room members receive credentials. */
-  readonly turn?: Turn | undefined;
+  readonly turn?: TurnConfig | undefined;
   /**
    * UDP port of the built-in STUN server. Defaults to the same number as `port`. If that is in use, the
    * server picks a free port and logs it.
@@ -53,11 +53,11 @@ export type SignalingServerOptions = {
   readonly certificate?: Certificate | undefined;
   /** Directory of the built client. */
   readonly staticDir?: string;
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<ServerLimits>;
   /** Called when the first entry of `lanAddresses()` changes, for example after switching Wi-Fi networks. */
   readonly onAddressChange?: () => void;
   /** Replaces the system's network configuration in tests. */
-  readonly readNetwork?: () => Promise<Network>;
+  readonly readNetwork?: () => Promise<NetworkSnapshot>;
   /** Defaults to a silent logger. */
   readonly logger?: Logger;
 };
@@ -117,7 +117,7 @@ async function listenForStun(
  * Returns an idempotent function that shuts the server down. It destroys the remaining sockets after a grace
  * period, because `io.close()` would wait 30 seconds for a frozen client's closing handshake.
  */
-function createClose(io: IoServer, http: HttpServer, first: () => void): () => Promise<void> {
+function createClose(io: SocketServer, http: HttpServer, beforeClose: () => void): () => Promise<void> {
   const sockets = new Set<NetSocket>();
   http.on('connection', (socket) => {
     sockets.add(socket);
@@ -125,14 +125,14 @@ function createClose(io: IoServer, http: HttpServer, first: () => void): () => P
   });
   let closing: Promise<void> | undefined;
   const close = async () => {
-    first();
-    const cutOff = setTimeout(() => {
+    beforeClose();
+    const forceClose = setTimeout(() => {
       for (const socket of sockets) socket.destroy();
     }, closeGraceMs);
     const closed = io.close();
     http.closeIdleConnections();
     await closed;
-    clearTimeout(cutOff);
+    clearTimeout(forceClose);
   };
   return () => {
     closing ??= close();
@@ -156,13 +156,13 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     redis,
   } = options;
   const log = options.logger ?? pino({ level: 'silent' });
-  const limits: Limits = { ...defaultLimits, ...options.limits };
+  const limits: ServerLimits = { ...defaultServerLimits, ...options.limits };
   let isStopping = false;
   let port = options.port ?? 3000;
   const stun = await listenForStun(options, host, log);
-  const names = certificate ? namesOf(certificate) : [];
-  const place = (): Place => ({ scheme: certificate ? 'https' : 'http', host, port, names });
-  const addresses = new LanAddresses(place, options.readNetwork ?? readNetwork, log, () => {
+  const names = certificate ? certificateDnsNames(certificate) : [];
+  const listenAddress = (): ListenAddress => ({ scheme: certificate ? 'https' : 'http', host, port, names });
+  const addresses = new LanAddressMonitor(listenAddress, options.readNetwork ?? readNetwork, log, () => {
     ice.refreshAll();
     options.onAddressChange?.();
   });
@@ -170,30 +170,30 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     const stunHost = reachableHost(pageHost, addresses.list());
     return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
   };
-  const ice = new Ice(iceServers, stunUrlFor, options.turn, limits.turnCredentialsLifeMs);
-  const callerOf = trustProxies(options.trustedProxies ?? []);
-  const refusals = new Refusals(limits, log);
-  const rooms = new Rooms(limits);
-  let campus: Campus = alone;
+  const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
+  const identifyCaller = createCallerResolver(options.trustedProxies ?? []);
+  const refusals = new RefusalLog(limits, log);
+  const rooms = new RoomRegistry(limits);
+  let cluster: ServerCluster = singleServerCluster;
 
-  const answer = createHttpHandler({
+  const requestHandler = createHttpHandler({
     staticDir,
     relay,
-    lanAddresses: (request) => (callerOf(request).isProxied ? [] : addresses.visibleTo(request)),
-    refusePage: (request) => refuseOrigin(request.headers.origin, callerOf(request).host, origins)?.message,
-    readiness: () => (isStopping ? 'stopping' : campus.isCutOff ? 'no Redis' : 'ready'),
-    metrics: () => metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }),
+    lanAddresses: (request) => (identifyCaller(request).isProxied ? [] : addresses.visibleTo(request)),
+    checkPageOrigin: (request) => checkOrigin(request.headers.origin, identifyCaller(request).host, origins)?.message,
+    readiness: () => (isStopping ? 'stopping' : cluster.isDisconnected ? 'no Redis' : 'ready'),
+    metrics: () => formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }),
     onError: throttledErrorLog(log, 'could not answer an HTTP request'),
   });
-  const http = certificate ? createHttpsServer(certificate, answer) : createServer(answer);
+  const http = certificate ? createHttpsServer(certificate, requestHandler) : createServer(requestHandler);
   http.timeout = idleMs;
-  const io = createIo(http, { limits, origins, refusals, callerOf, isBalanced: redis !== undefined });
+  const io = createSocketServer(http, { limits, origins, refusals, identifyCaller, isLoadBalanced: redis !== undefined });
   limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
     // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
     // reconnect.
     rooms.clear();
-    campus.close();
+    cluster.close();
     stun?.close();
     addresses.stop();
   });
@@ -203,15 +203,15 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   };
   if (redis !== undefined) {
     const link = await connectRedis(io, redis, log).catch(closeAndThrow);
-    campus = new Servers(io, link, rooms, (mail, server) => post.receive(mail, server), log);
+    cluster = new RedisServerCluster(io, link, rooms, (mail, server) => router.receive(mail, server), log);
   }
-  const lobby = new Lobby(rooms, campus, limits, ice, relay, log);
-  const post = new Post(rooms, campus, new Relay(limits, relay));
-  const backlog = new Backlog(limits);
-  const desk = new Desk(lobby, post, limits, backlog, refusals, log);
-  io.on('connection', (socket) => ice.keepFresh(desk.accept(socket, callerOf(socket.request))));
+  const roomService = new RoomService(rooms, cluster, limits, ice, relay, log);
+  const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));
+  const backlog = new SendBacklog(limits);
+  const dispatcher = new MessageDispatcher(roomService, router, limits, backlog, refusals, log);
+  io.on('connection', (socket) => ice.startRefreshing(dispatcher.accept(socket, identifyCaller(socket.request))));
 
-  await campus.catchUp();
+  await cluster.sync();
   await addresses.start();
   port = await listen(http, port, host).catch(closeAndThrow);
   http.on('error', throttledErrorLog(log, 'could not accept a connection'));
@@ -221,7 +221,7 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     log.warn(`STUN is listening on UDP port ${stun.port}, not ${port}: allow this port in the firewall`);
   return {
     port,
-    url: localAddress(place()),
+    url: localUrl(listenAddress()),
     lanAddresses: () => addresses.list(),
     drain: () => {
       isStopping = true;

@@ -7,7 +7,7 @@ export type SignedStatement = {
   /** The Ed25519 signature, 64 bytes. */
   readonly signature: string;
   /** The signed bytes in decoded form, with binary fields hex-encoded. */
-  readonly says: { readonly instance: string; readonly statement: string; readonly body: Json };
+  readonly decoded: { readonly instance: string; readonly statement: string; readonly body: Json };
   /** The node that sent this statement to the node that detected the conflict. */
   readonly from: string;
 };
@@ -44,9 +44,9 @@ export type UnsignedEvidence = {
   readonly slot: string;
   readonly sender: string;
   /** The two conflicting reports. Each `value` is a digest or a node id. */
-  readonly hearings: readonly [UnsignedHearing, UnsignedHearing];
+  readonly claims: readonly [UnsignedClaim, UnsignedClaim];
   readonly atMs: number;
 };
-export type UnsignedHearing = { readonly by: string; readonly what: string };
+export type UnsignedClaim = { readonly reportedBy: string; readonly value: string };
 
 export type Evidence = SignedEvidence | UnsignedEvidence;

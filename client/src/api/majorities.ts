@@ -5,11 +5,11 @@ import type { Status } from './types.js';
  * Returns the voter set that lacks a majority of present nodes, or null if there is none. During a membership
  * change there are two voter sets, and a decision needs a majority of both.
  */
-export function lackingMajority(
+export function votersWithoutMajority(
   { voters, incoming }: Pick<Status, 'voters' | 'incoming'>,
-  isHere: (node: string) => boolean,
+  isPresent: (node: string) => boolean,
 ): readonly string[] | null {
-  const lacks = (set: readonly string[]): boolean =>
-    set.length > 0 && set.filter(isHere).length < majority(set.length);
-  return [voters, incoming].find(lacks) ?? null;
+  const lacksMajority = (set: readonly string[]): boolean =>
+    set.length > 0 && set.filter(isPresent).length < majority(set.length);
+  return [voters, incoming].find(lacksMajority) ?? null;
 }

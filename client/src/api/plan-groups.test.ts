@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { groupsMax, moveTo, planGroups } from './plan-groups.js';
-import { tab } from './testing/tab.js';
+import { maxGroups, moveToGroup, planGroups } from './plan-groups.js';
+import { fakeTabInfo } from './testing/tab.js';
 import type { TabInfo } from './types.js';
 
 const many = (count: number): TabInfo[] =>
-  Array.from({ length: count }, (_, i) => tab(`t${i}`, { host: i === 0 }));
+  Array.from({ length: count }, (_, i) => fakeTabInfo(`t${i}`, { host: i === 0 }));
 
 describe('planGroups', () => {
   test('splits 24 tabs into four groups of five and makes the host one of the observers', () => {
-    const { groups, rest } = planGroups(many(24), 5);
+    const { groups, observers } = planGroups(many(24), 5);
     expect(groups.map((group) => group.length)).toEqual([5, 5, 5, 5]);
     expect(groups[0]).toEqual(['t1', 't2', 't3', 't4', 't5']);
-    expect(rest).toEqual(['t0', 't21', 't22', 't23']);
+    expect(observers).toEqual(['t0', 't21', 't22', 't23']);
   });
 
   test('puts the host in a group when every tab is needed', () => {
@@ -21,41 +21,41 @@ describe('planGroups', () => {
         ['t0', 't1', 't2'],
         ['t3', 't4', 't5'],
       ],
-      rest: [],
+      observers: [],
     });
   });
 
   test('prefers visible, reachable tabs as group members', () => {
     const tabs = [
-      tab('a', { hidden: true }),
-      tab('b', { link: 'connecting' }),
-      tab('c', { host: true }),
-      tab('d', { watching: true }),
-      tab('e', { presence: 'crashed' }),
-      tab('f'),
-      tab('g', { link: 'indirect' }),
+      fakeTabInfo('a', { hidden: true }),
+      fakeTabInfo('b', { link: 'connecting' }),
+      fakeTabInfo('c', { host: true }),
+      fakeTabInfo('d', { watching: true }),
+      fakeTabInfo('e', { presence: 'crashed' }),
+      fakeTabInfo('f'),
+      fakeTabInfo('g', { link: 'indirect' }),
     ];
-    expect(planGroups(tabs, 3)).toEqual({ groups: [['c', 'f', 'g']], rest: ['a', 'b'] });
+    expect(planGroups(tabs, 3)).toEqual({ groups: [['c', 'f', 'g']], observers: ['a', 'b'] });
   });
 
   test('assigns every eligible tab exactly once and forms only full groups', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 80 }), fc.integer({ min: 1, max: 9 }), (count, size) => {
-        const { groups, rest } = planGroups(many(count), size);
-        expect(new Set([...groups.flat(), ...rest]).size).toBe(count);
-        expect(groups.flat().length + rest.length).toBe(count);
+        const { groups, observers } = planGroups(many(count), size);
+        expect(new Set([...groups.flat(), ...observers]).size).toBe(count);
+        expect(groups.flat().length + observers.length).toBe(count);
         expect(groups.every((group) => group.length === size)).toBe(true);
-        expect(groups.length).toBeLessThanOrEqual(groupsMax);
-        if (groups.length < groupsMax) expect(rest.length).toBeLessThan(size);
+        expect(groups.length).toBeLessThanOrEqual(maxGroups);
+        if (groups.length < maxGroups) expect(observers.length).toBeLessThan(size);
       }),
     );
   });
 
   test('moves a single tab to another group, a new group or the observers', () => {
-    const plan = { groups: [['a', 'b'], ['c']], rest: ['d'] };
-    expect(moveTo(plan, 'a', 1)).toEqual({ groups: [['b'], ['c', 'a']], rest: ['d'] });
-    expect(moveTo(plan, 'a', null)).toEqual({ groups: [['b'], ['c']], rest: ['d', 'a'] });
-    expect(moveTo(plan, 'd', 2)).toEqual({ groups: [['a', 'b'], ['c'], ['d']], rest: [] });
-    expect(moveTo(plan, 'c', 1)).toEqual(plan);
+    const plan = { groups: [['a', 'b'], ['c']], observers: ['d'] };
+    expect(moveToGroup(plan, 'a', 1)).toEqual({ groups: [['b'], ['c', 'a']], observers: ['d'] });
+    expect(moveToGroup(plan, 'a', null)).toEqual({ groups: [['b'], ['c']], observers: ['d', 'a'] });
+    expect(moveToGroup(plan, 'd', 2)).toEqual({ groups: [['a', 'b'], ['c'], ['d']], observers: [] });
+    expect(moveToGroup(plan, 'c', 1)).toEqual(plan);
   });
 });

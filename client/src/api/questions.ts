@@ -2,26 +2,26 @@
  * The state of one node at the time a poll opens. Every participant sees the same values and uses them to
  * answer.
  */
-export type QuestionFact = {
+export type PollNodeState = {
   readonly node: string;
   readonly isUp: boolean;
   /**
    * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no election
    * timer.
    */
-  readonly patience: number | null;
+  readonly timeoutRemaining: number | null;
   /** The latest command that other nodes have and this node is missing. */
-  readonly lacks: string | null;
+  readonly missingCommand: string | null;
 };
 
 /** The content of a poll that is shown to everyone in the room. */
-export type QuestionInput = {
+export type PollInput = {
   /** The name of a predefined poll, or `own` for a custom question whose text is in `about`. */
   readonly topic: string;
   readonly about: readonly string[];
   /** Between 2 and 10 choices: node ids, values, or the answer names of a predefined poll. */
   readonly choices: readonly string[];
-  readonly facts?: readonly QuestionFact[];
+  readonly nodeStates?: readonly PollNodeState[];
 };
 
 /**
@@ -31,7 +31,7 @@ export type QuestionInput = {
 export type AnswerCounts = { readonly first: readonly number[] | null; readonly last: readonly number[] };
 
 /** The state of the current or most recent poll. */
-export type QuestionInfo = Required<QuestionInput> & {
+export type PollInfo = Required<PollInput> & {
   readonly serial: number;
   /** The tab that opened the poll. Answers are sent only to that tab. */
   readonly by: string;
@@ -43,42 +43,42 @@ export type QuestionInfo = Required<QuestionInput> & {
    * - `closed`: no more answers are accepted and the run resumes.
    * - `told`: the outcome has been revealed.
    */
-  readonly phase: 'open' | 'talk' | 'closed' | 'told';
+  readonly phase: 'open' | 'discuss' | 'closed' | 'told';
   /** The index of the choice that this tab selected, or null if it has not answered. */
-  readonly own: number | null;
+  readonly ownAnswer: number | null;
   /** This tab's latest choice while the tab that opened the poll has not acknowledged it; otherwise null. */
   readonly pending: number | null;
   /** The number of present participants. `answered` is how many of them have answered. */
-  readonly asked: number;
+  readonly participants: number;
   readonly answered: number;
   /** The answer counts. Only the tab that opened the poll sees them until the outcome is revealed. */
   readonly counts: AnswerCounts | null;
   /** The index of the correct choice once it is revealed, or null if the outcome matched no choice. */
-  readonly right: number | null;
+  readonly correctChoice: number | null;
 };
 
 /** Controls classroom polls. Only the tab that opened a poll can move it to the next phase. */
-export interface QuestionsApi {
+export interface PollsApi {
   /**
    * Shows a poll on every screen, replacing the previous one, and pauses the run in view. Host and co-hosts
    * only.
    */
-  ask(question: QuestionInput): Promise<void>;
+  open(poll: PollInput): Promise<void>;
   /**
    * Answers the current poll with the index of a choice. The last answer before the poll closes counts, and
    * it is retried until it arrives. Resolves when the answer is acknowledged or replaced; rejects with
-   * `no-question` if the poll closes first.
+   * `no-poll` if the poll closes first.
    */
   answer(choice: number): Promise<void>;
   /**
    * Records the first round of answers and starts the discussion phase, in which participants may change
    * them.
    */
-  talk(): Promise<void>;
+  discuss(): Promise<void>;
   /** Stops accepting answers and resumes the run. */
   close(): Promise<void>;
   /** Reveals the correct choice (null if there is none) and the answer counts to everyone. */
-  tell(right: number | null): Promise<void>;
+  reveal(correctChoice: number | null): Promise<void>;
   /** Removes the poll from every screen. Host and co-hosts only. */
   withdraw(): Promise<void>;
 }

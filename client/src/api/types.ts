@@ -1,11 +1,11 @@
-import type { Safety as Judged, OperationLine } from '@quorate/shared/check';
+import type { SafetyReport as Judged, OperationLine } from '@quorate/shared/check';
 import type { BroadcastId, Observation } from '@quorate/shared/core';
-import type { ByzantineInput, FaultEntry, FaultInput, Strategy } from '@quorate/shared/faults';
+import type { ByzantineFaultInput, FaultEntry, FaultInput, ByzantineStrategy } from '@quorate/shared/faults';
 import type { InputRecording, Milestone } from '@quorate/shared/host';
-import type { Command, CommandResult, Json, Watched } from '@quorate/shared/store';
+import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Evidence } from './evidence.js';
-import type { QuestionInfo, QuestionsApi } from './questions.js';
+import type { PollInfo, PollsApi } from './questions.js';
 
 /**
  * Types for `window.quorate`, the API that scripts, tests and the UI use to inspect and control a room. See
@@ -17,7 +17,7 @@ export type * from './questions.js';
 /** The one-time notification that a watch delivers to its callback. */
 export type WatchEvent = {
   readonly path: string;
-  readonly of: Watched;
+  readonly of: WatchKind;
   /**
    * The index of the log entry that changed the watched path. Null if the watch was lost, together with all
    * of this tab's ephemeral entries, because the session expired, the node crashed or the run ended.
@@ -26,7 +26,7 @@ export type WatchEvent = {
 };
 export type WatchOptions = {
   /** Which kind of change to watch for. Defaults to `value`. */
-  readonly of?: Watched;
+  readonly of?: WatchKind;
   /**
    * The session timeout in ms of cluster time. If this tab is inactive for longer, it loses its ephemeral
    * entries and watches. The timeout is 10,000 until a call sets another value.
@@ -34,7 +34,7 @@ export type WatchOptions = {
   readonly sessionMs?: number;
 };
 
-export type { BroadcastId, Command, CommandResult, InputRecording, Json, Strategy };
+export type { BroadcastId, Command, CommandResult, InputRecording, Json, ByzantineStrategy };
 
 export const errorCodes = [
   'not-host',
@@ -43,10 +43,10 @@ export const errorCodes = [
   'ended',
   'bad-link',
   'no-server',
-  'is-check',
+  'network-check-room',
   'not-running',
-  'no-question',
-  'question-stands',
+  'no-poll',
+  'poll-open',
   'already-running',
   'in-another-group',
   'not-in-room',
@@ -55,7 +55,7 @@ export const errorCodes = [
   'timeout',
   'busy',
   'stopped',
-  'majority-here',
+  'majority-present',
   'session-expired',
   'too-large',
   'bad-command',
@@ -79,7 +79,7 @@ export const errorCodes = [
   'name-taken',
   'unreachable',
   'version-mismatch',
-  'succeeded',
+  'superseded',
   'browser-refused',
   'browser-silent',
   'worker-failed',
@@ -89,7 +89,7 @@ export const errorCodes = [
 export type QuorateErrorCode = (typeof errorCodes)[number];
 
 /** Which nodes' traces a page displays: none, its own node's, or those of all nodes in the run in view. */
-export type Shown = 'nothing' | 'own' | 'run';
+export type TraceScope = 'nothing' | 'own' | 'run';
 
 /**
  * How two tabs are connected: by WebRTC (directly or through a TURN server) or through the signaling server's
@@ -118,14 +118,14 @@ export type TabInfo = {
   readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
   readonly presence: 'here' | 'crashed' | 'left';
   /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
-  readonly lab: 'idle' | 'running' | 'crashed';
+  readonly nodeState: 'idle' | 'running' | 'crashed';
   readonly hidden: boolean;
   readonly browser: string;
   readonly roundTripMs: number | null;
   /** The ids of the tabs that this tab reports being linked to, if it has reported them. */
   readonly links?: readonly string[];
   /** The tab's links that go through a TURN server or the relay. */
-  readonly detours?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
+  readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
 };
 
 /**
@@ -133,24 +133,24 @@ export type TabInfo = {
  * it is a single instant. Both are positions in the list of timeline events, which unlike the clock is the
  * same on every screen: 2.5 is halfway between the third and fourth events.
  */
-export type Replayed = {
+export type ProjectorReplay = {
   readonly run: string;
   readonly from: number;
   readonly to: number;
-  readonly forMs: number;
+  readonly durationMs: number;
 };
 
 /**
  * What the host or a co-host can show enlarged on every projector view: the join code, or evidence of
  * equivocation.
  */
-export type Enlarged = 'code' | 'evidence';
+export type ProjectorOverlay = 'code' | 'evidence';
 
 /**
  * A room document version or change that this tab rejected. Repeats from the same tab are merged into one
  * record.
  */
-export type Refused = {
+export type RejectedUpdate = {
   /**
    * - `forged`: it has no valid signature from the host or a co-host.
    * - `other-host`: it belongs to a different host.
@@ -164,14 +164,14 @@ export type Refused = {
   /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
   readonly message: string;
-  readonly times: number;
+  readonly count: number;
 };
 
 /**
  * A peer that failed to authenticate as a tab of this room, or a packet in its name that failed verification.
  * Repeats are merged into one record.
  */
-export type Unproven = {
+export type AuthFailure = {
   /** The id of the tab that the peer claimed to be. */
   readonly node: string;
   /**
@@ -200,19 +200,19 @@ export type Unproven = {
   readonly via: string | null;
   /** The local time in ms since the Unix epoch. */
   readonly atMs: number;
-  readonly times: number;
+  readonly count: number;
 };
 
 /** Why a scenario has paused a run: to ask a poll, or to collect a command from each side of a partition. */
 export type PauseReason = 'question' | 'words';
 
 /** What students may do: nothing, crash and restart their own node, or use all the controls of a lesson. */
-export type Students = 'nothing' | 'own-node' | 'everything';
+export type StudentPermissions = 'nothing' | 'own-node' | 'everything';
 
 /** One Byzantine strategy that a node uses, or has used, in an active run. */
-export type LiarInfo = {
+export type ByzantineNodeInfo = {
   readonly node: string;
-  readonly strategy: Strategy;
+  readonly strategy: ByzantineStrategy;
   /**
    * True if the behaviour is public. Otherwise only the node's own tab and the tab that enabled it know, and
    * they show it only in their private controls.
@@ -221,14 +221,14 @@ export type LiarInfo = {
   /** True if the behaviour was revealed and has since stopped. */
   readonly ended: boolean;
   /** True if this tab may stop the behaviour. A student cannot stop behaviour that the host enabled. */
-  readonly mayEnd: boolean;
+  readonly canEnd: boolean;
 };
 
 /**
  * Preset values that anyone can submit with one click. `topic` describes them, and `allowFreeText` lets users
  * type other values too.
  */
-export type Words = { readonly about: string; readonly ready: readonly string[]; readonly typing: boolean };
+export type PresetValues = { readonly topic: string; readonly values: readonly string[]; readonly allowFreeText: boolean };
 
 export type RoomInfo = {
   readonly code: string;
@@ -237,10 +237,10 @@ export type RoomInfo = {
   /**
    * True if this tab may control the cluster: it is the host or a co-host, or students have full permissions.
    */
-  readonly mayDrive: boolean;
-  readonly students: Students;
+  readonly canControl: boolean;
+  readonly studentPermissions: StudentPermissions;
   /** The preset values, or null if none have been set. */
-  readonly words: Words | null;
+  readonly presets: PresetValues | null;
   /** Words that are redacted on every screen. */
   readonly hiddenWords: readonly string[];
   /**
@@ -254,43 +254,43 @@ export type RoomInfo = {
    */
   readonly trust: 'own' | 'link' | 'first-use' | null;
   /** True if the invite link named one host but the server connected this tab to another host's room. */
-  readonly astray: boolean;
+  readonly hostMismatch: boolean;
   /** The version of the room document, or 0 until one arrives. */
   readonly version: number;
-  readonly refused: readonly Refused[];
+  readonly rejectedUpdates: readonly RejectedUpdate[];
   /** The most recent peer authentication failures, oldest first. */
-  readonly unproven: readonly Unproven[];
+  readonly authFailures: readonly AuthFailure[];
   readonly server: 'online' | 'connecting' | 'offline';
   /** False if the host has stopped signaling, so that all tabs run without the server. */
-  readonly introductions: boolean;
+  readonly signalingEnabled: boolean;
   /** The current poll, or null if there is none. */
-  readonly question: QuestionInfo | null;
+  readonly poll: PollInfo | null;
   /**
    * The replay that projector views show instead of the live run, or null. `by` is the host or co-host tab
    * that started it, and `serial` distinguishes consecutive replays.
    */
-  readonly replayed: (Replayed & { readonly by: string; readonly serial: number }) | null;
+  readonly projectorReplay: (ProjectorReplay & { readonly by: string; readonly serial: number }) | null;
   /** The overlay that the host or a co-host is showing on every projector view, or null. */
-  readonly enlarged: Enlarged | null;
+  readonly projectorOverlay: ProjectorOverlay | null;
   /** The protocol of the current or most recent run, or null if there has been no run. */
   readonly lastProtocol: string | null;
   readonly tabs: readonly TabInfo[];
   /** Tabs that were removed from the room and can be readmitted. */
   readonly removed: readonly Pick<TabInfo, 'id' | 'name'>[];
   /** The names of room members that this tab cannot reach over the network. */
-  readonly unreached: readonly string[];
+  readonly unreachable: readonly string[];
   /**
    * The Byzantine nodes that this tab may know about: revealed ones, its own node, and those that it
    * configured. A node appears once for each of its strategies.
    */
-  readonly liars: readonly LiarInfo[];
+  readonly byzantineNodes: readonly ByzantineNodeInfo[];
 };
 
 /**
  * The result of an unsafe recovery. `node` had the entries up to `lastIndex`; it is unknown whether those
  * after `committedIndex` were committed.
  */
-export type Salvaged = {
+export type UnsafeRecoveryResult = {
   readonly run: string;
   readonly node: string;
   readonly lastIndex: number;
@@ -308,14 +308,14 @@ export type Status = {
   /**
    * True if this tab's node is part of the run. In a room-wide run every node is, whether or not it votes.
    */
-  readonly takesPart: boolean;
+  readonly isMember: boolean;
   readonly running: boolean;
   /**
    * This node's role: `follower`, `pre-candidate`, `candidate`, `leader`, `learner`, or `client` for a
    * non-voter. Null if there is no run or the run belongs to another group.
    */
   readonly role: string | null;
-  readonly reign: number;
+  readonly epoch: number;
   /**
    * The leader that this node follows or, for a non-voter, the current leader. Null if that node has crashed
    * or left.
@@ -339,7 +339,7 @@ export type Status = {
    * Set if this run was created by an unsafe recovery from one node's log after an earlier run lost its
    * majority. Null if the run started empty.
    */
-  readonly salvaged: Salvaged | null;
+  readonly recoveredFrom: UnsafeRecoveryResult | null;
   readonly pace: number;
   readonly paused: boolean;
   /**
@@ -353,14 +353,14 @@ export type Status = {
    * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
    * events.
    */
-  readonly traced: number;
+  readonly traceCursor: number;
 };
 
 /**
  * An injected fault. A network fault affects messages from one node to another (`'*'` matches every node);
  * rates default to 1 and `ms` to 100. For `byzantine` faults, see `ByzantineApi`.
  */
-export type Fault = FaultInput | ByzantineInput;
+export type Fault = FaultInput | ByzantineFaultInput;
 
 /**
  * One step of a paused run. `deliver` and `lose` deliver or drop a message that is pending at `node`,
@@ -383,11 +383,11 @@ export type HistoryLine = OperationLine;
  * exception). `missing` counts reports that this tab lacks; if it is above 0, a `holds` verdict is
  * provisional.
  */
-export type Safety = Judged & {
+export type SafetyReport = Judged & {
   readonly run: string;
   /** The number of Byzantine nodes that the protocol tolerates with this number of voters. */
-  readonly liarsTolerated: number;
-  readonly leftOut: readonly string[];
+  readonly byzantineTolerated: number;
+  readonly excluded: readonly string[];
 };
 
 /**
@@ -416,17 +416,17 @@ export interface FaultsApi {
 }
 
 /** Options for Byzantine behaviour. Colluding nodes with the same `plan` (default 1) act together. */
-export type LieOptions = { readonly plan?: number | undefined; readonly run?: string | undefined };
+export type ByzantineOptions = { readonly plan?: number | undefined; readonly run?: string | undefined };
 
 /**
  * Makes nodes Byzantine without informing the other tabs. The host and co-hosts can target any voter; other
  * users can target their own node if they are allowed to crash it.
  */
-export interface LiesApi {
+export interface ByzantineApi {
   /** Adds a Byzantine strategy to a node. It stays active until it is removed or the run ends. */
-  add(node: string, strategy: Strategy, options?: LieOptions): Promise<void>;
+  add(node: string, strategy: ByzantineStrategy, options?: ByzantineOptions): Promise<void>;
   /** Removes one Byzantine strategy from a node, or all of them if `strategy` is omitted. */
-  remove(node: string, strategy?: Strategy, run?: string): Promise<void>;
+  remove(node: string, strategy?: ByzantineStrategy, run?: string): Promise<void>;
 }
 
 /**
@@ -453,7 +453,7 @@ export type GroupInfo = {
   readonly protocol: string;
   readonly voters: readonly string[];
   readonly leader: string | null;
-  readonly reign: number;
+  readonly epoch: number;
   readonly lastIndex: number;
   readonly commitIndex: number;
   /** The most recently decided commands, from the node that has decided the most. */
@@ -508,7 +508,7 @@ export interface MembersApi {
 }
 
 /** The value that was chosen, and the node that proposed it. */
-export type Choice = { readonly value: Json; readonly by: string };
+export type ChosenValue = { readonly value: Json; readonly by: string };
 
 /**
  * The type of `window.quorate`. Queries are synchronous; actions return a promise that rejects with a
@@ -534,7 +534,7 @@ export interface QuorateApi {
    * the most advanced surviving log. Committed commands that are missing from that log are lost. Resolves to
    * a description of the recovered log once the surviving nodes are voters. Requires `canControl`.
    */
-  salvage(run?: string): Promise<Salvaged>;
+  unsafeRecovery(run?: string): Promise<UnsafeRecoveryResult>;
   /** Submits a command to the cluster that this tab belongs to, regardless of which run is in view. */
   submit(command: Command): Promise<CommandResult>;
   /**
@@ -551,7 +551,7 @@ export interface QuorateApi {
    * Calls `onChange` once when the value at `path`, or its list of children, changes. Resolves to the current
    * contents.
    */
-  watch(path: string, told: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
+  watch(path: string, onChange: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
   /**
    * Broadcasts a value to every node, if the run uses a broadcast protocol. Resolves to the broadcast's id
    * once this tab's node has accepted it. Each delivery appears as a `delivery` trace event.
@@ -561,13 +561,13 @@ export interface QuorateApi {
    * Proposes a value, if the run uses a single-value consensus protocol. Resolves to the value that was
    * chosen.
    */
-  propose(value: Json): Promise<Choice>;
+  propose(value: Json): Promise<ChosenValue>;
   history(): readonly HistoryLine[];
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.
    */
-  safety(run?: string): Safety | null;
+  safety(run?: string): SafetyReport | null;
   /**
    * Returns the trace events that this tab holds, optionally skipping the first `since`. If the cluster view
    * is not shown, the first call only subscribes to the other nodes' traces, so call it again.
@@ -585,14 +585,14 @@ export interface QuorateApi {
    */
   inputs(instance?: string): Promise<InputRecording>;
   readonly faults: FaultsApi;
-  readonly lies: LiesApi;
+  readonly byzantine: ByzantineApi;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
-  readonly questions: QuestionsApi;
+  readonly polls: PollsApi;
   /** Sets what students are allowed to do. Host and co-hosts only. */
-  permit(students: Students): Promise<void>;
+  setStudentPermissions(studentPermissions: StudentPermissions): Promise<void>;
   /** Sets the preset values that anyone can submit with one click. Host and co-hosts only. */
-  setWords(words: Words): Promise<void>;
+  setPresets(presets: PresetValues): Promise<void>;
   /** Redacts a word wherever it appears, on every screen. Host and co-hosts only. */
   hideWord(word: string): Promise<void>;
   /** Stops redacting a word. */
@@ -610,7 +610,7 @@ export interface QuorateApi {
   /**
    * Removes all faults from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
    */
-  calm(run?: string): Promise<void>;
+  clearFaults(run?: string): Promise<void>;
   /**
    * Sets the speed of cluster time: 1 is real time, and 1/40 is forty times slower. A value above 1 is
    * inverted.
@@ -623,9 +623,9 @@ export interface QuorateApi {
    * Disconnects every tab from the signaling server, which continues to serve the page. Requires
    * `canControl`.
    */
-  stopIntroductions(): Promise<void>;
+  stopSignaling(): Promise<void>;
   /** Reconnects every tab to the signaling server. Requires `canControl`. */
-  resumeIntroductions(): Promise<void>;
+  resumeSignaling(): Promise<void>;
   /**
    * Advances a paused run by delivering one message, firing one timer, or running until a milestone such as a
    * vote or commit. The first two resolve once the step has happened; the last resolves once the run has

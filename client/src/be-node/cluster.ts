@@ -1,57 +1,57 @@
 import { assert, type Effect, type NodeId, type Protocol } from '@quorate/shared/core';
-import type { Action } from '@quorate/shared/scenario';
-import { VirtualStage } from '@quorate/shared/sim';
+import type { DriverAction } from '@quorate/shared/scenario';
+import { VirtualDriver } from '@quorate/shared/sim';
 import type { Json } from '@quorate/shared/store';
 
 /** The id of the node whose role the learner plays in the quiz. */
-export const you: NodeId = 'n1';
+export const learnerNodeId: NodeId = 'n1';
 const nodes = 5;
 /** Time allowed for the nodes to open their disks and links. */
 const openWithinMs = 100;
-const settleMsMax = 1_000;
+const maxSettleMs = 1_000;
 
 /**
  * A message delivered to the learner's node, the node's state just before it, and the protocol's real answer.
  */
-export type Arrival<Message, Seen> = {
+export type CapturedMessage<Message, Snapshot> = {
   readonly from: NodeId;
   readonly message: Message;
-  readonly seen: Seen;
+  readonly stateBefore: Snapshot;
   readonly answer: 'yes' | 'no';
 };
 
-type Delivered<Message, Seen> = Omit<Arrival<Message, Seen>, 'answer'> & {
+type Delivered<Message, Snapshot> = Omit<CapturedMessage<Message, Snapshot>, 'answer'> & {
   readonly effects: readonly Effect<Message>[];
 };
 
 /** A cluster of five production nodes in virtual time, which quiz scenarios drive step by step. */
-export class Cluster<
+export class QuizCluster<
   State extends { readonly self: NodeId },
   Message extends { readonly type: string },
-  Seen,
+  Snapshot,
 > {
-  protected readonly stage: VirtualStage;
+  protected readonly driver: VirtualDriver;
   readonly #protocol: Protocol<State, unknown, Message, unknown>;
   #nodes: readonly NodeId[] = [];
   /** The deliveries captured so far, or null while not capturing. */
-  #delivered: Delivered<Message, Seen>[] | null = null;
+  #delivered: Delivered<Message, Snapshot>[] | null = null;
 
   /** `snapshot` extracts the part of the learner's node's state that is captured with each message. */
-  constructor(protocol: Protocol<State, unknown, Message, unknown>, look: (state: State) => Seen) {
+  constructor(protocol: Protocol<State, unknown, Message, unknown>, snapshot: (state: State) => Snapshot) {
     const { server } = protocol.instances;
     const step: typeof server.process.step = (state, event) => {
       const delivered = this.#delivered;
-      if (delivered === null || state.self !== you || event.type !== 'deliver')
+      if (delivered === null || state.self !== learnerNodeId || event.type !== 'deliver')
         return server.process.step(state, event);
       const { from, message } = event;
-      const seen = look(state);
+      const stateBefore = snapshot(state);
       const effects = server.process.step(state, event);
-      delivered.push({ from, message, seen, effects });
+      delivered.push({ from, message, stateBefore, effects });
       return effects;
     };
     const watched = { ...server, process: { ...server.process, step } };
     this.#protocol = protocol;
-    this.stage = new VirtualStage(() => ({
+    this.driver = new VirtualDriver(() => ({
       ...protocol,
       instances: { ...protocol.instances, server: watched },
     }));
@@ -63,49 +63,49 @@ export class Cluster<
 
   /** All nodes except the learner's. */
   get others(): readonly NodeId[] {
-    return this.#nodes.filter((node) => node !== you);
+    return this.#nodes.filter((node) => node !== learnerNodeId);
   }
 
   async open(seed: number, options: Json): Promise<void> {
-    this.#nodes = await this.stage.open({ nodes, protocol: this.#protocol.name, seed, options });
-    await this.pass(openWithinMs);
+    this.#nodes = await this.driver.open({ nodes, protocol: this.#protocol.name, seed, options });
+    await this.advance(openWithinMs);
   }
 
   /** Cuts exactly the given directed links, and heals all others. */
   async cut(...links: readonly (readonly [from: NodeId, to: NodeId])[]): Promise<void> {
-    await this.stage.act({ type: 'setCuts', cuts: links.map(([from, to]) => ({ from, to })) });
+    await this.driver.act({ type: 'setCuts', cuts: links.map(([from, to]) => ({ from, to })) });
   }
 
   /** Holds back messages of one kind, or delivers or duplicates the first held message of that kind. */
-  async post(
+  async control(
     type: 'hold' | 'deliver' | 'copy',
     kind: string,
     from: NodeId,
     ...to: readonly NodeId[]
   ): Promise<void> {
     const filter = { kinds: [kind], from: [from], to };
-    const action: Action = type === 'hold' ? { type, filter } : { type, filter, first: true };
-    await this.stage.act(action);
+    const action: DriverAction = type === 'hold' ? { type, filter } : { type, filter, first: true };
+    await this.driver.act(action);
   }
 
   /** Runs until no messages are in flight. */
   async settle(): Promise<void> {
-    const isQuiet = await this.stage.settle(this.stage.nowMs + settleMsMax);
-    assert(isQuiet && this.stage.fall === null, 'a quiz scenario must settle without violating an invariant');
+    const isQuiet = await this.driver.settle(this.driver.nowMs + maxSettleMs);
+    assert(isQuiet && this.driver.violation === null, 'a quiz scenario must settle without violating an invariant');
   }
 
-  protected async pass(ms: number): Promise<void> {
-    await this.stage.run(this.stage.nowMs + ms, () => false);
+  protected async advance(ms: number): Promise<void> {
+    await this.driver.run(this.driver.nowMs + ms, () => false);
   }
 
   /**
    * Runs an action until the cluster settles, and returns every message delivered to the learner's node with
    * the resulting effects.
    */
-  protected async watch(deed: () => Promise<void> | void): Promise<readonly Delivered<Message, Seen>[]> {
-    const delivered: Delivered<Message, Seen>[] = [];
+  protected async recordDeliveries(action: () => Promise<void> | void): Promise<readonly Delivered<Message, Snapshot>[]> {
+    const delivered: Delivered<Message, Snapshot>[] = [];
     this.#delivered = delivered;
-    await deed();
+    await action();
     await this.settle();
     this.#delivered = null;
     return delivered;
@@ -115,12 +115,12 @@ export class Cluster<
    * Runs an action and returns the first message of this type that `from` delivers to the learner's node,
    * with the node's answer.
    */
-  async heard(
+  async capture(
     type: Message['type'],
     from: NodeId,
-    deed: () => Promise<void> | void,
-  ): Promise<Arrival<Message, Seen>> {
-    const delivered = await this.watch(deed);
+    action: () => Promise<void> | void,
+  ): Promise<CapturedMessage<Message, Snapshot>> {
+    const delivered = await this.recordDeliveries(action);
     const found = delivered.find((each) => each.from === from && each.message.type === type);
     assert(found !== undefined, `the scenario must deliver a ${type} message to the learner's node`);
     const { effects, ...arrival } = found;

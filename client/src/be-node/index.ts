@@ -1,21 +1,21 @@
-import { type PaxosStop, playPaxos, type WordStop } from './paxos/stops.js';
-import { playRaft, type RaftStop } from './raft/stops.js';
+import { type PaxosAcceptorQuestion, generatePaxosQuiz, type PaxosProposerQuestion } from './paxos/stops.js';
+import { generateRaftQuiz, type RaftQuestion } from './raft/stops.js';
 
-export type { PaxosStop, RaftStop, WordStop };
+export type { PaxosAcceptorQuestion, RaftQuestion, PaxosProposerQuestion };
 
 /** One quiz question: a message that the learner's node must respond to, and the protocol's real response. */
-export type Stop = RaftStop | PaxosStop | WordStop;
-export type NodeProtocol = Stop['protocol'];
+export type QuizQuestion = RaftQuestion | PaxosAcceptorQuestion | PaxosProposerQuestion;
+export type QuizProtocol = QuizQuestion['protocol'];
 
-const playedBy: { readonly [protocol in NodeProtocol]: (seed: number) => Promise<readonly Stop[]> } = {
-  raft: playRaft,
-  paxos: playPaxos,
+const generators: { readonly [protocol in QuizProtocol]: (seed: number) => Promise<readonly QuizQuestion[]> } = {
+  raft: generateRaftQuiz,
+  paxos: generatePaxosQuiz,
 };
 
 /**
  * Runs the protocol in a simulation and returns up to eight quiz questions from it. The same seed gives the
  * same questions.
  */
-export function playStops(protocol: NodeProtocol, seed: number): Promise<readonly Stop[]> {
-  return playedBy[protocol](seed);
+export function generateQuiz(protocol: QuizProtocol, seed: number): Promise<readonly QuizQuestion[]> {
+  return generators[protocol](seed);
 }

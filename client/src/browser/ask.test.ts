@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { ask } from './ask.js';
+import { retryOnce } from './ask.js';
 
 test('waits for a slow response without repeating the request', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const request = vi.fn(() => new Promise((resolve) => setTimeout(resolve, 600_000, 'late')));
-  const outcome = ask(request).catch((error: unknown) => error);
+  const outcome = retryOnce(request).catch((error: unknown) => error);
   await vi.runAllTimersAsync();
   expect(await outcome).toBe('late');
   expect(request).toHaveBeenCalledOnce();
@@ -13,8 +13,8 @@ test('waits for a slow response without repeating the request', async () => {
 
 test('retries a failed request once', async () => {
   const request = vi.fn<() => Promise<string>>().mockRejectedValueOnce(new Error('aborted'));
-  expect(await ask(request.mockResolvedValueOnce('ok'))).toBe('ok');
-  await expect(ask(request.mockRejectedValue(new Error('blocked')))).rejects.toMatchObject({
+  expect(await retryOnce(request.mockResolvedValueOnce('ok'))).toBe('ok');
+  await expect(retryOnce(request.mockRejectedValue(new Error('blocked')))).rejects.toMatchObject({
     code: 'browser-refused',
   });
   expect(request).toHaveBeenCalledTimes(4);

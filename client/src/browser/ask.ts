@@ -14,16 +14,16 @@ export class BrowserError extends Error {
   }
 }
 
-const silentMs = 10_000;
+const defaultTimeoutMs = 10_000;
 
 /**
  * Rejects with `browser-silent` unless the promise settles in time. Use it only where there is a fallback: on a busy device any request
  * can take this long and still succeed.
  */
-export function inTime<Answer>(answer: Promise<Answer>, withinMs = silentMs): Promise<Answer> {
+export function withTimeout<Result>(promise: Promise<Result>, timeoutMs = defaultTimeoutMs): Promise<Result> {
   return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(new BrowserError('browser-silent')), withinMs);
-    answer.then(resolve, reject).finally(() => clearTimeout(timer));
+    const timer = setTimeout(() => reject(new BrowserError('browser-silent')), timeoutMs);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
 
@@ -31,10 +31,10 @@ export function inTime<Answer>(answer: Promise<Answer>, withinMs = silentMs): Pr
  * Makes an idempotent request and retries it once if it fails, as requests do on a phone that wakes up. There is no timeout. Calls
  * `onFailure` after each failed attempt, and throws `BrowserError` after the second.
  */
-export async function ask<Answer>(
-  request: () => Promise<Answer>,
+export async function retryOnce<Result>(
+  request: () => Promise<Result>,
   onFailure: () => void = () => undefined,
-): Promise<Answer> {
+): Promise<Result> {
   try {
     return await request();
   } catch (cause) {

@@ -1,5 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import { ask } from './ask.js';
+import { retryOnce } from './ask.js';
 
 /** An IndexedDB database that is opened on first use. */
 export class Database<Schema extends DBSchema> {
@@ -12,8 +12,8 @@ export class Database<Schema extends DBSchema> {
       openDB<Schema>(name, 1, {
         upgrade: create,
         // The browser's storage is being cleared. Close the connection so as not to block that.
-        blocking: () => this.#forget(),
-        terminated: () => this.#forget(),
+        blocking: () => this.#closeConnection(),
+        terminated: () => this.#closeConnection(),
       });
   }
 
@@ -21,17 +21,17 @@ export class Database<Schema extends DBSchema> {
    * Runs `work` and, if it fails, retries it once on a new connection, because the browser may have closed
    * the connection or aborted the transaction. `work` must therefore be idempotent. Throws `BrowserError`.
    */
-  use<Answer>(work: (database: IDBPDatabase<Schema>) => Promise<Answer>): Promise<Answer> {
-    return ask(
+  use<Result>(work: (database: IDBPDatabase<Schema>) => Promise<Result>): Promise<Result> {
+    return retryOnce(
       async () => {
         this.#opened ??= this.#open();
         return work(await this.#opened);
       },
-      () => this.#forget(),
+      () => this.#closeConnection(),
     );
   }
 
-  #forget(): void {
+  #closeConnection(): void {
     const opened = this.#opened;
     this.#opened = null;
     opened?.then(

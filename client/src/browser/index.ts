@@ -1,2 +1,2 @@
-export { ask, BrowserError, inTime } from './ask.js';
+export { retryOnce, BrowserError, withTimeout } from './ask.js';
 export { Database } from './database.js';

@@ -1,11 +1,11 @@
-import { inTime } from '../browser/index.js';
+import { withTimeout } from '../browser/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 
 /** The timeout is long because the worker's script loads over the network under test. */
-const withinMs = 30_000;
+const timeoutMs = 30_000;
 
 /** Checks whether a worker can write to node storage and read the data back in this browser. */
-export async function tryDisk(): Promise<'ok' | 'failed'> {
+export async function probeDisk(): Promise<'ok' | 'failed'> {
   let worker: Worker | undefined;
   const answer = new Promise<void>((resolve, reject) => {
     worker = new Worker(new URL('../node/disk/trial-worker.ts', import.meta.url), { type: 'module' });
@@ -13,7 +13,7 @@ export async function tryDisk(): Promise<'ok' | 'failed'> {
     worker.onerror = reject;
   });
   try {
-    await inTime(answer, withinMs);
+    await withTimeout(answer, timeoutMs);
     return 'ok';
   } catch (cause) {
     // After a server upgrade the worker's script no longer exists, which is not a disk failure.

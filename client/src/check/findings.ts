@@ -4,13 +4,13 @@ import * as v from 'valibot';
  * Upper bound on a reported clock offset: one century, which is beyond any real offset and can still be
  * formatted.
  */
-const clockAheadMaxMs = 100 * 365 * 86_400_000;
+const maxClockOffsetMs = 100 * 365 * 86_400_000;
 
 /**
  * The results of the network check on one phone. `untried` means that the peer could not take part, so the
  * probe says nothing about the network.
  */
-export const FindingsSchema = v.object({
+export const CheckResultsSchema = v.object({
   /** The transport used to reach the signaling server. */
   server: v.picklist(['websocket', 'polling']),
   /** Whether a data channel to the host works without TURN. */
@@ -26,18 +26,18 @@ export const FindingsSchema = v.object({
   relay: v.picklist(['ok', 'failed', 'off']),
   disk: v.picklist(['ok', 'failed']),
   /** Lower bound on how far this clock is ahead of the host's. It is negative if the clock is behind. */
-  clockAheadMs: v.pipe(v.number(), v.minValue(-clockAheadMaxMs), v.maxValue(clockAheadMaxMs)),
+  clockAheadMs: v.pipe(v.number(), v.minValue(-maxClockOffsetMs), v.maxValue(maxClockOffsetMs)),
   /** Whether the Screen Wake Lock API can keep the screen on. */
   screen: v.picklist(['ok', 'refused', 'missing', 'needs-https']),
 });
 
-export type Findings = v.InferOutput<typeof FindingsSchema>;
+export type CheckResults = v.InferOutput<typeof CheckResultsSchema>;
 
 /** The results so far. A missing field means that its probe is still running. */
-export type SoFar = { readonly [Key in keyof Findings]?: Findings[Key] | undefined };
+export type PartialCheckResults = { readonly [Key in keyof CheckResults]?: CheckResults[Key] | undefined };
 
-export function isComplete(found: SoFar): found is Findings {
-  return v.is(FindingsSchema, found);
+export function isComplete(found: PartialCheckResults): found is CheckResults {
+  return v.is(CheckResultsSchema, found);
 }
 
 /**
@@ -53,5 +53,5 @@ export type ClockSample = { readonly askedMs: number; readonly hostMs: number; r
 export function estimateClockOffsetMs(samples: readonly ClockSample[]): number {
   const ahead = Math.max(0, ...samples.map(({ askedMs, hostMs }) => askedMs - hostMs));
   const behind = Math.min(0, ...samples.map(({ answeredMs, hostMs }) => answeredMs - hostMs));
-  return Math.max(-clockAheadMaxMs, Math.min(clockAheadMaxMs, ahead + behind));
+  return Math.max(-maxClockOffsetMs, Math.min(maxClockOffsetMs, ahead + behind));
 }

@@ -1,20 +1,20 @@
-export type { Findings, SoFar } from './findings.js';
-export { HostCheck, type Opened } from './host-check.js';
-export { isCheck } from './members.js';
-export { PhoneCheck } from './phone-check.js';
-export type { Phone } from './phone-list.js';
-export { isLoopback, type Places, placesOf } from './places.js';
-export { type Rule, rulesOf } from './rules.js';
-export type { Trouble } from './trouble.js';
+export type { CheckResults, PartialCheckResults } from './findings.js';
+export { HostNetworkCheck, type OpenCheckSession } from './host-check.js';
+export { isNetworkCheckRoom } from './members.js';
+export { PhoneNetworkCheck } from './phone-check.js';
+export type { PhoneStatus } from './phone-list.js';
+export { isLoopback, type CheckAddresses, resolveCheckAddresses } from './places.js';
+export { type FirewallRule, requiredFirewallRules } from './rules.js';
+export type { NetworkCheckError } from './trouble.js';
 export {
-  type Advice,
-  type Check,
-  checks,
-  isFault,
-  type Mark,
-  markOf,
-  type Summary,
-  summaryOf,
-  type Verdict,
-  verdictOf,
+  type NetworkAdvice,
+  type CheckName,
+  checkNames,
+  isBlockingFailure,
+  type CheckStatus,
+  checkStatus,
+  type CheckSummary,
+  summariseChecks,
+  type PhoneVerdict,
+  phoneVerdict,
 } from './verdict.js';

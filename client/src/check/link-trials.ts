@@ -5,30 +5,30 @@ import {
   parseConnectionSignal,
   simplePeerConnections,
 } from '../mesh/index.js';
-import type { Message, Messages } from './messages.js';
-import { isSame, trialBytes } from './trial-bytes.js';
+import type { CheckMessage, CheckChannel } from './messages.js';
+import { isEchoOf, createProbePayload } from './trial-bytes.js';
 
-type Way = 'direct' | 'turn';
+type LinkPath = 'direct' | 'turn';
 /**
  * The result of a link probe. `untried` means that the peer never answered, so the network is not at fault.
  */
-export type Outcome = 'ok' | 'failed' | 'untried';
+export type ProbeOutcome = 'ok' | 'failed' | 'untried';
 
 /** Timeout of one probe. A working link opens within a second or two, even through TURN over TCP. */
-const trialMs = 12_000;
+const probeTimeoutMs = 12_000;
 /**
  * Maximum number of incoming probe connections at once. Browsers allow only a few hundred peer connections.
  */
-const answeringMax = 128;
+const maxIncomingProbes = 128;
 
 export const hasWebRtc = (): boolean => typeof RTCPeerConnection !== 'undefined';
 
 /** Filters the ICE servers for a path: only TURN servers for `turn`, and all others for `direct`. */
-export function serversFor(way: Way, iceServers: readonly IceServer[]): IceServer[] {
+export function iceServersForPath(path: LinkPath, iceServers: readonly IceServer[]): IceServer[] {
   return iceServers
     .map((server) => ({
       ...server,
-      urls: [server.urls].flat().filter((url) => url.startsWith('turn') === (way === 'turn')),
+      urls: [server.urls].flat().filter((url) => url.startsWith('turn') === (path === 'turn')),
     }))
     .filter(({ urls }) => urls.length > 0);
 }
@@ -37,13 +37,13 @@ export function serversFor(way: Way, iceServers: readonly IceServer[]): IceServe
  * Probes data channels to other pages, using the same connection code as a real room, and answers their
  * probes.
  */
-export class LinkTrials {
+export class LinkProber {
   /** Incoming probe connections, keyed by caller and path. */
   readonly #answering = new Map<string, { readonly number: number; readonly connection: Connection }>();
-  #trials = 0;
+  #probeCount = 0;
 
   constructor(
-    private readonly messages: Messages,
+    private readonly messages: CheckChannel,
     private readonly iceServers: () => readonly IceServer[],
   ) {
     messages.on((from, number, message) => {
@@ -55,17 +55,17 @@ export class LinkTrials {
    * Probes one path to a member. A failed probe is retried once, because a busy page can cause a single
    * failure.
    */
-  async try(to: string, way: Way): Promise<Outcome> {
-    const first = await this.#tryOnce(to, way);
+  async probe(to: string, path: LinkPath): Promise<ProbeOutcome> {
+    const first = await this.#probeOnce(to, path);
     if (first === 'ok') return first;
-    const second = await this.#tryOnce(to, way);
+    const second = await this.#probeOnce(to, path);
     return second === 'untried' ? first : second;
   }
 
   /** Opens a connection, sends a payload and waits for its echo. */
-  #tryOnce(to: string, way: Way): Promise<Outcome> {
-    const number = ++this.#trials;
-    const sent = trialBytes();
+  #probeOnce(to: string, path: LinkPath): Promise<ProbeOutcome> {
+    const number = ++this.#probeCount;
+    const sent = createProbePayload();
     let isAnswered = false;
     return new Promise((resolve) => {
       const end = (isOk: boolean): void => {
@@ -74,11 +74,11 @@ export class LinkTrials {
         connection.destroy();
         resolve(isOk ? 'ok' : isAnswered ? 'failed' : 'untried');
       };
-      const timer = setTimeout(() => end(false), trialMs);
-      const connection = this.#connect(to, way, true, {
-        onSignal: (signal) => this.messages.send(to, number, { kind: 'calling', way, signal }),
+      const timer = setTimeout(() => end(false), probeTimeoutMs);
+      const connection = this.#connect(to, path, true, {
+        onSignal: (signal) => this.messages.send(to, number, { kind: 'calling', pathSchema: path, signal }),
         onReady: () => connection.send('main', sent),
-        onMessage: (_channel, back) => end(isSame(sent, back)),
+        onMessage: (_channel, back) => end(isEchoOf(sent, back)),
         onEnd: () => end(false),
       });
       const stopListening = this.messages.on((from, of, message) => {
@@ -90,25 +90,25 @@ export class LinkTrials {
     });
   }
 
-  #answer(from: string, number: number, message: Extract<Message, { kind: 'calling' }>): void {
+  #answer(from: string, number: number, message: Extract<CheckMessage, { kind: 'calling' }>): void {
     const signal = parseConnectionSignal(message.signal);
     if (signal === null) return;
-    const key = `${from} ${message.way}`;
-    if (signal.type === 'offer') this.#accept(key, from, number, message.way);
+    const key = `${from} ${message.pathSchema}`;
+    if (signal.type === 'offer') this.#accept(key, from, number, message.pathSchema);
     const held = this.#answering.get(key);
     if (held?.number === number) held.connection.signal(signal);
   }
 
-  #accept(key: string, from: string, number: number, way: Way): void {
+  #accept(key: string, from: string, number: number, path: LinkPath): void {
     this.#answering.get(key)?.connection.destroy();
     this.#answering.delete(key);
-    if (this.#answering.size >= answeringMax) return;
+    if (this.#answering.size >= maxIncomingProbes) return;
     let isEchoed = false;
     const end = (): void => {
       connection.destroy();
       if (this.#answering.get(key)?.connection === connection) this.#answering.delete(key);
     };
-    const connection = this.#connect(from, way, false, {
+    const connection = this.#connect(from, path, false, {
       onSignal: (signal) => this.messages.send(from, number, { kind: 'called', signal }),
       onReady: () => undefined,
       onMessage: (channel, bytes) => {
@@ -119,17 +119,17 @@ export class LinkTrials {
       onEnd: end,
     });
     this.#answering.set(key, { number, connection });
-    setTimeout(end, trialMs);
+    setTimeout(end, probeTimeoutMs);
   }
 
   #connect(
     peer: string,
-    way: Way,
+    path: LinkPath,
     initiator: boolean,
     events: Omit<ConnectionEvents, 'onWritable' | 'onIce'>,
   ): Connection {
-    const servers = () => serversFor(way, this.iceServers());
-    return simplePeerConnections(servers, way === 'turn' ? 'relay' : 'all')(
+    const servers = () => iceServersForPath(path, this.iceServers());
+    return simplePeerConnections(servers, path === 'turn' ? 'relay' : 'all')(
       { peer, initiator, lowWaterBytes: { main: 0, bulk: 0 } },
       { ...events, onWritable: () => undefined, onIce: () => undefined },
     );

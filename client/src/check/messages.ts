@@ -1,9 +1,9 @@
 import { type Json, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { Listeners, PeerBudgets, type Signaling } from '../mesh/index.js';
-import { FindingsSchema } from './findings.js';
+import { Listeners, PeerRateLimiter, type SignalingClient } from '../mesh/index.js';
+import { CheckResultsSchema } from './findings.js';
 
-const way = v.picklist(['direct', 'turn']);
+const pathSchema = v.picklist(['direct', 'turn']);
 
 /**
  * The messages of a network check, which are sent as signals. The signal's generation field identifies the
@@ -17,7 +17,7 @@ const MessageSchema = v.variant('kind', [
     kind: v.literal('report'),
     device: NodeIdSchema,
     browser: v.pipe(v.string(), v.regex(/^(Chrome|Edge|Firefox|Safari|other)\/(phone|tablet|laptop)$/)),
-    found: v.partial(FindingsSchema),
+    found: v.partial(CheckResultsSchema),
   }),
   /**
    * The host's reply: its current time, the phone's number in the list (null if the list is full), and
@@ -32,36 +32,36 @@ const MessageSchema = v.variant('kind', [
   /**
    * An SDP description or ICE candidate from the probe's initiator (`calling`) or from its peer (`called`).
    */
-  v.object({ kind: v.literal('calling'), way, signal: v.unknown() }),
+  v.object({ kind: v.literal('calling'), pathSchema, signal: v.unknown() }),
   v.object({ kind: v.literal('called'), signal: v.unknown() }),
 ]);
 
-export type Message = v.InferOutput<typeof MessageSchema>;
-export type Report = Extract<Message, { kind: 'report' }>;
-export type Noted = Extract<Message, { kind: 'noted' }>;
+export type CheckMessage = v.InferOutput<typeof MessageSchema>;
+export type PhoneReport = Extract<CheckMessage, { kind: 'report' }>;
+export type ReportAck = Extract<CheckMessage, { kind: 'noted' }>;
 
 /** Per-sender rate limit. A check needs about 20 messages, plus one for each ICE candidate. */
-const budget = { messagesMax: 200, messagesPerSecond: 10 };
+const budget = { maxMessages: 200, messagesPerSecond: 10 };
 
 /**
  * Sends and receives network check messages over signaling. It drops malformed messages and those over the
  * sender's rate limit.
  */
-export class Messages {
-  readonly #listeners = new Listeners<[from: string, number: number, message: Message]>();
+export class CheckChannel {
+  readonly #listeners = new Listeners<[from: string, number: number, message: CheckMessage]>();
   readonly on = this.#listeners.add;
 
-  constructor(private readonly signaling: Pick<Signaling, 'onSignal' | 'signal'>) {
-    const budgets = new PeerBudgets(budget);
+  constructor(private readonly signaling: Pick<SignalingClient, 'onSignal' | 'signal'>) {
+    const budgets = new PeerRateLimiter(budget);
     signaling.onSignal((from, number, data) => {
-      if (!budgets.spend(from, performance.now())) return;
+      if (!budgets.tryConsume(from, performance.now())) return;
       const parsed = v.safeParse(MessageSchema, data, { abortEarly: true });
       if (parsed.success) this.#listeners.emit(from, number, parsed.output);
     });
   }
 
   /** Sends a message. A failure is only logged, because every caller that expects a reply has a timeout. */
-  send(to: string, number: number, message: Message): void {
+  send(to: string, number: number, message: CheckMessage): void {
     // The JSON round trip removes results that are still undefined.
     const data: Json = JSON.parse(JSON.stringify(message));
     this.signaling.signal(to, number, data).catch((cause: unknown) => console.warn('Not sent:', cause));

@@ -1,15 +1,15 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { inTime } from '../browser/index.js';
-import type { Signaling } from '../mesh/index.js';
-import { tryDisk } from './disk-trial.js';
-import { type ClockSample, estimateClockOffsetMs, type SoFar } from './findings.js';
-import { hasWebRtc, LinkTrials, serversFor } from './link-trials.js';
-import { memberNames } from './members.js';
-import { Messages, type Noted } from './messages.js';
-import { relayTrial } from './relay-trial.js';
-import { type Trouble, troubleOf } from './trouble.js';
+import { withTimeout } from '../browser/index.js';
+import type { SignalingClient } from '../mesh/index.js';
+import { probeDisk } from './disk-trial.js';
+import { type ClockSample, estimateClockOffsetMs, type PartialCheckResults } from './findings.js';
+import { hasWebRtc, LinkProber, iceServersForPath } from './link-trials.js';
+import { checkMemberNames } from './members.js';
+import { CheckChannel, type ReportAck } from './messages.js';
+import { createRelayProbe } from './relay-trial.js';
+import { type NetworkCheckError, toNetworkCheckError } from './trouble.js';
 
-export type ThisPhone = {
+export type LocalPhoneInfo = {
   readonly nodeId: string;
   /** An id that stays the same across page loads in this browser. */
   readonly device: string;
@@ -18,7 +18,7 @@ export type ThisPhone = {
    * The wake lock result. It can change at any time, because Safari grants the lock only after the first
    * touch.
    */
-  readonly screen: ReadonlySignal<SoFar['screen']>;
+  readonly screen: ReadonlySignal<PartialCheckResults['screen']>;
 };
 
 const clockSamples = 3;
@@ -28,14 +28,14 @@ const clockSamples = 3;
  * side reconnects, since the server's options may have changed. Results are sent to the host through
  * signaling, so they arrive even if WebRTC fails.
  */
-export class PhoneCheck {
-  readonly found = signal<SoFar>({});
+export class PhoneNetworkCheck {
+  readonly found = signal<PartialCheckResults>({});
   /** This phone's number in the host's list. */
   readonly number = signal<number | null>(null);
-  readonly trouble = signal<Trouble | null>(null);
-  readonly #messages: Messages;
-  readonly #links: LinkTrials;
-  readonly #tryRelay: ReturnType<typeof relayTrial>;
+  readonly error = signal<NetworkCheckError | null>(null);
+  readonly #messages: CheckChannel;
+  readonly #links: LinkProber;
+  readonly #probeRelay: ReturnType<typeof createRelayProbe>;
   /**
    * The current round of probes. A round is abandoned if the server or the host is lost, because its probes
    * would fail for that reason alone.
@@ -45,19 +45,19 @@ export class PhoneCheck {
 
   /** `serverFound` resolves once `signaling` has been given the server's URL. */
   constructor(
-    private readonly signaling: Signaling,
+    private readonly signaling: SignalingClient,
     code: string,
-    private readonly phone: ThisPhone,
+    private readonly phone: LocalPhoneInfo,
     serverFound: Promise<unknown>,
   ) {
-    this.#messages = new Messages(signaling);
-    this.#links = new LinkTrials(this.#messages, () => signaling.iceServers);
-    this.#tryRelay = relayTrial(signaling.packets(phone.nodeId));
-    phone.screen.subscribe((screen) => this.#note(this.#round, { screen }));
+    this.#messages = new CheckChannel(signaling);
+    this.#links = new LinkProber(this.#messages, () => signaling.iceServers);
+    this.#probeRelay = createRelayProbe(signaling.packets(phone.nodeId));
+    phone.screen.subscribe((screen) => this.#record(this.#round, { screen }));
     serverFound
       .then(() => this.#join(code))
       .catch((cause: unknown) => {
-        this.trouble.value = troubleOf(cause);
+        this.error.value = toNetworkCheckError(cause);
       });
   }
 
@@ -65,79 +65,79 @@ export class PhoneCheck {
     const { signaling } = this;
     const { members } = await signaling.join({
       code,
-      name: memberNames.phone,
+      name: checkMemberNames.phone,
       nodeId: this.phone.nodeId,
       watch: true,
     });
-    const host = members.find(({ name }) => name === memberNames.host)?.nodeId;
+    const host = members.find(({ name }) => name === checkMemberNames.host)?.nodeId;
     if (host === undefined) {
       // The code may belong to a normal room, where this page would appear as a tab that never connects.
-      this.trouble.value = 'no-check';
+      this.error.value = 'no-check';
       return signaling.leave();
     }
     const follow = (): void => {
-      if (signaling.state !== 'online') this.#giveUp('no-server');
-      else if (!signaling.members.some(({ nodeId }) => nodeId === host)) this.#giveUp('no-host');
-      else if (this.#round === null) void this.#tryAll(host);
+      if (signaling.state !== 'online') this.#abortRound('no-server');
+      else if (!signaling.members.some(({ nodeId }) => nodeId === host)) this.#abortRound('no-host');
+      else if (this.#round === null) void this.#runProbes(host);
     };
     signaling.onState(follow);
     signaling.onMembers(follow);
     follow();
   }
 
-  #giveUp(trouble: Trouble): void {
+  #abortRound(error: NetworkCheckError): void {
     this.#round = null;
-    this.trouble.value = trouble;
+    this.error.value = error;
   }
 
-  async #tryAll(host: string): Promise<void> {
+  async #runProbes(host: string): Promise<void> {
     const round = { host };
     this.#round = round;
-    this.trouble.value = null;
+    this.error.value = null;
     this.found.value = { server: this.signaling.transport, screen: this.phone.screen.value };
-    const note = (found: SoFar): void => this.#note(round, found);
+    const record = (found: PartialCheckResults): void => this.#record(round, found);
     try {
-      note({ clockAheadMs: await this.#tryClock(host) });
+      record({ clockAheadMs: await this.#probeClock(host) });
       await Promise.all([
-        this.#tryDirect(host, note),
-        this.#tryTurn(host).then((turn) => note({ turn })),
+        this.#probeDirect(host, record),
+        this.#probeTurn(host).then((turn) => record({ turn })),
         this.signaling.hasRelay
-          ? this.#tryRelay(host).then((relay) => note({ relay }))
-          : note({ relay: 'off' }),
-        tryDisk().then((disk) => note({ disk })),
+          ? this.#probeRelay(host).then((relay) => record({ relay }))
+          : record({ relay: 'off' }),
+        probeDisk().then((disk) => record({ disk })),
       ]);
     } catch (cause) {
       console.warn('The host did not respond:', cause);
-      if (this.#round === round) this.#giveUp('no-host');
+      if (this.#round === round) this.#abortRound('no-host');
     }
   }
 
-  async #tryClock(host: string): Promise<number> {
+  async #probeClock(host: string): Promise<number> {
     const samples: ClockSample[] = [];
     while (samples.length < clockSamples) {
       const askedMs = Date.now();
-      const { nowMs: hostMs, number } = await this.#ask(host);
+      const { nowMs: hostMs, number } = await this.#request(host);
       samples.push({ askedMs, hostMs, answeredMs: Date.now() });
       this.number.value = number;
     }
     return estimateClockOffsetMs(samples);
   }
 
-  async #tryDirect(host: string, note: (found: SoFar) => void): Promise<void> {
-    if (!hasWebRtc()) return note({ direct: 'no-webrtc', neighbour: 'untried' });
-    const direct = await this.#links.try(host, 'direct');
-    if (direct === 'failed') return note({ direct, neighbour: 'untried' });
-    note({ direct });
-    const { neighbour } = await this.#ask(host);
-    note({ neighbour: neighbour === null ? 'untried' : await this.#links.try(neighbour, 'direct') });
+  async #probeDirect(host: string, record: (found: PartialCheckResults) => void): Promise<void> {
+    if (!hasWebRtc()) return record({ direct: 'no-webrtc', neighbour: 'untried' });
+    const direct = await this.#links.probe(host, 'direct');
+    if (direct === 'failed') return record({ direct, neighbour: 'untried' });
+    record({ direct });
+    const { neighbour } = await this.#request(host);
+    record({ neighbour: neighbour === null ? 'untried' : await this.#links.probe(neighbour, 'direct') });
   }
 
-  async #tryTurn(host: string): Promise<SoFar['turn']> {
-    if (serversFor('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
-    return hasWebRtc() ? this.#links.try(host, 'turn') : 'no-webrtc';
+  async #probeTurn(host: string): Promise<PartialCheckResults['turn']> {
+    if (iceServersForPath('turn', this.signaling.iceServers).length === 0) return 'not-set-up';
+    return hasWebRtc() ? this.#links.probe(host, 'turn') : 'no-webrtc';
   }
 
-  #note(round: { readonly host: string } | null, found: SoFar): void {
+  #record(round: { readonly host: string } | null, found: PartialCheckResults): void {
     if (round === null || round !== this.#round) return;
     this.found.value = { ...this.found.peek(), ...found };
     this.#report(round.host);
@@ -151,14 +151,14 @@ export class PhoneCheck {
   }
 
   /** Sends a report and waits for the host's reply. Rejects on timeout. */
-  #ask(host: string): Promise<Noted> {
+  #request(host: string): Promise<ReportAck> {
     const asked = this.#report(host);
     let stopListening = (): void => undefined;
-    const answer = new Promise<Noted>((resolve) => {
+    const answer = new Promise<ReportAck>((resolve) => {
       stopListening = this.#messages.on((from, number, message) => {
         if (from === host && number === asked && message.kind === 'noted') resolve(message);
       });
     });
-    return inTime(answer).finally(stopListening);
+    return withTimeout(answer).finally(stopListening);
   }
 }

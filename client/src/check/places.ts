@@ -1,5 +1,5 @@
 /** The addresses that phones use to join a network check. */
-export type Places = {
+export type CheckAddresses = {
   /** URL of the check page, without a query string. */
   readonly page: URL;
   /** URL of the signaling server. */
@@ -21,7 +21,7 @@ export function isLoopback({ hostname }: URL): boolean {
  * Returns the page and server URLs to give to phones. If the server's URL is a loopback address, its first
  * LAN address is used instead.
  */
-export function placesOf(pageUrl: string, serverUrl: string, lanAddresses: readonly string[]): Places {
+export function resolveCheckAddresses(pageUrl: string, serverUrl: string, lanAddresses: readonly string[]): CheckAddresses {
   const page = new URL(pageUrl);
   const server = new URL(serverUrl);
   const [first, ...others] = isLoopback(server) ? lanAddresses : [];

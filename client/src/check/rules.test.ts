@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
-import { placesOf } from './places.js';
-import { type Rule, rulesOf } from './rules.js';
+import { resolveCheckAddresses } from './places.js';
+import { type FirewallRule, requiredFirewallRules } from './rules.js';
 
 const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
-const lines = (rules: readonly Rule[]) => rules.map(({ purpose, to, ports }) => `${purpose} ${to} ${ports}`);
+const lines = (rules: readonly FirewallRule[]) => rules.map(({ purpose, to, ports }) => `${purpose} ${to} ${ports}`);
 
 it('replaces localhost with the laptop’s LAN address and lists the required ports', () => {
-  const places = placesOf('http://localhost:3000/check/?host=1', 'http://localhost:3000', lan);
-  expect(places.page.href).toBe('http://192.168.1.20:3000/check/');
-  expect(places).toMatchObject({ others: ['10.8.0.2'], isLaptop: true });
-  expect(lines(rulesOf(places, [{ urls: 'stun:192.168.1.20:3000' }]))).toEqual([
+  const addresses = resolveCheckAddresses('http://localhost:3000/check/?host=1', 'http://localhost:3000', lan);
+  expect(addresses.page.href).toBe('http://192.168.1.20:3000/check/');
+  expect(addresses).toMatchObject({ others: ['10.8.0.2'], isLaptop: true });
+  expect(lines(requiredFirewallRules(addresses, [{ urls: 'stun:192.168.1.20:3000' }]))).toEqual([
     'server 192.168.1.20 TCP 3000',
     'direct null UDP 1024–65535',
     'stun 192.168.1.20 UDP 3000',
@@ -18,9 +18,9 @@ it('replaces localhost with the laptop’s LAN address and lists the required po
 });
 
 it('keeps a server’s hostname, and lists a separately hosted page and each TURN host once', () => {
-  const places = placesOf('https://school.example/quorate/check/', 'https://signal.example:8443', lan);
-  expect(places.page.href).toBe('https://school.example/quorate/check/');
-  expect(places).toMatchObject({ others: [], isLaptop: false });
+  const addresses = resolveCheckAddresses('https://school.example/quorate/check/', 'https://signal.example:8443', lan);
+  expect(addresses.page.href).toBe('https://school.example/quorate/check/');
+  expect(addresses).toMatchObject({ others: [], isLaptop: false });
   const iceServers = [
     {
       urls: [
@@ -31,7 +31,7 @@ it('keeps a server’s hostname, and lists a separately hosted page and each TUR
     },
     { urls: ['turn:turn.example:3478?transport=udp', 'turns:[2001:db8::1]'] },
   ];
-  expect(lines(rulesOf(places, iceServers))).toEqual([
+  expect(lines(requiredFirewallRules(addresses, iceServers))).toEqual([
     'server signal.example TCP 8443',
     'page school.example TCP 443',
     'direct null UDP 1024–65535',
@@ -43,6 +43,6 @@ it('keeps a server’s hostname, and lists a separately hosted page and each TUR
 
 it('keeps a proxy’s path prefix, except in a LAN address, which bypasses the proxy', () => {
   const [page, server] = ['http://localhost:8080/quorate/check/', 'http://localhost:8080/quorate/'];
-  expect(placesOf(page, server, []).page.href).toBe(page);
-  expect(placesOf(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
+  expect(resolveCheckAddresses(page, server, []).page.href).toBe(page);
+  expect(resolveCheckAddresses(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
 });

@@ -1,8 +1,8 @@
 import type { IceServer } from '@quorate/shared/wire';
-import type { Places } from './places.js';
+import type { CheckAddresses } from './places.js';
 
 /** Traffic from the students' devices that a firewall must allow. */
-export type Rule = {
+export type FirewallRule = {
   readonly purpose: 'server' | 'page' | 'stun' | 'direct' | 'mdns' | 'turn';
   /** The destination hostname or address, or null for other devices in the class. */
   readonly to: string | null;
@@ -13,13 +13,13 @@ export type Rule = {
 /** Matches STUN and TURN URLs (RFC 7064 and RFC 7065). */
 const iceUrl = /^(stun|turn)(s?):(\[[^\]]+\]|[^:?]+)(?::(\d+))?(?:\?transport=(udp|tcp))?$/;
 
-function webRule(purpose: Rule['purpose'], { hostname, port, protocol }: URL): Rule {
+function webRule(purpose: FirewallRule['purpose'], { hostname, port, protocol }: URL): FirewallRule {
   const isSecure = protocol === 'https:';
   return { purpose, to: hostname, ports: [`TCP ${port || (isSecure ? 443 : 80)}`] };
 }
 
 /** Returns one rule for each distinct host among the STUN or TURN servers. */
-function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): Rule[] {
+function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): FirewallRule[] {
   const ports = new Map<string, Set<string>>();
   for (const url of iceServers.flatMap(({ urls }) => urls)) {
     const [, scheme, secure, host = '', port = secure ? 5349 : 3478, transport = 'udp'] =
@@ -35,7 +35,7 @@ function iceRules(purpose: 'stun' | 'turn', iceServers: readonly IceServer[]): R
  * Lists the firewall rules for a class that uses these addresses and ICE servers, with the essential ones
  * first.
  */
-export function rulesOf({ page, server }: Places, iceServers: readonly IceServer[]): Rule[] {
+export function requiredFirewallRules({ page, server }: CheckAddresses, iceServers: readonly IceServer[]): FirewallRule[] {
   return [
     webRule('server', server),
     ...(page.origin === server.origin ? [] : [webRule('page', page)]),

@@ -2,9 +2,9 @@ import { QuorateError } from '../api/error.js';
 import { SignalingError, type SignalingErrorCode } from '../mesh/index.js';
 
 /** A problem that prevents the network check from running at all. */
-export type Trouble = 'no-server' | 'bad-copy' | 'busy' | 'out-of-date' | 'no-check' | 'no-host';
+export type NetworkCheckError = 'no-server' | 'bad-copy' | 'busy' | 'out-of-date' | 'no-check' | 'no-host';
 
-const troubles: { readonly [code in SignalingErrorCode]?: Trouble } = {
+const errorsByCode: { readonly [code in SignalingErrorCode]?: NetworkCheckError } = {
   'bad-code': 'no-check',
   'unknown-room': 'no-check',
   'room-full': 'busy',
@@ -15,8 +15,8 @@ const troubles: { readonly [code in SignalingErrorCode]?: Trouble } = {
 };
 
 /** Logs a failure to open or join the check's room, and maps it to an error code for the UI. */
-export function troubleOf(cause: unknown): Trouble {
+export function toNetworkCheckError(cause: unknown): NetworkCheckError {
   console.warn('The network check could not start:', cause);
   if (cause instanceof QuorateError && cause.code === 'no-server') return 'bad-copy';
-  return (cause instanceof SignalingError ? troubles[cause.code] : undefined) ?? 'no-server';
+  return (cause instanceof SignalingError ? errorsByCode[cause.code] : undefined) ?? 'no-server';
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { estimateClockOffsetMs, type Findings } from './findings.js';
-import { markOf, summaryOf, verdictOf } from './verdict.js';
+import { estimateClockOffsetMs, type CheckResults } from './findings.js';
+import { checkStatus, summariseChecks, phoneVerdict } from './verdict.js';
 
-const well: Findings = {
+const allOk: CheckResults = {
   server: 'websocket',
   direct: 'ok',
   neighbour: 'ok',
@@ -12,54 +12,54 @@ const well: Findings = {
   clockAheadMs: 0,
   screen: 'ok',
 };
-const isolated: Findings = { ...well, direct: 'failed', neighbour: 'untried' };
-const noWebRtc: Findings = { ...well, direct: 'no-webrtc', neighbour: 'untried' };
-const noWay: Findings = { ...isolated, relay: 'off' };
+const isolated: CheckResults = { ...allOk, direct: 'failed', neighbour: 'untried' };
+const noWebRtc: CheckResults = { ...allOk, direct: 'no-webrtc', neighbour: 'untried' };
+const unreachable: CheckResults = { ...isolated, relay: 'off' };
 
 describe('phoneVerdict', () => {
-  it.each<[string, Findings, string, string]>([
-    ['an open network', well, 'direct', 'nothing'],
-    ['no relay, and none needed', { ...well, relay: 'off', turn: 'failed' }, 'direct', 'nothing'],
-    ['a proxy without WebSocket', { ...well, server: 'polling' }, 'direct', 'nothing'],
-    ['plain http', { ...well, screen: 'needs-https' }, 'direct', 'screen'],
-    ['a slow clock', { ...well, screen: 'refused', clockAheadMs: -60_000 }, 'direct', 'clock'],
+  it.each<[string, CheckResults, string, string]>([
+    ['an open network', allOk, 'direct', 'nothing'],
+    ['no relay, and none needed', { ...allOk, relay: 'off', turn: 'failed' }, 'direct', 'nothing'],
+    ['a proxy without WebSocket', { ...allOk, server: 'polling' }, 'direct', 'nothing'],
+    ['plain http', { ...allOk, screen: 'needs-https' }, 'direct', 'screen'],
+    ['a slow clock', { ...allOk, screen: 'refused', clockAheadMs: -60_000 }, 'direct', 'clock'],
     ['client isolation', isolated, 'relayed', 'relayed'],
-    ['client isolation with a wired laptop', { ...well, neighbour: 'failed' }, 'relayed', 'relayed'],
+    ['client isolation with a wired laptop', { ...allOk, neighbour: 'failed' }, 'relayed', 'relayed'],
     ['client isolation with TURN', { ...isolated, turn: 'ok' }, 'turn', 'turn'],
     ['a broken TURN server', { ...isolated, turn: 'failed' }, 'relayed', 'relayed'],
-    ['client isolation with the relay off', noWay, 'out', 'relay-off'],
-    ['client isolation with TURN and the relay off', { ...noWay, turn: 'ok' }, 'turn', 'turn'],
+    ['client isolation with the relay off', unreachable, 'out', 'relay-off'],
+    ['client isolation with TURN and the relay off', { ...unreachable, turn: 'ok' }, 'turn', 'turn'],
     ['a network that blocks every path', { ...isolated, relay: 'failed' }, 'out', 'no-way'],
     ['no WebRTC', noWebRtc, 'relayed', 'relayed-browser'],
     ['no WebRTC with the relay off', { ...noWebRtc, relay: 'off' }, 'out', 'other-browser'],
     ['a host without WebRTC', { ...noWebRtc, direct: 'untried' }, 'relayed', 'relayed-browser'],
-    ['a host without WebRTC and a second phone with it', { ...well, direct: 'untried' }, 'direct', 'nothing'],
-    ['no disk', { ...well, disk: 'failed' }, 'out', 'disk'],
-  ])('reports the expected path and advice for %s', (_case, found, way, advice) => {
-    expect(verdictOf(found)).toEqual({ way, advice });
+    ['a host without WebRTC and a second phone with it', { ...allOk, direct: 'untried' }, 'direct', 'nothing'],
+    ['no disk', { ...allOk, disk: 'failed' }, 'out', 'disk'],
+  ])('reports the expected path and advice for %s', (_case, found, path, advice) => {
+    expect(phoneVerdict(found)).toEqual({ path, advice });
   });
 
   it('gives no verdict until every probe, including the neighbour probe, has finished', () => {
-    for (const key of Object.keys(well)) expect(verdictOf({ ...well, [key]: undefined })).toBeNull();
-    expect(markOf('direct', { direct: 'ok' })).toBe('trying');
+    for (const key of Object.keys(allOk)) expect(phoneVerdict({ ...allOk, [key]: undefined })).toBeNull();
+    expect(checkStatus('direct', { direct: 'ok' })).toBe('trying');
   });
 });
 
 describe('summariseChecks', () => {
   it('counts the finished phones and reports the most urgent advice', () => {
-    expect(summaryOf([{ server: 'websocket' }])).toBeNull();
-    expect(summaryOf([well, isolated, noWay, {}])).toEqual({
+    expect(summariseChecks([{ server: 'websocket' }])).toBeNull();
+    expect(summariseChecks([allOk, isolated, unreachable, {}])).toEqual({
       checked: 3,
       ready: 2,
       advice: 'relay-off',
-      needsSecond: false,
+      needsSecondPhone: false,
     });
   });
 
   it('asks for a second phone until a link between two phones has been probed', () => {
-    const first: Findings = { ...well, neighbour: 'untried' };
-    const all = [[first], [first, first], [first, noWebRtc], [first, well], [isolated]];
-    expect(all.map((phones) => summaryOf(phones)?.needsSecond)).toEqual([true, true, true, false, false]);
+    const first: CheckResults = { ...allOk, neighbour: 'untried' };
+    const all = [[first], [first, first], [first, noWebRtc], [first, allOk], [isolated]];
+    expect(all.map((phones) => summariseChecks(phones)?.needsSecondPhone)).toEqual([true, true, true, false, false]);
   });
 });
 

@@ -1,17 +1,17 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
-import { type Course, changesIn, type Deed, isChange, isSamePress } from './course.js';
-import { Followers, type FollowersOptions } from './followers.js';
-import { Play } from './play.js';
-import { underWayMs } from './told.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import { type ActionLog, listChanges, type RecordedAction, changesOutcome, isSameGesture } from './course.js';
+import { ReplayCheckpoints, type ReplayCheckpointOptions } from './followers.js';
+import { Simulation } from './play.js';
+import { maxInFlightMs } from './told.js';
 
 /** Virtual time replayed in one chunk, between opportunities to yield to the page. */
-const atOnceMs = 1_000;
+const replayChunkMs = 1_000;
 /**
  * Maximum number of inactive simulations kept in memory. Other branches are replayed from their action logs
  * when they are shown again.
  */
-const atHandMax = 3;
-const branchesMax = 100;
+const maxCachedSimulations = 3;
+const maxBranches = 100;
 
 /** One branch of a playground run: an action log and, if it is in memory, its simulation. */
 export type Branch = {
@@ -21,49 +21,49 @@ export type Branch = {
   /** Number of leading actions shared with the parent branch. */
   readonly common: number;
   /** The parent's action that this branch omits, or null if it omits none. */
-  readonly leftOut: Deed | null;
-  readonly course: Course;
-  readonly play: Play | null;
+  readonly leftOut: RecordedAction | null;
+  readonly log: ActionLog;
+  readonly simulation: Simulation | null;
 };
 
 /**
  * The branches as restored after a page reload: the metadata of the current branch, and all other branches
  * with their action logs.
  */
-export type Ways = {
-  readonly shown: Omit<Branch, 'course' | 'play'>;
-  readonly others: readonly Omit<Branch, 'play'>[];
+export type SavedBranches = {
+  readonly shown: Omit<Branch, 'log' | 'simulation'>;
+  readonly others: readonly Omit<Branch, 'simulation'>[];
 };
 
 /**
  * Called during a replay with the completed fraction, and with 1 at the end. It may yield to the page.
  * Resolving to `stop` ends the replay at the current point.
  */
-export type OnTheWay = (share: number) => Promise<'stop' | undefined>;
+export type ReplayProgressListener = (fraction: number) => Promise<'stop' | undefined>;
 
 /**
  * Manages the branches of a playground run, so that the user can undo an action or continue from an earlier
  * time. Branches are kept until the next run starts.
  */
-export class Branches {
-  readonly #begin: () => VirtualClass;
-  readonly #followers: Followers;
-  readonly #onTheWay: OnTheWay;
+export class BranchManager {
+  readonly #createRoom: () => SimulatedRoom;
+  readonly #checkpoints: ReplayCheckpoints;
+  readonly #onProgress: ReplayProgressListener;
   #all: readonly Branch[] = [];
-  #now: { readonly branch: Branch; readonly play: Play } | null = null;
+  #active: { readonly branch: Branch; readonly simulation: Simulation } | null = null;
   /** The current simulation's `runStart` when it was last checked. */
   #runStart = 0;
-  #isComing = false;
+  #isReplaying = false;
 
   /** `createRoom` must return an identical initial room on every call. */
   constructor(
-    begin: () => VirtualClass,
-    followers: FollowersOptions,
-    onTheWay: OnTheWay = async () => undefined,
+    createRoom: () => SimulatedRoom,
+    checkpoints: ReplayCheckpointOptions,
+    onProgress: ReplayProgressListener = async () => undefined,
   ) {
-    this.#begin = begin;
-    this.#followers = new Followers(begin, followers);
-    this.#onTheWay = onTheWay;
+    this.#createRoom = createRoom;
+    this.#checkpoints = new ReplayCheckpoints(createRoom, checkpoints);
+    this.#onProgress = onProgress;
   }
 
   /** All branches, in creation order. */
@@ -73,115 +73,115 @@ export class Branches {
 
   /** The id of the current branch, or null before `restore` has completed. */
   get current(): number | null {
-    return this.#now?.branch.id ?? null;
+    return this.#active?.branch.id ?? null;
   }
 
   /** The current simulation, or null while a replay is in progress. */
-  get play(): Play | null {
-    return this.#isComing ? null : (this.#now?.play ?? null);
+  get simulation(): Simulation | null {
+    return this.#isReplaying ? null : (this.#active?.simulation ?? null);
   }
 
   /** The changes made in the current run, oldest first. Only these can be undone or left out. */
-  get changes(): readonly Deed[] {
-    return this.play === null ? [] : changesIn(this.play.deeds.slice(this.play.runStart));
+  get changes(): readonly RecordedAction[] {
+    return this.simulation === null ? [] : listChanges(this.simulation.actions.slice(this.simulation.runStart));
   }
 
   /** If a new run has started, discards the other branches, which belong to the previous run, and returns true. */
   resetOnNewRun(): boolean {
-    const { play } = this;
-    if (play === null || this.#now === null || play.runStart === this.#runStart) return false;
-    const branch = { ...this.#now.branch, from: null, common: 0, leftOut: null };
+    const { simulation } = this;
+    if (simulation === null || this.#active === null || simulation.runStart === this.#runStart) return false;
+    const branch = { ...this.#active.branch, from: null, common: 0, leftOut: null };
     this.#all = [branch];
-    this.#now = { branch, play };
-    this.#runStart = play.runStart;
+    this.#active = { branch, simulation };
+    this.#runStart = simulation.runStart;
     return true;
   }
 
   /** Replays an action log and makes it the current branch. Without `saved`, it becomes the only branch. */
-  async enter(course: Course, ways: Ways | null = null): Promise<void> {
-    const { shown, others } = ways ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
-    this.#all = others.map((other) => ({ ...other, play: null }));
-    await this.#go({ ...shown, course, play: null });
+  async restore(log: ActionLog, saved: SavedBranches | null = null): Promise<void> {
+    const { shown, others } = saved ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
+    this.#all = others.map((other) => ({ ...other, simulation: null }));
+    await this.#switchTo({ ...shown, log, simulation: null });
   }
 
   /** Creates a branch at the virtual time `nowMs` and shows it paused. */
-  async goOnFrom(nowMs: number): Promise<void> {
-    const before = this.play?.deeds.filter(({ atMs }) => atMs < nowMs);
-    if (before !== undefined) await this.#branch({ deeds: before, nowMs });
+  async branchAt(nowMs: number): Promise<void> {
+    const before = this.simulation?.actions.filter(({ atMs }) => atMs < nowMs);
+    if (before !== undefined) await this.#branch({ actions: before, nowMs });
   }
 
   /** Creates a branch just before the most recent change. */
   async undo(): Promise<void> {
-    const deeds = this.play?.deeds ?? [];
+    const actions = this.simulation?.actions ?? [];
     const undone = this.changes.at(-1);
     if (undone !== undefined)
-      await this.#branch({ deeds: deeds.slice(0, deeds.indexOf(undone)), nowMs: undone.atMs });
+      await this.#branch({ actions: actions.slice(0, actions.indexOf(undone)), nowMs: undone.atMs });
   }
 
   /** Creates a branch that omits one action, and replays it up to the current time. */
-  async leaveOut(left: Deed): Promise<void> {
-    if (this.play === null) return;
-    const { deeds, nowMs } = this.play;
-    await this.#branch({ deeds: deeds.filter((deed) => !isSamePress(deed, left)), nowMs }, left);
+  async leaveOut(left: RecordedAction): Promise<void> {
+    if (this.simulation === null) return;
+    const { actions, nowMs } = this.simulation;
+    await this.#branch({ actions: actions.filter((action) => !isSameGesture(action, left)), nowMs }, left);
   }
 
   async show(id: number): Promise<void> {
     const branch = this.#all.find((each) => each.id === id);
-    if (branch !== undefined && id !== this.current) await this.#go(branch);
+    if (branch !== undefined && id !== this.current) await this.#switchTo(branch);
   }
 
   /**
    * Returns the action in which a branch first differs from its parent, or null if it does not differ yet.
    */
-  changeOf({ play, course, common, leftOut }: Branch): Deed | null {
-    return leftOut ?? (play?.deeds ?? course.deeds).slice(common).find(isChange) ?? null;
+  divergingAction({ simulation, log, common, leftOut }: Branch): RecordedAction | null {
+    return leftOut ?? (simulation?.actions ?? log.actions).slice(common).find(changesOutcome) ?? null;
   }
 
   /** Advances the replay checkpoints by one chunk. Resolves to false if there is nothing to do. */
-  async follow(): Promise<boolean> {
-    return this.play !== null && (await this.#followers.comeAfter(this.play));
+  async advanceCheckpoints(): Promise<boolean> {
+    return this.simulation !== null && (await this.#checkpoints.advance(this.simulation));
   }
 
-  async #branch({ deeds, nowMs }: Course, leftOut: Deed | null = null): Promise<void> {
-    const left = this.#now?.branch;
+  async #branch({ actions, nowMs }: ActionLog, leftOut: RecordedAction | null = null): Promise<void> {
+    const left = this.#active?.branch;
     if (left === undefined) return;
-    await this.#go({
+    await this.#switchTo({
       id: Math.max(...this.#all.map(({ id }) => id)) + 1,
-      from: this.#isMoment(left) ? left.from : left.id,
-      common: deeds.length,
+      from: this.#isUnchanged(left) ? left.from : left.id,
+      common: actions.length,
       leftOut,
-      course: { deeds, nowMs },
-      play: null,
+      log: { actions, nowMs },
+      simulation: null,
     });
   }
 
   /** Whether a branch has no change of its own, so that it is only an earlier state of its parent. */
-  #isMoment(branch: Branch): boolean {
-    return branch.from !== null && this.changeOf(branch) === null;
+  #isUnchanged(branch: Branch): boolean {
+    return branch.from !== null && this.divergingAction(branch) === null;
   }
 
-  async #go(branch: Branch): Promise<void> {
-    if (this.#isComing) return;
-    this.#isComing = true;
+  async #switchTo(branch: Branch): Promise<void> {
+    if (this.#isReplaying) return;
+    this.#isReplaying = true;
     try {
-      const left = this.#now;
+      const left = this.#active;
       // Pause the branch that is being left, because only the visible branch advances.
-      await left?.play.standStill();
-      const play = branch.play ?? (await this.#come(branch.course, left?.play ?? null));
-      const isThere = play.nowMs >= branch.course.nowMs;
+      await left?.simulation.pauseNow();
+      const simulation = branch.simulation ?? (await this.#replay(branch.log, left?.simulation ?? null));
+      const isThere = simulation.nowMs >= branch.log.nowMs;
       // After a page reload, a running branch keeps running.
-      if (left !== null && branch.from !== null) await play.standStill();
-      if (isThere) await this.#takeInHand(branch.from);
+      if (left !== null && branch.from !== null) await simulation.pauseNow();
+      if (isThere) await this.#loadParent(branch.from);
       const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
       const others = this.#all.filter(
-        (each) => each.id !== branch.id && !(isLeft(each) && this.#isMoment(each)),
+        (each) => each.id !== branch.id && !(isLeft(each) && this.#isUnchanged(each)),
       );
-      const shown = { ...branch, play };
-      this.#all = [...withoutOld(others, branch.from), shown].sort((a, b) => a.id - b.id);
-      this.#now = { branch: shown, play };
-      this.#runStart = play.runStart;
+      const shown = { ...branch, simulation };
+      this.#all = [...evictOldBranches(others, branch.from), shown].sort((a, b) => a.id - b.id);
+      this.#active = { branch: shown, simulation };
+      this.#runStart = simulation.runStart;
     } finally {
-      this.#isComing = false;
+      this.#isReplaying = false;
     }
   }
 
@@ -189,32 +189,32 @@ export class Branches {
    * Loads the parent branch's simulation, which the UI compares with the current branch. It stays unloaded if
    * the user stops the replay.
    */
-  async #takeInHand(id: number | null): Promise<void> {
+  async #loadParent(id: number | null): Promise<void> {
     const branch = this.#all.find((each) => each.id === id);
-    if (branch === undefined || branch.play !== null) return;
-    const play = await this.#come(branch.course, null);
-    if (play.nowMs < branch.course.nowMs) return;
-    await play.standStill();
-    this.#all = this.#all.map((each) => (each === branch ? { ...branch, play } : each));
+    if (branch === undefined || branch.simulation !== null) return;
+    const simulation = await this.#replay(branch.log, null);
+    if (simulation.nowMs < branch.log.nowMs) return;
+    await simulation.pauseNow();
+    this.#all = this.#all.map((each) => (each === branch ? { ...branch, simulation } : each));
   }
 
-  async #come({ deeds, nowMs }: Course, from: Play | null): Promise<Play> {
+  async #replay({ actions, nowMs }: ActionLog, from: Simulation | null): Promise<Simulation> {
     // Start far enough back that the replay itself records the messages that are in flight at the target
     // time.
-    const follower = from && this.#followers.take({ deeds, nowMs: nowMs - underWayMs }, from);
-    const play = follower ?? new Play(this.#begin());
-    play.listen(follower && from);
-    const fromMs = play.nowMs;
+    const checkpoint = from && this.#checkpoints.take({ actions, nowMs: nowMs - maxInFlightMs }, from);
+    const simulation = checkpoint ?? new Simulation(this.#createRoom());
+    simulation.recordTrace(checkpoint && from);
+    const fromMs = simulation.nowMs;
     try {
       while (
-        play.nowMs < nowMs &&
-        (await this.#onTheWay((play.nowMs - fromMs) / (nowMs - fromMs))) !== 'stop'
+        simulation.nowMs < nowMs &&
+        (await this.#onProgress((simulation.nowMs - fromMs) / (nowMs - fromMs))) !== 'stop'
       )
-        await play.follow(deeds, Math.min(nowMs, play.nowMs + atOnceMs));
+        await simulation.replay(actions, Math.min(nowMs, simulation.nowMs + replayChunkMs));
     } finally {
-      await this.#onTheWay(1);
+      await this.#onProgress(1);
     }
-    return play;
+    return simulation;
   }
 }
 
@@ -222,14 +222,14 @@ export class Branches {
  * Drops the oldest branches beyond the limit and releases old simulations. The newest simulations and that of
  * the parent `from` stay in memory.
  */
-function withoutOld(branches: readonly Branch[], from: number | null): readonly Branch[] {
-  const byWorth = branches.toSorted((a, b) => Number(a.id === from) - Number(b.id === from));
-  const atHand = new Set(byWorth.filter(({ play }) => play !== null).slice(-atHandMax));
+function evictOldBranches(branches: readonly Branch[], from: number | null): readonly Branch[] {
+  const byPriority = branches.toSorted((a, b) => Number(a.id === from) - Number(b.id === from));
+  const cached = new Set(byPriority.filter(({ simulation }) => simulation !== null).slice(-maxCachedSimulations));
   return branches
-    .slice(1 - branchesMax)
+    .slice(1 - maxBranches)
     .map((branch) =>
-      branch.play === null || atHand.has(branch)
+      branch.simulation === null || cached.has(branch)
         ? branch
-        : { ...branch, course: { deeds: branch.play.deeds, nowMs: branch.play.nowMs }, play: null },
+        : { ...branch, log: { actions: branch.simulation.actions, nowMs: branch.simulation.nowMs }, simulation: null },
     );
 }

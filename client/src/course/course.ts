@@ -1,12 +1,12 @@
 import { decodeValue, deflate, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { actions } from './recorded.js';
+import { recordedActionNames } from './recorded.js';
 
 /**
  * A recorded call of `window.quorate` by the host of a simulation, such as `crash` or `faults.add`, with its
  * time and arguments.
  */
-export type Deed = {
+export type RecordedAction = {
   /** Virtual time of the call. */
   readonly atMs: number;
   readonly action: string;
@@ -16,13 +16,13 @@ export type Deed = {
 /**
  * A pseudo-action that pauses all nodes at the same instant. A normal pause takes time to reach every tab.
  */
-export const hold = 'hold';
+export const holdAction = 'hold';
 
 /**
  * Actions that do not count as changes, because they mainly affect the passage of time or what is displayed.
  */
-const passing: ReadonlySet<string> = new Set([
-  hold,
+const passiveActions: ReadonlySet<string> = new Set([
+  holdAction,
   'pause',
   'resume',
   'pace.set',
@@ -33,26 +33,26 @@ const passing: ReadonlySet<string> = new Set([
 /**
  * Whether an action changes the outcome of the run, as opposed to only pausing, advancing or displaying it.
  */
-export function isChange({ action, given: [first] }: Deed): boolean {
-  const runsOn = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
-  return !runsOn && !passing.has(action);
+export function changesOutcome({ action, given: [first] }: RecordedAction): boolean {
+  const isRunUntil = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
+  return !isRunUntil && !passiveActions.has(action);
 }
 
 /** Returns whether the action starts a new cluster, for the whole room or for groups. */
-export function startsRun({ action }: Deed): boolean {
+export function startsRun({ action }: RecordedAction): boolean {
   return action === 'start' || action === 'groups.split';
 }
 
 /** Whether two actions came from the same user gesture, such as the two directions of one link cut. */
-export function isSamePress(a: Deed, b: Deed): boolean {
+export function isSameGesture(a: RecordedAction, b: RecordedAction): boolean {
   return a.atMs === b.atMs && a.action === b.action;
 }
 
 /** Returns the actions that change the outcome, keeping only the first action of each user gesture. */
-export function changesIn(deeds: readonly Deed[]): readonly Deed[] {
-  return deeds.filter(isChange).filter((deed, i, all) => {
+export function listChanges(entries: readonly RecordedAction[]): readonly RecordedAction[] {
+  return entries.filter(changesOutcome).filter((entry, i, all) => {
     const before = all[i - 1];
-    return before === undefined || !isSamePress(deed, before);
+    return before === undefined || !isSameGesture(entry, before);
   });
 }
 
@@ -60,24 +60,24 @@ export function changesIn(deeds: readonly Deed[]): readonly Deed[] {
  * The user's actions in a simulation and the virtual time reached. Replaying the log from the same initial
  * room reproduces the same state.
  */
-export type Course = { readonly deeds: readonly Deed[]; readonly nowMs: number };
+export type ActionLog = { readonly actions: readonly RecordedAction[]; readonly nowMs: number };
 
 /** Maximum virtual duration of an action log in a URL. Longer logs would take minutes to replay. */
-export const courseMaxMs = 3_600_000;
+export const maxActionLogMs = 3_600_000;
 /**
  * Maximum size of a decompressed action log. A URL for a log of this size can still be shared through
  * messaging apps.
  */
-const bytesMax = 64 * 1024;
+const maxDecodedBytes = 64 * 1024;
 
-const CourseSchema = v.object({
-  nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(courseMaxMs)),
-  deeds: v.array(
+const ActionLogSchema = v.object({
+  nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
+  actions: v.array(
     v.tuple([
-      v.pipe(v.number(), v.minValue(0), v.maxValue(courseMaxMs)),
+      v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
       v.pipe(
         v.string(),
-        v.check((name) => name === hold || actions.has(name)),
+        v.check((name) => name === holdAction || recordedActionNames.has(name)),
       ),
       // Arguments are keyed by position, so that undefined arguments can be omitted.
       v.record(v.pipe(v.string(), v.regex(/^\d$/)), v.unknown()),
@@ -86,28 +86,28 @@ const CourseSchema = v.object({
 });
 
 /** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogMs`. */
-export function writeCourse({ deeds, nowMs }: Course): string {
+export function encodeActionLog({ actions, nowMs }: ActionLog): string {
   const value = {
-    nowMs: Math.min(nowMs, courseMaxMs),
-    deeds: deeds
-      .filter(({ atMs }) => atMs <= courseMaxMs)
+    nowMs: Math.min(nowMs, maxActionLogMs),
+    actions: actions
+      .filter(({ atMs }) => atMs <= maxActionLogMs)
       .map(({ atMs, action, given }) => [atMs, action, { ...given }]),
   };
-  const letters = btoa(String.fromCharCode(...deflate(encodeValue(value))));
-  return letters.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  const encoded = btoa(String.fromCharCode(...deflate(encodeValue(value))));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** Decodes the output of `encodeActionLog`. Returns null if the text is not a valid action log. */
-export function readCourse(letters: string): Course | null {
+export function decodeActionLog(encoded: string): ActionLog | null {
   try {
-    const binary = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));
+    const binary = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
     const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
-    const read = v.safeParse(CourseSchema, decodeValue(inflate(bytes, bytesMax)));
+    const read = v.safeParse(ActionLogSchema, decodeValue(inflate(bytes, maxDecodedBytes)));
     if (!read.success) return null;
-    const { deeds, nowMs } = read.output;
+    const { actions, nowMs } = read.output;
     return {
       nowMs,
-      deeds: deeds.map(([atMs, action, given]) => ({ atMs, action, given: Object.assign([], given) })),
+      actions: actions.map(([atMs, action, given]) => ({ atMs, action, given: Object.assign([], given) })),
     };
   } catch (error) {
     if (error instanceof WireError || error instanceof DOMException) return null;

@@ -1,15 +1,15 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
-import type { Course } from './course.js';
-import { Play } from './play.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import type { ActionLog } from './course.js';
+import { Simulation } from './play.js';
 
 /** Virtual time that a checkpoint advances in one step, which takes a few milliseconds of real time. */
-const atOnceMs = 200;
+const chunkMs = 200;
 
-export type FollowersOptions = {
+export type ReplayCheckpointOptions = {
   /** Maximum number of checkpoints. Each uses several megabytes. */
-  readonly most: number;
+  readonly maxCount: number;
   /** Minimum virtual time between two checkpoints. */
-  readonly gapMinMs: number;
+  readonly minGapMs: number;
 };
 
 /**
@@ -17,18 +17,18 @@ export type FollowersOptions = {
  * from the nearest earlier checkpoint. Checkpoints on an abandoned branch are kept while there is capacity,
  * because users often return to it.
  */
-export class Followers {
-  readonly #begin: () => VirtualClass;
-  readonly #options: FollowersOptions;
-  #plays: readonly Play[] = [];
+export class ReplayCheckpoints {
+  readonly #createRoom: () => SimulatedRoom;
+  readonly #options: ReplayCheckpointOptions;
+  #simulations: readonly Simulation[] = [];
   /**
    * Duration of the longest branch so far. The spacing is derived from it, so a short branch does not move
    * the checkpoints.
    */
   #longestMs = 0;
 
-  constructor(begin: () => VirtualClass, options: FollowersOptions) {
-    this.#begin = begin;
+  constructor(createRoom: () => SimulatedRoom, options: ReplayCheckpointOptions) {
+    this.#createRoom = createRoom;
     this.#options = options;
   }
 
@@ -36,44 +36,44 @@ export class Followers {
    * Advances or creates the checkpoint behind the widest gap by one step, so that the gaps left by taken
    * checkpoints do not merge. Resolves to false if there is nothing to do.
    */
-  async comeAfter({ deeds, nowMs }: Course): Promise<boolean> {
-    const { most, gapMinMs } = this.#options;
+  async advance({ actions, nowMs }: ActionLog): Promise<boolean> {
+    const { maxCount, minGapMs } = this.#options;
     this.#longestMs = Math.max(this.#longestMs, nowMs);
-    const gapMs = Math.max(gapMinMs, this.#longestMs / (most + 1));
-    const behind = this.#onTheWayTo({ deeds, nowMs });
+    const gapMs = Math.max(minGapMs, this.#longestMs / (maxCount + 1));
+    const behind = this.#checkpointsOn({ actions, nowMs });
     // While there is capacity, a new checkpoint can start behind the earliest one.
-    const gaps = [...behind, ...(behind.length < most ? [null] : [])].map((play, i) => ({
-      play,
-      ms: (behind[i - 1]?.nowMs ?? nowMs) - (play?.nowMs ?? 0),
+    const gaps = [...behind, ...(behind.length < maxCount ? [null] : [])].map((simulation, i) => ({
+      simulation,
+      ms: (behind[i - 1]?.nowMs ?? nowMs) - (simulation?.nowMs ?? 0),
     }));
     const [widest] = gaps.sort((a, b) => b.ms - a.ms);
-    if (widest === undefined || widest.ms < gapMs + atOnceMs) return false;
-    if (widest.play === null) this.#beginAnother(behind);
-    else await widest.play.follow(deeds, widest.play.nowMs + atOnceMs);
+    if (widest === undefined || widest.ms < gapMs + chunkMs) return false;
+    if (widest.simulation === null) this.#addCheckpoint(behind);
+    else await widest.simulation.replay(actions, widest.simulation.nowMs + chunkMs);
     return true;
   }
 
   /** Removes and returns the latest checkpoint that lies on both action logs, or null if there is none. */
-  take(one: Course, other: Course): Play | null {
-    const near = this.#onTheWayTo(one).find((play) => play.isOnTheWayTo(other)) ?? null;
-    this.#plays = this.#plays.filter((play) => play !== near);
-    return near;
+  take(one: ActionLog, other: ActionLog): Simulation | null {
+    const nearest = this.#checkpointsOn(one).find((simulation) => simulation.isPrefixOf(other)) ?? null;
+    this.#simulations = this.#simulations.filter((simulation) => simulation !== nearest);
+    return nearest;
   }
 
   /** Returns the checkpoints that lie on this action log, latest first. */
-  #onTheWayTo(course: Course): readonly Play[] {
-    return this.#plays.filter((play) => play.isOnTheWayTo(course)).sort((a, b) => b.nowMs - a.nowMs);
+  #checkpointsOn(log: ActionLog): readonly Simulation[] {
+    return this.#simulations.filter((simulation) => simulation.isPrefixOf(log)).sort((a, b) => b.nowMs - a.nowMs);
   }
 
   /**
    * Adds a checkpoint at time zero. At capacity, it evicts the earliest checkpoint that belongs to another
    * branch.
    */
-  #beginAnother(wanted: readonly Play[]): void {
-    const [spare] = this.#plays.filter((play) => !wanted.includes(play)).sort((a, b) => a.nowMs - b.nowMs);
-    const isFull = this.#plays.length >= this.#options.most;
-    const play = new Play(this.#begin());
-    play.skim();
-    this.#plays = [...this.#plays.filter((each) => !isFull || each !== spare), play];
+  #addCheckpoint(wanted: readonly Simulation[]): void {
+    const [spare] = this.#simulations.filter((simulation) => !wanted.includes(simulation)).sort((a, b) => a.nowMs - b.nowMs);
+    const isFull = this.#simulations.length >= this.#options.maxCount;
+    const simulation = new Simulation(this.#createRoom());
+    simulation.skipDetailedTrace();
+    this.#simulations = [...this.#simulations.filter((each) => !isFull || each !== spare), simulation];
   }
 }

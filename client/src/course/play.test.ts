@@ -1,30 +1,30 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
-import { virtualClass } from '../solo/virtual-class.js';
-import { courseMaxMs, type Deed, readCourse, writeCourse } from './course.js';
-import { Play } from './play.js';
-import { actions } from './recorded.js';
+import { createSimulatedRoom } from '../solo/virtual-class.js';
+import { maxActionLogMs, type RecordedAction, decodeActionLog, encodeActionLog } from './course.js';
+import { Simulation } from './play.js';
+import { recordedActionNames } from './recorded.js';
 
-const begin = () => virtualClass(4, 1);
+const createRoom = () => createSimulatedRoom(4, 1);
 const pace = 1 / 10;
 
 /** Collects all trace events of a simulation from now on. */
-function listen({ lesson }: Play): readonly TraceEvent[] {
+function collectEvents({ sim }: Simulation): readonly TraceEvent[] {
   const heard: TraceEvent[] = [];
-  lesson.host.room.trace.telemetry.on((events) => heard.push(...events));
+  sim.host.room.trace.telemetry.on((events) => heard.push(...events));
   return heard;
 }
 
 /** Runs a simulation with several actions, while polling the trace as the UI would. */
-async function played(): Promise<{ readonly play: Play; readonly heard: readonly TraceEvent[] }> {
-  const play = new Play(begin());
-  const heard = listen(play);
-  play.listen();
-  const { quorate, lesson } = play;
-  const [, second = '', third = ''] = lesson.tabs.map(({ id }) => id);
+async function createHistory(): Promise<{ readonly simulation: Simulation; readonly events: readonly TraceEvent[] }> {
+  const simulation = new Simulation(createRoom());
+  const events = collectEvents(simulation);
+  simulation.recordTrace();
+  const { quorate, sim } = simulation;
+  const [, second = '', third = ''] = sim.tabs.map(({ id }) => id);
   const wait = async (ms: number): Promise<void> => {
     for (let passedMs = 0; passedMs < ms; passedMs += 7.3) {
-      await play.pass(7.3);
+      await simulation.advance(7.3);
       quorate.trace();
       quorate.safety();
     }
@@ -40,62 +40,62 @@ async function played(): Promise<{ readonly play: Play; readonly heard: readonly
   const isCut = quorate.faults.add({ kind: 'cut', from: third, to: '*' });
   await wait(3_000);
   await isCut;
-  return { play, heard };
+  return { simulation, events };
 }
 
 test('replaying a decoded action log reproduces the same trace and room documents', async () => {
-  const { play, heard } = await played();
-  expect(heard.length).toBeGreaterThan(500);
-  const course = readCourse(writeCourse(play));
-  const other = new Play(begin());
-  const heardThere = listen(other);
-  await other.follow(course?.deeds ?? [], course?.nowMs ?? 0);
-  expect(heardThere).toEqual(heard);
-  expect(other.lesson.tabs.map(({ version }) => version)).toEqual(
-    play.lesson.tabs.map(({ version }) => version),
+  const { simulation, events } = await createHistory();
+  expect(events.length).toBeGreaterThan(500);
+  const log = decodeActionLog(encodeActionLog(simulation));
+  const other = new Simulation(createRoom());
+  const replayedEvents = collectEvents(other);
+  await other.replay(log?.actions ?? [], log?.nowMs ?? 0);
+  expect(replayedEvents).toEqual(events);
+  expect(other.sim.tabs.map(({ version }) => version)).toEqual(
+    simulation.sim.tabs.map(({ version }) => version),
   );
 });
 
 test('pauseNow stops all nodes at the exact current time', async () => {
-  const { play } = await played();
+  const { simulation } = await createHistory();
   const atMs = 7_000;
-  const branch = new Play(begin());
-  await branch.follow(play.deeds, atMs);
-  await branch.standStill();
+  const branch = new Simulation(createRoom());
+  await branch.replay(simulation.actions, atMs);
+  await branch.pauseNow();
   expect(branch.quorate.status().paused).toBe(true);
   expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
 });
 
 test('a simulation that skipped detailed events recovers the full trace, without duplicates, from another one', async () => {
-  const { play } = await played();
-  const sent = play.told.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
+  const { simulation } = await createHistory();
+  const sent = simulation.trace.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
   // At this time the event has occurred but has not reached the host yet.
-  const untoldMs = play.nowMs - (play.lesson.host.room.page.wallMs() - sent.wallMs) + 1;
-  for (const sinceMs of [1_000, 7_000, untoldMs]) {
-    const follower = new Play(begin());
-    follower.skim();
-    await follower.follow(play.deeds, sinceMs);
-    expect(follower.quorate.trace().filter(({ type }) => type === 'sent')).toEqual([]);
-    follower.listen(play);
-    await follower.follow(play.deeds, play.nowMs);
-    expect(follower.told.all).toEqual(play.told.all);
-    expect(follower.quorate.safety()?.rules).toEqual(play.quorate.safety()?.rules);
+  const unreportedMs = simulation.nowMs - (simulation.sim.host.room.page.wallMs() - sent.wallMs) + 1;
+  for (const sinceMs of [1_000, 7_000, unreportedMs]) {
+    const checkpoint = new Simulation(createRoom());
+    checkpoint.skipDetailedTrace();
+    await checkpoint.replay(simulation.actions, sinceMs);
+    expect(checkpoint.quorate.trace().filter(({ type }) => type === 'sent')).toEqual([]);
+    checkpoint.recordTrace(simulation);
+    await checkpoint.replay(simulation.actions, simulation.nowMs);
+    expect(checkpoint.trace.all).toEqual(simulation.trace.all);
+    expect(checkpoint.quorate.safety()?.rules).toEqual(simulation.quorate.safety()?.rules);
   }
 });
 
 test('round-trips a valid action log and decodes invalid text as null', () => {
-  const deed = (action: string): Deed => ({ atMs: 5, action, given: ['a', undefined, { b: 1 }] });
-  const course = { deeds: [deed('crash')], nowMs: 10 };
-  expect(readCourse(writeCourse(course))).toEqual(course);
-  expect(readCourse(writeCourse({ ...course, deeds: [deed('constructor')] }))).toBeNull();
-  expect(readCourse(writeCourse({ ...course, nowMs: -1 }))).toBeNull();
-  for (const letters of ['', '%', 'AAAA', 'abc', writeCourse(course).slice(2)])
-    expect(readCourse(letters)).toBeNull();
+  const createAction = (action: string): RecordedAction => ({ atMs: 5, action, given: ['a', undefined, { b: 1 }] });
+  const log = { actions: [createAction('crash')], nowMs: 10 };
+  expect(decodeActionLog(encodeActionLog(log))).toEqual(log);
+  expect(decodeActionLog(encodeActionLog({ ...log, actions: [createAction('constructor')] }))).toBeNull();
+  expect(decodeActionLog(encodeActionLog({ ...log, nowMs: -1 }))).toBeNull();
+  for (const encoded of ['', '%', 'AAAA', 'abc', encodeActionLog(log).slice(2)])
+    expect(decodeActionLog(encoded)).toBeNull();
 });
 
 test('every API method is either recorded or read-only', () => {
-  const { quorate } = begin().host;
-  const questions = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(' ');
+  const { quorate } = createRoom().host;
+  const readOnlyMethods = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(' ');
   const callsOf = (api: object, within = ''): string[] =>
     Object.getOwnPropertyNames(Object.getPrototypeOf(api)).flatMap((name) =>
       name === 'constructor' ? [] : [`${within}${name}`],
@@ -105,12 +105,12 @@ test('every API method is either recorded or read-only', () => {
   );
   const members = Object.keys(quorate.members).map((name) => `members.${name}`);
   const all = [...callsOf(quorate), ...parts.filter((name) => !name.startsWith('members.')), ...members];
-  expect(new Set(all)).toEqual(new Set([...actions, ...questions]));
+  expect(new Set(all)).toEqual(new Set([...recordedActionNames, ...readOnlyMethods]));
 });
 
 test('truncates an action log that exceeds the maximum duration when encoding it', () => {
-  const [early, late] = [1_000, courseMaxMs + 1].map((atMs): Deed => ({ atMs, action: 'calm', given: [] }));
+  const [early, late] = [1_000, maxActionLogMs + 1].map((atMs): RecordedAction => ({ atMs, action: 'calm', given: [] }));
   if (early === undefined || late === undefined) throw new Error('expected two actions');
-  const written = writeCourse({ deeds: [early, late], nowMs: courseMaxMs + 2 });
-  expect(readCourse(written)).toEqual({ deeds: [early], nowMs: courseMaxMs });
+  const written = encodeActionLog({ actions: [early, late], nowMs: maxActionLogMs + 2 });
+  expect(decodeActionLog(written)).toEqual({ actions: [early], nowMs: maxActionLogMs });
 });

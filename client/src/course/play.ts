@@ -1,45 +1,45 @@
 import type { Quorate } from '../room/index.js';
-import type { VirtualClass } from '../solo/virtual-class.js';
-import { type Course, type Deed, hold, startsRun } from './course.js';
-import { recorded } from './recorded.js';
-import { Told } from './told.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import { type ActionLog, type RecordedAction, holdAction, startsRun } from './course.js';
+import { interceptActions } from './recorded.js';
+import { TraceBuffer } from './told.js';
 
 /** Virtual time advances in steps of this length, and user actions happen between steps. */
 const stepMs = 5;
 /** Maximum number of microtask turns that an API call needs to settle once its result is available. */
-const turnsMax = 32;
-const stillWithinMs = 500;
+const maxMicrotaskTurns = 32;
+const pausePropagationMs = 500;
 
 /**
  * A simulated room that records its host's actions. Replaying the same actions at the same times on an
  * identical room produces exactly the same events, regardless of what the user displays.
  */
-export class Play {
-  readonly lesson: VirtualClass;
+export class Simulation {
+  readonly sim: SimulatedRoom;
   /** The host's `window.quorate`, wrapped so that actions are recorded. */
   readonly quorate: Quorate;
-  readonly #deeds: Deed[] = [];
-  #told = new Told();
+  readonly #actions: RecordedAction[] = [];
+  #trace = new TraceBuffer();
   #calls: Promise<unknown> = Promise.resolve();
-  #unanswered = 0;
-  #owedMs = 0;
+  #pendingCalls = 0;
+  #remainderMs = 0;
   #runStart = 0;
 
-  constructor(lesson: VirtualClass) {
-    this.lesson = lesson;
-    lesson.clock.advanceTo(stepAt(this.nowMs));
+  constructor(sim: SimulatedRoom) {
+    this.sim = sim;
+    sim.clock.advanceTo(roundUpToStep(this.nowMs));
     // Traces share the links with protocol messages, so the subscription must not depend on the UI.
-    lesson.host.room.trace.look('run');
-    this.quorate = recorded(lesson.host.quorate, (action, given, carryOut) => {
+    sim.host.room.trace.setScope('run');
+    this.quorate = interceptActions(sim.host.quorate, (action, given, execute) => {
       // Callbacks cannot be serialised.
       const plain = given.map((each) => (typeof each === 'function' ? null : each));
-      return this.#do({ atMs: this.nowMs, action, given: plain }, carryOut);
+      return this.#perform({ atMs: this.nowMs, action, given: plain }, execute);
     });
   }
 
   /** The recorded actions, in order. */
-  get deeds(): readonly Deed[] {
-    return this.#deeds;
+  get actions(): readonly RecordedAction[] {
+    return this.#actions;
   }
 
   /**
@@ -50,85 +50,85 @@ export class Play {
   }
 
   /** The nodes' trace events. It is empty until `recordTrace` is called. */
-  get told(): Told {
-    return this.#told;
+  get trace(): TraceBuffer {
+    return this.#trace;
   }
 
   /**
    * Skips message and state events until `recordTrace` is called. They would use ten times as much memory as
    * the simulation itself.
    */
-  skim(): void {
-    this.lesson.host.room.trace.skim(true);
+  skipDetailedTrace(): void {
+    this.sim.host.room.trace.setSkimming(true);
   }
 
   /**
    * Starts recording trace events. If this simulation has skipped events so far, the earlier ones are copied
    * from `source`, which must have the same history.
    */
-  listen(witness: Play | null = null): void {
-    const { trace, page } = this.lesson.host.room;
-    const sinceMs = witness === null ? 0 : page.wallMs();
-    if (witness === null) this.#told.take(trace.telemetry.events());
-    else this.#told = witness.#told.before(sinceMs);
-    trace.skim(false);
-    trace.telemetry.on((events) => this.#told.take(events.filter(({ wallMs }) => wallMs >= sinceMs)));
+  recordTrace(source: Simulation | null = null): void {
+    const { trace, page } = this.sim.host.room;
+    const sinceMs = source === null ? 0 : page.wallMs();
+    if (source === null) this.#trace.append(trace.telemetry.events());
+    else this.#trace = source.#trace.before(sinceMs);
+    trace.setSkimming(false);
+    trace.telemetry.on((events) => this.#trace.append(events.filter(({ wallMs }) => wallMs >= sinceMs)));
   }
 
   /** The current virtual time. */
   get nowMs(): number {
-    return this.lesson.clock.now();
+    return this.sim.clock.now();
   }
 
   /** Advances virtual time by `ms`, in whole steps. The remainder carries over to the next call. */
-  async pass(ms: number): Promise<void> {
-    this.#owedMs += ms;
-    const steps = Math.floor(this.#owedMs / stepMs);
-    this.#owedMs -= steps * stepMs;
-    await this.#passTo(this.nowMs + steps * stepMs);
+  async advance(ms: number): Promise<void> {
+    this.#remainderMs += ms;
+    const steps = Math.floor(this.#remainderMs / stepMs);
+    this.#remainderMs -= steps * stepMs;
+    await this.#advanceTo(this.nowMs + steps * stepMs);
   }
 
   /**
    * Replays `actions` up to the virtual time `untilMs`. The actions recorded so far must be a prefix of
    * `actions`.
    */
-  async follow(deeds: readonly Deed[], untilMs: number): Promise<void> {
-    for (const deed of deeds.slice(this.#deeds.length)) {
-      if (deed.atMs > untilMs) break;
-      await this.#passTo(deed.atMs);
-      this.#repeat(deed);
+  async replay(actions: readonly RecordedAction[], untilMs: number): Promise<void> {
+    for (const action of actions.slice(this.#actions.length)) {
+      if (action.atMs > untilMs) break;
+      await this.#advanceTo(action.atMs);
+      this.#replayAction(action);
     }
-    await this.#passTo(untilMs);
+    await this.#advanceTo(untilMs);
   }
 
   /**
    * Whether this simulation's history is a prefix of the log, so that `replay` can bring it to the log's end.
    */
-  isOnTheWayTo({ deeds, nowMs }: Course): boolean {
-    const next = deeds[this.#deeds.length];
+  isPrefixOf({ actions, nowMs }: ActionLog): boolean {
+    const next = actions[this.#actions.length];
     return (
       this.nowMs <= nowMs &&
-      this.#deeds.every((deed, i) => deed === deeds[i]) &&
+      this.#actions.every((action, i) => action === actions[i]) &&
       (next === undefined || next.atMs >= this.nowMs)
     );
   }
 
   /** Pauses all nodes at the current instant, and advances time until every tab has learnt of the pause. */
-  async standStill(): Promise<void> {
+  async pauseNow(): Promise<void> {
     const { run, paused } = this.quorate.status();
-    if (run !== null && !paused) this.#repeat({ atMs: this.nowMs, action: hold, given: [] });
-    await this.#passTo(this.nowMs + stillWithinMs);
+    if (run !== null && !paused) this.#replayAction({ atMs: this.nowMs, action: holdAction, given: [] });
+    await this.#advanceTo(this.nowMs + pausePropagationMs);
   }
 
-  async #passTo(momentMs: number): Promise<void> {
-    const { clock } = this.lesson;
-    const untilMs = stepAt(momentMs);
+  async #advanceTo(targetMs: number): Promise<void> {
+    const { clock } = this.sim;
+    const untilMs = roundUpToStep(targetMs);
     await this.#settle();
     while (clock.now() < untilMs) {
-      if (this.#unanswered === 0) clock.advanceTo(untilMs);
+      if (this.#pendingCalls === 0) clock.advanceTo(untilMs);
       else {
         clock.advance(stepMs);
-        await turns();
+        await flushMicrotasks();
         await this.#settle();
       }
     }
@@ -142,13 +142,13 @@ export class Play {
     }
   }
 
-  #repeat(deed: Deed): void {
-    const { lesson } = this;
-    const answer = this.#do(deed, () => {
-      if (deed.action === hold) return holdAll(lesson);
-      const [name = '', part] = deed.action.split('.').reverse();
-      const api: object = part === undefined ? lesson.host.quorate : Reflect.get(lesson.host.quorate, part);
-      const given = deed.action === 'watch' ? [deed.given[0], ignore, ...deed.given.slice(2)] : deed.given;
+  #replayAction(action: RecordedAction): void {
+    const { sim } = this;
+    const answer = this.#perform(action, () => {
+      if (action.action === holdAction) return pauseAllNodes(sim);
+      const [name = '', part] = action.action.split('.').reverse();
+      const api: object = part === undefined ? sim.host.quorate : Reflect.get(sim.host.quorate, part);
+      const given = action.action === 'watch' ? [action.given[0], ignore, ...action.given.slice(2)] : action.given;
       try {
         return Reflect.apply(Reflect.get(api, name), api, given);
       } catch (error) {
@@ -164,18 +164,18 @@ export class Play {
    * Records and runs an action. Actions run in sequence, with microtasks flushed between them, so that the
    * result does not depend on how quickly they were issued.
    */
-  #do(deed: Deed, carryOut: () => unknown): unknown {
-    const count = this.#deeds.push(deed);
+  #perform(action: RecordedAction, execute: () => unknown): unknown {
+    const count = this.#actions.push(action);
     // This is the only synchronous action.
-    if (deed.action === 'groups.show') return carryOut();
-    const answer = this.#calls.then(carryOut);
-    this.#calls = this.#calls.then(turns);
-    this.#unanswered += 1;
+    if (action.action === 'groups.show') return execute();
+    const answer = this.#calls.then(execute);
+    this.#calls = this.#calls.then(flushMicrotasks);
+    this.#pendingCalls += 1;
     const end = (): void => {
-      this.#unanswered -= 1;
+      this.#pendingCalls -= 1;
     };
     answer.then(() => {
-      if (startsRun(deed)) this.#runStart = count;
+      if (startsRun(action)) this.#runStart = count;
       end();
     }, end);
     return answer;
@@ -183,7 +183,7 @@ export class Play {
 }
 
 /** Rounds a time up to the next step boundary. */
-function stepAt(ms: number): number {
+function roundUpToStep(ms: number): number {
   return Math.ceil(ms / stepMs) * stepMs;
 }
 
@@ -191,14 +191,14 @@ function stepAt(ms: number): number {
  * Pauses every node directly and then through the API, because the updated room document takes time to reach
  * all tabs.
  */
-function holdAll({ open, host: { quorate } }: VirtualClass): Promise<unknown> {
-  for (const { room } of open) room.lab?.pace(room.run?.pace ?? 1, true);
+function pauseAllNodes({ openTabs, host: { quorate } }: SimulatedRoom): Promise<unknown> {
+  for (const { room } of openTabs) room.nodeHandle?.setTimeScale(room.run?.pace ?? 1, true);
   const groups = quorate.groups.list().map(({ run }) => quorate.pause(run));
   return groups.length > 0 ? Promise.all(groups) : quorate.pause();
 }
 
-async function turns(): Promise<void> {
-  for (let turn = 0; turn < turnsMax; turn += 1) await undefined;
+async function flushMicrotasks(): Promise<void> {
+  for (let turn = 0; turn < maxMicrotaskTurns; turn += 1) await undefined;
 }
 
 function ignore(): void {

@@ -1,10 +1,10 @@
 /** Names of all `window.quorate` methods that change state and are therefore recorded. */
-export const actions: ReadonlySet<string> = new Set([
+export const recordedActionNames: ReadonlySet<string> = new Set([
   'start',
   'stop',
   'reconfigure',
   'transferLeadership',
-  'salvage',
+  'unsafeRecovery',
   'submit',
   'openSession',
   'submitAt',
@@ -22,8 +22,8 @@ export const actions: ReadonlySet<string> = new Set([
   'calm',
   'pause',
   'resume',
-  'stopIntroductions',
-  'resumeIntroductions',
+  'stopSignaling',
+  'resumeSignaling',
   'step',
   'pace.set',
   'faults.set',
@@ -49,18 +49,18 @@ export const actions: ReadonlySet<string> = new Set([
 ]);
 
 /** Handles an intercepted API call and returns its result. `execute` invokes the original method. */
-type Take = (action: string, given: readonly unknown[], carryOut: () => unknown) => unknown;
+type ActionInterceptor = (action: string, args: readonly unknown[], execute: () => unknown) => unknown;
 
 /** Returns a proxy of the API that routes every state-changing method through `intercept`. */
-export function recorded<Api extends object>(api: Api, take: Take, within = ''): Api {
+export function interceptActions<Api extends object>(api: Api, intercept: ActionInterceptor, prefix = ''): Api {
   return new Proxy(api, {
     get(target, key) {
       const value: unknown = Reflect.get(target, key, target);
-      const name = `${within}${String(key)}`;
-      if (typeof value === 'object' && value !== null) return recorded(value, take, `${name}.`);
+      const name = `${prefix}${String(key)}`;
+      if (typeof value === 'object' && value !== null) return interceptActions(value, intercept, `${name}.`);
       if (typeof value !== 'function') return value;
-      return actions.has(name)
-        ? (...given: readonly unknown[]) => take(name, given, () => value.apply(target, given))
+      return recordedActionNames.has(name)
+        ? (...args: readonly unknown[]) => intercept(name, args, () => value.apply(target, args))
         : value.bind(target);
     },
   });

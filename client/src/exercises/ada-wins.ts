@@ -1,43 +1,43 @@
-import type { Exercise, Verdict } from './exercise.js';
-import { addFaults, begun } from './in-class.js';
-import { leaderless, losesPatience, nextElection } from './leaderless.js';
+import type { Challenge, ChallengeVerdict } from './exercise.js';
+import { addFaults, fireAndForget } from './in-class.js';
+import { setUpLeaderlessRaft, forceElectionTimeout, findNextElection } from './leaderless.js';
 
 /** Time left until the rival's election timeout when the challenge begins. */
-const leftMs = 10;
+const remainingTimeoutMs = 10;
 /** Extra latency of the underdog's messages. */
-const farMs = 40;
+const extraDelayMs = 40;
 const slowMs = 120;
 
 /**
  * Raft challenge: make the node with the longest election timeout win against a rival that is about to time
  * out.
  */
-export const adaWins: Exercise = {
+export const underdogElectionChallenge: Challenge = {
   tabs: 6,
-  begin: async (lesson) => {
-    const waiting = await leaderless(lesson, leftMs);
+  setUp: async (sim) => {
+    const waiting = await setUpLeaderlessRaft(sim, remainingTimeoutMs);
     const [rival, ...rest] = waiting;
     const last = rest.at(-1);
     if (rival === undefined || last === undefined) throw new RangeError('expected four running nodes');
-    await lesson.answer(lesson.host.quorate.faults.add({ kind: 'delay', from: last.id, to: '*', ms: farMs }));
+    await sim.waitFor(sim.host.quorate.faults.add({ kind: 'delay', from: last.id, to: '*', ms: extraDelayMs }));
     return [last, rival];
   },
   moves: [
-    { name: 'stands', passesMs: 0, play: (lesson, [hers]) => losesPatience(lesson, hers) },
+    { name: 'stands', durationMs: 0, play: (sim, [underdog]) => forceElectionTimeout(sim, underdog) },
     {
       name: 'slowRival',
-      passesMs: 0,
-      play: (lesson, [, rival]) =>
-        addFaults(lesson, [{ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }]),
+      durationMs: 0,
+      play: (sim, [, rival]) =>
+        addFaults(sim, [{ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }]),
     },
-    { name: 'goOn', passesMs: 400, play: () => begun(Promise.resolve()) },
+    { name: 'goOn', durationMs: 400, play: () => fireAndForget(Promise.resolve()) },
   ],
-  judge: (lesson, [hers]): Verdict => {
-    const election = nextElection(lesson);
+  evaluate: (sim, [underdog]): ChallengeVerdict => {
+    const election = findNextElection(sim);
     if (election === null) return { is: 'open', because: null };
     const { winner, turn } = election;
-    return winner === hers?.id
-      ? { is: 'solved', because: 'heardFirst', turn }
+    return winner === underdog?.id
+      ? { is: 'solved', because: 'requestArrivedFirst', turn }
       : { is: 'lost', because: 'tookVote', turn };
   },
 };

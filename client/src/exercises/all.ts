@@ -1,26 +1,26 @@
-import { adaWins } from './ada-wins.js';
-import { halfTheClass } from './half-the-class.js';
-import { lastInTurn } from './last-in-turn.js';
-import { lostWord } from './lost-word.js';
-import { nobodyWins } from './nobody-wins.js';
-import { oldNews } from './old-news.js';
-import { rescueRed } from './rescue-red.js';
-import { savePizza } from './save-pizza.js';
-import { threeHadIt } from './three-had-it.js';
-import { twoTruths } from './two-truths.js';
+import { underdogElectionChallenge } from './ada-wins.js';
+import { partialBroadcastChallenge } from './half-the-class.js';
+import { primaryRotationChallenge } from './last-in-turn.js';
+import { lostEntryChallenge } from './lost-word.js';
+import { splitVoteChallenge } from './nobody-wins.js';
+import { staleReadChallenge } from './old-news.js';
+import { adoptedValueChallenge } from './rescue-red.js';
+import { rescuedEntryChallenge } from './save-pizza.js';
+import { raftFigure8Challenge } from './three-had-it.js';
+import { pbftDivergenceChallenge } from './two-truths.js';
 
 /** All challenges, easiest first. The keys are the ids used in URLs, answer lines and UI strings. */
-export const exercises = {
-  halfTheClass: halfTheClass,
-  adaWins: adaWins,
-  nobodyWins: nobodyWins,
-  lostWord: lostWord,
-  savePizza: savePizza,
-  rescueRed: rescueRed,
-  lastInTurn: lastInTurn,
-  oldNews: oldNews,
-  threeHadIt: threeHadIt,
-  twoTruths: twoTruths,
+export const challenges = {
+  halfTheClass: partialBroadcastChallenge,
+  adaWins: underdogElectionChallenge,
+  nobodyWins: splitVoteChallenge,
+  lostWord: lostEntryChallenge,
+  savePizza: rescuedEntryChallenge,
+  rescueRed: adoptedValueChallenge,
+  lastInTurn: primaryRotationChallenge,
+  oldNews: staleReadChallenge,
+  threeHadIt: raftFigure8Challenge,
+  twoTruths: pbftDivergenceChallenge,
 } as const;
-export type ExerciseName = keyof typeof exercises;
-export const exerciseNames = Object.keys(exercises) as readonly ExerciseName[];
+export type ChallengeName = keyof typeof challenges;
+export const challengeNames = Object.keys(challenges) as readonly ChallengeName[];

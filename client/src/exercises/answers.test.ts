@@ -1,31 +1,31 @@
 import { quorateVersion } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { type Answer, type AnswerLine, linesMax, nameKey, readAnswers, writeAnswer } from './answers.js';
+import { type ChallengeAnswer, type AnswerLine, maxAnswerLines, studentNameKey, parseAnswerLines, formatAnswerLine } from './answers.js';
 
-const answer: Answer = { exercise: 'lostWord', moves: [0, 1, 3, 2], name: 'Minji', why: 'Only she had it.' };
+const answer: ChallengeAnswer = { challenge: 'lostWord', moves: [0, 1, 3, 2], name: 'Minji', why: 'Only she had it.' };
 const mark = `quorate-${quorateVersion}`;
-const read = (pasted: string) => readAnswers(pasted).lines;
+const read = (pasted: string) => parseAnswerLines(pasted).lines;
 
 /** Returns everything that decides a line's verdict. */
 const graded = (line: AnswerLine) =>
-  'problem' in line ? line.problem : [line.exercise, line.moves, nameKey(line.name)];
+  'problem' in line ? line.problem : [line.challenge, line.moves, studentNameKey(line.name)];
 
 test('reads each distinct answer once, and ignores the text around it', () => {
-  const mail = `Dear Ms Kim,\r\n> ${writeAnswer(answer)}\r\nMinji | CS | Seoul\n${writeAnswer(answer)}`;
-  expect(readAnswers(mail)).toEqual({ lines: [answer], omitted: 0 });
+  const mail = `Dear Ms Kim,\r\n> ${formatAnswerLine(answer)}\r\nMinji | CS | Seoul\n${formatAnswerLine(answer)}`;
+  expect(parseAnswerLines(mail)).toEqual({ lines: [answer], omitted: 0 });
   const other = { ...answer, why: '새 리더의 로그가 기준이라서' };
-  expect(read(`${writeAnswer(answer)}\n${writeAnswer(other)}`)).toEqual([answer, other]);
+  expect(read(`${formatAnswerLine(answer)}\n${formatAnswerLine(other)}`)).toEqual([answer, other]);
 });
 
 test('a name or reason cannot add a field or another answer', () => {
   const odd = { ...answer, name: ' a|b｜c ', why: 'first\nsecond | third' };
-  expect(read(writeAnswer(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
-  for (const why of [writeAnswer(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
-    expect(read(writeAnswer({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
+  expect(read(formatAnswerLine(odd))).toEqual([{ ...answer, name: 'a b c', why: 'first second third' }]);
+  for (const why of [formatAnswerLine(answer), 'Quorate – 1', 'quorate-quorate-1', 'quorate|-1'])
+    expect(read(formatAnswerLine({ ...answer, why })).map(graded)).toEqual([graded(answer)]);
 });
 
 describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer line with the name %s', (name) => {
-  const line = writeAnswer({ ...answer, name });
+  const line = formatAnswerLine({ ...answer, name });
   const expected = graded({ ...answer, name });
   const other = { ...answer, name: 'Jun' };
 
@@ -50,7 +50,7 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer li
 
   test('is parsed or reported as damaged when its end is cut off, without affecting the next line', () => {
     for (let at = 'quorate-0'.length; at < line.length; at += 1) {
-      const lines = read(`${line.slice(0, at)}\nBye\n${writeAnswer(other)}`).map(graded);
+      const lines = read(`${line.slice(0, at)}\nBye\n${formatAnswerLine(other)}`).map(graded);
       const hasName = line.slice(0, at).split('|').length > 2;
       expect(lines, `at ${at}`).toEqual([hasName ? expected : 'damaged', graded(other)]);
     }
@@ -58,9 +58,9 @@ describe.each(['김민지', "Anne-Marie O'Brien", 'Tomás  Ruiz'])('an answer li
 
   test('is reported as damaged when its start is cut off', () => {
     for (let at = 1; at < line.indexOf(' |'); at += 1) {
-      const lines = read(`${writeAnswer(other)}\n${line.slice(at)}`);
+      const lines = read(`${formatAnswerLine(other)}\n${line.slice(at)}`);
       expect(lines.map(graded), `at ${at}`).toEqual([graded(other), 'damaged']);
-      expect(nameKey(lines[1]?.name ?? '')).toBe(nameKey(name));
+      expect(studentNameKey(lines[1]?.name ?? '')).toBe(studentNameKey(name));
     }
   });
 });
@@ -81,9 +81,9 @@ test.each([
 
 test('keeps real answer lines that follow thousands of junk lines, and counts the omitted lines', () => {
   const scraps = Array.from({ length: 5_000 }, (_, i) => `quorate-1 ${i}`);
-  const { lines, omitted } = readAnswers(
-    [...scraps, `${mark} lostWord 0.1 | Jun`, writeAnswer(answer)].join('\n'),
+  const { lines, omitted } = parseAnswerLines(
+    [...scraps, `${mark} lostWord 0.1 | Jun`, formatAnswerLine(answer)].join('\n'),
   );
   expect(lines.slice(-2)).toMatchObject([{ problem: 'damaged', name: 'Jun' }, answer]);
-  expect([lines.length, lines.length + omitted]).toEqual([linesMax, scraps.length + 2]);
+  expect([lines.length, lines.length + omitted]).toEqual([maxAnswerLines, scraps.length + 2]);
 });

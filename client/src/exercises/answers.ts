@@ -1,9 +1,9 @@
 import { quorateVersion } from '@quorate/shared/core';
-import { type ExerciseName, exerciseNames, exercises } from './all.js';
+import { type ChallengeName, challengeNames, challenges } from './all.js';
 
 /** A student's solution to a challenge, with their explanation of why it worked. */
-export type Answer = {
-  readonly exercise: ExerciseName;
+export type ChallengeAnswer = {
+  readonly challenge: ChallengeName;
   /** The indexes of the moves that were made. */
   readonly moves: readonly number[];
   readonly name: string;
@@ -19,15 +19,15 @@ export type UnreadableLine = {
   readonly excerpt: string;
 };
 
-export type AnswerLine = Answer | UnreadableLine;
+export type AnswerLine = ChallengeAnswer | UnreadableLine;
 
 /** Maximum number of moves in an attempt. It also bounds the work of replaying one line. */
-export const movesMax = 50;
+export const maxMoves = 50;
 /** Maximum number of lines returned for one paste. */
-export const linesMax = 1_000;
-const nameLengthMax = 60;
-const whyLengthMax = 400;
-const excerptLengthMax = 80;
+export const maxAnswerLines = 1_000;
+const maxNameLength = 60;
+const maxExplanationLength = 400;
+const maxExcerptLength = 80;
 
 /** What mail programs and messengers insert when they wrap, quote or escape text. */
 const filler = String.raw`[\s>\\\p{Cf}]`;
@@ -47,15 +47,15 @@ const separator = /[|｜¦│]/g;
 const headless = /\d\s*\|([^|]*)\|/;
 
 /** Formats an answer as one line: `quorate-VERSION CHALLENGE MOVES | NAME | WHY |`. */
-export function writeAnswer({ exercise, moves, name, why }: Answer): string {
-  return `quorate-${quorateVersion} ${exercise} ${moves.join('.')} | ${nameOf(name)} | ${plain(why, whyLengthMax)} |`;
+export function formatAnswerLine({ challenge, moves, name, why }: ChallengeAnswer): string {
+  return `quorate-${quorateVersion} ${challenge} ${moves.join('.')} | ${normaliseStudentName(name)} | ${sanitise(why, maxExplanationLength)} |`;
 }
 
 /**
  * Extracts the distinct answer lines from untrusted pasted text, in order, and ignores the surrounding text.
  * If there are more than `maxAnswerLines`, the least plausible ones are dropped and counted in `omitted`.
  */
-export function readAnswers(pasted: string): {
+export function parseAnswerLines(pasted: string): {
   readonly lines: readonly AnswerLine[];
   readonly omitted: number;
 } {
@@ -66,31 +66,31 @@ export function readAnswers(pasted: string): {
     .split(marker);
   const found = [...headlessLines(before), ...segments.flatMap(readSegment)];
   const distinct = [...new Map(found.map((line) => [JSON.stringify(line), line])).values()];
-  const kept = new Set(distinct.toSorted((a, b) => rank(a) - rank(b)).slice(0, linesMax));
+  const kept = new Set(distinct.toSorted((a, b) => rank(a) - rank(b)).slice(0, maxAnswerLines));
   return { lines: distinct.filter((line) => kept.has(line)), omitted: distinct.length - kept.size };
 }
 
 function rank(line: AnswerLine): number {
   if (!('problem' in line)) return line.moves.length;
-  return movesMax + (line.name === '' ? 2 : 1);
+  return maxMoves + (line.name === '' ? 2 : 1);
 }
 
 /** Reads the text from one marker to the next. */
 function readSegment(text: string): readonly AnswerLine[] {
   const [head = '', name = '', reason, ...rest] = text.split('|');
   const why = rest.length === 0 ? firstLine(reason ?? '') : (reason ?? '');
-  const solution = reason === undefined || nameOf(name) === '' ? 'damaged' : readHead(head);
+  const solution = reason === undefined || normaliseStudentName(name) === '' ? 'damaged' : readHead(head);
   const line =
     typeof solution === 'string'
-      ? { problem: solution, name: nameOf(firstLine(name)), excerpt: excerptOf(`quorate-${text}`) }
-      : { ...solution, name: nameOf(name), why: plain(why, whyLengthMax) };
+      ? { problem: solution, name: normaliseStudentName(firstLine(name)), excerpt: excerptOf(`quorate-${text}`) }
+      : { ...solution, name: normaliseStudentName(name), why: sanitise(why, maxExplanationLength) };
   return [line, ...headlessLines(rest.join('|'))];
 }
 
 /**
  * Parses `VERSION CHALLENGE MOVES`. The fields alternate between digits and letters, so spaces are optional.
  */
-function readHead(head: string): Pick<Answer, 'exercise' | 'moves'> | UnreadableLine['problem'] {
+function readHead(head: string): Pick<ChallengeAnswer, 'challenge' | 'moves'> | UnreadableLine['problem'] {
   const compact = head.normalize('NFKC').replace(fillers, '').toLowerCase();
   if (/^[\d.]*home-/.test(compact)) return 'homework';
   // Early builds wrote `1` for their version.
@@ -98,16 +98,16 @@ function readHead(head: string): Pick<Answer, 'exercise' | 'moves'> | Unreadable
   if (!compact.startsWith(quorateVersion) || (version?.length ?? 0) > quorateVersion.length)
     return version === undefined ? 'damaged' : 'otherVersion';
   const [, task, done = ''] = /^([a-z]+)(\d(?:\.\d)*)$/.exec(compact.slice(quorateVersion.length)) ?? [];
-  const exercise = exerciseNames.find((name) => name.toLowerCase() === task);
+  const challenge = challengeNames.find((name) => name.toLowerCase() === task);
   const moves = done.split('.').map(Number);
-  if (exercise === undefined || moves.length > movesMax) return 'damaged';
-  return moves.every((move) => move < exercises[exercise].moves.length) ? { exercise, moves } : 'damaged';
+  if (challenge === undefined || moves.length > maxMoves) return 'damaged';
+  return moves.every((move) => move < challenges[challenge].moves.length) ? { challenge, moves } : 'damaged';
 }
 
 function headlessLines(text: string): readonly UnreadableLine[] {
   return text.split('\n').flatMap((line) => {
     const name = headless.exec(line)?.[1];
-    return name === undefined ? [] : [{ problem: 'damaged', name: nameOf(name), excerpt: excerptOf(line) }];
+    return name === undefined ? [] : [{ problem: 'damaged', name: normaliseStudentName(name), excerpt: excerptOf(line) }];
   });
 }
 
@@ -116,25 +116,25 @@ function firstLine(text: string): string {
 }
 
 function excerptOf(text: string): string {
-  return firstLine(text).slice(0, excerptLengthMax);
+  return firstLine(text).slice(0, maxExcerptLength);
 }
 
 /** Normalises and truncates a student's name for use in answer lines and links. */
-export function nameOf(typed: string): string {
-  return plain(typed.normalize('NFC'), nameLengthMax);
+export function normaliseStudentName(typed: string): string {
+  return sanitise(typed.normalize('NFC'), maxNameLength);
 }
 
 /** Reduces a name to its letters and digits, which survive wrapping, smart punctuation and Unicode normalisation. */
-export function nameKey(name: string): string {
+export function studentNameKey(name: string): string {
   return name.normalize('NFKD').replace(/[^\p{L}\p{N}]/gu, '');
 }
 
 /** Collapses text to one truncated line, and removes anything that would start another field or answer. */
-function plain(text: string, lengthMax: number): string {
+function sanitise(text: string, maxLength: number): string {
   return text
     .replace(separator, ' ')
     .replace(marker, 'quorate ')
     .replace(/\s+/g, ' ')
     .trim()
-    .slice(0, lengthMax);
+    .slice(0, maxLength);
 }

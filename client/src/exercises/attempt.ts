@@ -1,35 +1,35 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
-import type { Cast, Exercise, Verdict } from './exercise.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import type { ChallengeActors, Challenge, ChallengeVerdict } from './exercise.js';
 
 /** How long each move is played on screen, regardless of how much cluster time it covers. */
-const watchedMs = 4_000;
+const movePlaybackMs = 4_000;
 /** Maximum time for trace events to reach the host. */
-const toldWithinMs = 1_000;
+const traceDelayMs = 1_000;
 
 /**
  * One attempt at a challenge. Virtual time advances only during moves, so the same moves always give the same
  * result, and an attempt can be stored as a list of move indexes.
  */
-export class Attempt {
-  readonly exercise: Exercise;
-  readonly lesson: VirtualClass;
-  readonly cast: Cast;
+export class ChallengeAttempt {
+  readonly challenge: Challenge;
+  readonly sim: SimulatedRoom;
+  readonly actors: ChallengeActors;
   readonly #moves: number[] = [];
-  #verdict: Verdict = { is: 'open', because: null };
+  #verdict: ChallengeVerdict = { is: 'open', because: null };
 
-  private constructor(exercise: Exercise, lesson: VirtualClass, cast: Cast) {
-    this.exercise = exercise;
-    this.lesson = lesson;
-    this.cast = cast;
+  private constructor(challenge: Challenge, sim: SimulatedRoom, actors: ChallengeActors) {
+    this.challenge = challenge;
+    this.sim = sim;
+    this.actors = actors;
   }
 
-  static async begin({ exercise, lesson }: Pick<Attempt, 'exercise' | 'lesson'>): Promise<Attempt> {
-    const { quorate } = lesson.host;
+  static async begin({ challenge, sim }: Pick<ChallengeAttempt, 'challenge' | 'sim'>): Promise<ChallengeAttempt> {
+    const { quorate } = sim.host;
     // The first call subscribes the host to the other tabs' traces.
     quorate.trace();
-    const cast = await exercise.begin(lesson);
-    await standStill(lesson);
-    return new Attempt(exercise, lesson, cast);
+    const actors = await challenge.setUp(sim);
+    await pauseAndSync(sim);
+    return new ChallengeAttempt(challenge, sim, actors);
   }
 
   /** The indexes of the moves made so far. */
@@ -37,7 +37,7 @@ export class Attempt {
     return this.#moves;
   }
 
-  get verdict(): Verdict {
+  get verdict(): ChallengeVerdict {
     return this.#verdict;
   }
 
@@ -45,39 +45,39 @@ export class Attempt {
    * Makes a move and resolves to the virtual time that the caller must advance to before calling
    * `finishMove`. Throws a `RangeError` if the move does not exist.
    */
-  async press(at: number): Promise<number> {
-    const move = this.exercise.moves[at];
+  async makeMove(at: number): Promise<number> {
+    const move = this.challenge.moves[at];
     if (move === undefined)
-      throw new RangeError(`there is no move ${at}: the challenge has ${this.exercise.moves.length} moves`);
+      throw new RangeError(`there is no move ${at}: the challenge has ${this.challenge.moves.length} moves`);
     this.#moves.push(at);
-    await move.play(this.lesson, this.cast);
-    if (move.passesMs === 0) return this.lesson.clock.now();
-    const { quorate } = this.lesson.host;
-    await this.lesson.answer(quorate.pace.set(move.passesMs / watchedMs));
-    await this.lesson.answer(quorate.resume());
-    return this.lesson.clock.now() + watchedMs;
+    await move.play(this.sim, this.actors);
+    if (move.durationMs === 0) return this.sim.clock.now();
+    const { quorate } = this.sim.host;
+    await this.sim.waitFor(quorate.pace.set(move.durationMs / movePlaybackMs));
+    await this.sim.waitFor(quorate.resume());
+    return this.sim.clock.now() + movePlaybackMs;
   }
 
   /** Pauses the cluster after a move and evaluates the result. */
-  async settle(): Promise<Verdict> {
-    await standStill(this.lesson);
-    this.#verdict = this.exercise.judge(this.lesson, this.cast);
+  async finishMove(): Promise<ChallengeVerdict> {
+    await pauseAndSync(this.sim);
+    this.#verdict = this.challenge.evaluate(this.sim, this.actors);
     return this.#verdict;
   }
 
   /** Makes the given moves in order, without real-time playback, and returns the final verdict. */
-  async replay(moves: readonly number[]): Promise<Verdict> {
+  async replay(moves: readonly number[]): Promise<ChallengeVerdict> {
     for (const move of moves) {
-      this.lesson.clock.advanceTo(await this.press(move));
-      await this.settle();
+      this.sim.clock.advanceTo(await this.makeMove(move));
+      await this.finishMove();
     }
     return this.#verdict;
   }
 }
 
-async function standStill(lesson: VirtualClass): Promise<void> {
-  const { quorate } = lesson.host;
-  if (!quorate.status().paused) await lesson.answer(quorate.pause());
+async function pauseAndSync(sim: SimulatedRoom): Promise<void> {
+  const { quorate } = sim.host;
+  if (!quorate.status().paused) await sim.waitFor(quorate.pause());
   // Wait for the nodes' pause events, or the view's clock would keep running.
-  lesson.advance(toldWithinMs);
+  sim.advance(traceDelayMs);
 }

@@ -1,37 +1,37 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { VirtualClass } from '../solo/virtual-class.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
 
 /** The tabs that play a role in a challenge, in the order in which its texts refer to them. */
-export type Cast = readonly VirtualTab[];
+export type ChallengeActors = readonly VirtualTab[];
 
 /** An action that the student can take with one button. `actors` is the result of the challenge's `setUp`. */
-export type Move = {
+export type ChallengeMove = {
   /** The key of the move's label in the UI strings. */
   readonly name: string;
-  play(lesson: VirtualClass, cast: Cast): Promise<unknown>;
+  play(sim: SimulatedRoom, actors: ChallengeActors): Promise<unknown>;
   /** Cluster time that passes after the move, in milliseconds. */
-  readonly passesMs: number;
+  readonly durationMs: number;
 };
 
 /**
  * The trace event that decided an attempt, which the UI can replay, and any extra nodes that the explanation
  * names.
  */
-export type Turn = { readonly event: TraceEvent; readonly nodes: readonly NodeId[] };
+export type DecisiveEvent = { readonly event: TraceEvent; readonly nodes: readonly NodeId[] };
 
 /**
  * The state of an attempt: `solved`, `open`, or `lost` if it can no longer be solved. `because` is the key of
  * the explanation in the UI strings.
  */
-export type Verdict = { readonly turn?: Turn | undefined } & (
+export type ChallengeVerdict = { readonly turn?: DecisiveEvent | undefined } & (
   | { readonly is: 'solved' | 'lost'; readonly because: string }
   | { readonly is: 'open'; readonly because: string | null }
 );
 
 /** A goal to reach in a simulated cluster, using a choice of at most four different moves. */
-export type Exercise = {
+export type Challenge = {
   /** Number of tabs, including the host's, which usually only observes. */
   readonly tabs: number;
   /** An extra panel to display: which nodes hold a lease, or which messages each node has delivered. */
@@ -40,7 +40,7 @@ export type Exercise = {
    * Brings the simulated room to the challenge's starting state and returns the actors. The caller then
    * pauses the cluster.
    */
-  begin(lesson: VirtualClass): Promise<Cast>;
-  readonly moves: readonly Move[];
-  judge(lesson: VirtualClass, cast: Cast): Verdict;
+  setUp(sim: SimulatedRoom): Promise<ChallengeActors>;
+  readonly moves: readonly ChallengeMove[];
+  evaluate(sim: SimulatedRoom, actors: ChallengeActors): ChallengeVerdict;
 };

@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
-import { exercisesEn } from '../strings/exercises.en.js';
-import { Attempt, beginningOf, exerciseNames, exercises } from './index.js';
-import { comesTo, solutions } from './testing/tries.js';
+import { challengesEn } from '../strings/exercises.en.js';
+import { ChallengeAttempt, createChallengeSetup, challengeNames, challenges } from './index.js';
+import { playChallenge, referenceSolutions } from './testing/tries.js';
 
-test.each(exerciseNames)('%s is solved by its reference solution, and each of its moves has a label', async (name) => {
-  const { is, because } = await comesTo(name, solutions[name]);
+test.each(challengeNames)('%s is solved by its reference solution, and each of its moves has a label', async (name) => {
+  const { is, because } = await playChallenge(name, referenceSolutions[name]);
   expect(is).toBe('solved');
-  const words = exercisesEn.all[name];
-  expect(words?.because).toHaveProperty(because ?? '');
-  const { moves } = exercises[name];
+  const strings = challengesEn.all[name];
+  expect(strings?.because).toHaveProperty(because ?? '');
+  const { moves } = challenges[name];
   expect(moves.length).toBeLessThanOrEqual(4);
-  expect(Object.keys(words?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
+  expect(Object.keys(strings?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
 });
 
 test('the same moves produce the same trace regardless of the playback step size', async () => {
   const attempts = [0.7, 1_000].map(async (piece) => {
-    const attempt = await Attempt.begin(beginningOf(exercises.lostWord, 'Minji'));
+    const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges.lostWord, 'Minji'));
     for (const move of [0, 1, 3]) {
-      const untilMs = await attempt.press(move);
-      const { clock } = attempt.lesson;
+      const untilMs = await attempt.makeMove(move);
+      const { clock } = attempt.sim;
       while (clock.now() < untilMs) clock.advanceTo(Math.min(clock.now() + piece, untilMs));
-      await attempt.settle();
+      await attempt.finishMove();
     }
-    return attempt.lesson.host.quorate.trace().map(({ node, type, atMs }) => `${node} ${type} ${atMs}`);
+    return attempt.sim.host.quorate.trace().map(({ node, type, atMs }) => `${node} ${type} ${atMs}`);
   });
   const [pieces = [], whole] = await Promise.all(attempts);
   expect(pieces.length).toBeGreaterThan(100);
@@ -30,8 +30,8 @@ test('the same moves produce the same trace regardless of the playback step size
 });
 
 test('the trace shows the cluster as paused when an attempt begins', async () => {
-  const { lesson } = await Attempt.begin(beginningOf(exercises.oldNews, 'Minji'));
-  expect(lesson.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
+  const { sim } = await ChallengeAttempt.begin(createChallengeSetup(challenges.oldNews, 'Minji'));
+  expect(sim.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
 });
 
 test.each([
@@ -39,17 +39,17 @@ test.each([
   ['open', 'delivery', ['saysHello']],
   ['lost', 'peer', ['crash']],
 ])('an unsolved attempt in state %s points to a %s event as the decisive one', async (state, type, moves) => {
-  const { is, turn } = await comesTo('halfTheClass', moves);
+  const { is, turn } = await playChallenge('halfTheClass', moves);
   expect([is, turn?.event.type]).toEqual([state, type]);
 });
 
 test('gives each student name its own deterministic variant of a challenge', () => {
-  const beginningFor = (name: string): string => {
-    const { exercise, lesson } = beginningOf(exercises.lostWord, name);
-    return [...lesson.tabs, ...exercise.moves].map((each) => each.name).join();
+  const setupFor = (name: string): string => {
+    const { challenge, sim } = createChallengeSetup(challenges.lostWord, name);
+    return [...sim.tabs, ...challenge.moves].map((each) => each.name).join();
   };
-  expect(beginningFor('Minji')).toBe(beginningFor('Minji'));
-  expect(new Set(['Minji', 'Tom', 'Zoe', '하준'].map(beginningFor)).size).toBe(4);
+  expect(setupFor('Minji')).toBe(setupFor('Minji'));
+  expect(new Set(['Minji', 'Tom', 'Zoe', '하준'].map(setupFor)).size).toBe(4);
 });
 
 test.each([
@@ -60,11 +60,11 @@ test.each([
   ['adaWins', 'slowRival'],
   ['nobodyWins', 'crossed'],
 ] as const)('in %s, repeating %s adds no further faults', async (name, move) => {
-  const attempt = await Attempt.begin(beginningOf(exercises[name], 'S0'));
-  const index = attempt.exercise.moves.findIndex((each) => each.name === move);
+  const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[name], 'S0'));
+  const index = attempt.challenge.moves.findIndex((each) => each.name === move);
   await attempt.replay([index]);
-  const faults = attempt.lesson.host.room.runInView?.faults;
+  const faults = attempt.sim.host.room.runInView?.faults;
   await attempt.replay([index]);
   expect(faults).not.toHaveLength(0);
-  expect(attempt.lesson.host.room.runInView?.faults).toEqual(faults);
+  expect(attempt.sim.host.room.runInView?.faults).toEqual(faults);
 });

@@ -1,5 +1,5 @@
-import type { Exercise } from './exercise.js';
-import { begun, decisionOf, isUp, lastCrash, lastDelivery, leads, start } from './in-class.js';
+import type { Challenge } from './exercise.js';
+import { fireAndForget, findFirstDelivery, isNodeRunning, findLastCrash, findLastDelivery, isLeader, startProtocol } from './in-class.js';
 
 const faulty = 1;
 
@@ -7,56 +7,56 @@ const faulty = 1;
  * PBFT challenge: force view changes until the last replica in the rotation is the primary, and then commit a
  * request.
  */
-export const lastInTurn: Exercise = {
+export const primaryRotationChallenge: Challenge = {
   tabs: 5,
-  begin: async (lesson) => {
-    const { host } = lesson;
-    const voters = await start(lesson, 'pbft');
-    await lesson.answer(host.quorate.broadcast('hello'));
-    lesson.advance(1_000);
-    const first = voters.findIndex(leads);
+  setUp: async (sim) => {
+    const { host } = sim;
+    const voters = await startProtocol(sim, 'pbft');
+    await sim.waitFor(host.quorate.broadcast('hello'));
+    sim.advance(1_000);
+    const first = voters.findIndex(isLeader);
     return [...voters.slice(first), ...voters.slice(0, first)];
   },
   moves: [
     {
       name: 'crashLeader',
-      passesMs: 300,
-      play: (lesson, cast) => {
-        const leading = cast.find((tab) => isUp(lesson, tab) && leads(tab));
+      durationMs: 300,
+      play: (sim, actors) => {
+        const leading = actors.find((tab) => isNodeRunning(sim, tab) && isLeader(tab));
         return leading === undefined
           ? Promise.resolve()
-          : lesson.answer(lesson.host.quorate.crash(leading.id));
+          : sim.waitFor(sim.host.quorate.crash(leading.id));
       },
     },
     {
       name: 'bringBack',
-      passesMs: 500,
-      play: async (lesson, cast) => {
-        for (const tab of cast)
-          if (!isUp(lesson, tab)) await lesson.answer(lesson.host.quorate.restart(tab.id));
+      durationMs: 500,
+      play: async (sim, actors) => {
+        for (const tab of actors)
+          if (!isNodeRunning(sim, tab)) await sim.waitFor(sim.host.quorate.restart(tab.id));
       },
     },
-    { name: 'sayTea', passesMs: 2_000, play: ({ host }) => begun(host.quorate.broadcast('tea')) },
+    { name: 'sayTea', durationMs: 2_000, play: ({ host }) => fireAndForget(host.quorate.broadcast('tea')) },
   ],
-  judge: (lesson, cast) => {
-    const last = cast.at(-1);
-    const down = cast.filter((tab) => !isUp(lesson, tab)).length;
+  evaluate: (sim, actors) => {
+    const last = actors.at(-1);
+    const down = actors.filter((tab) => !isNodeRunning(sim, tab)).length;
     let isLeading = false;
-    let heard = 0;
-    for (const event of lesson.host.quorate.trace()) {
+    let highestSequence = 0;
+    for (const event of sim.host.quorate.trace()) {
       if (event.node !== last?.id || event.instance !== 'server') continue;
       if (event.type === 'role') isLeading = event.role === 'primary';
       if (event.type !== 'delivery') continue;
       // A restarted replica delivers earlier requests again, and those do not count.
-      if (isLeading && event.sequence > heard) return { is: 'solved', because: 'byTurns' };
-      heard = Math.max(heard, event.sequence);
+      if (isLeading && event.sequence > highestSequence) return { is: 'solved', because: 'byTurns' };
+      highestSequence = Math.max(highestSequence, event.sequence);
     }
     if (down === 0)
-      return decisionOf(lesson, 'tea') === undefined
+      return findFirstDelivery(sim, 'tea') === undefined
         ? { is: 'open', because: null }
-        : { is: 'open', because: 'otherLed', turn: lastDelivery(lesson) };
-    const isLed = cast.some((tab) => isUp(lesson, tab) && leads(tab));
-    const because = down > faulty ? 'twoAreDown' : isLed ? 'bearsOne' : 'nobodyMisses';
-    return { is: 'open', because, turn: lastCrash(lesson) };
+        : { is: 'open', because: 'otherLed', turn: findLastDelivery(sim) };
+    const isLed = actors.some((tab) => isNodeRunning(sim, tab) && isLeader(tab));
+    const because = down > faulty ? 'twoAreDown' : isLed ? 'toleratesOne' : 'nobodyMisses';
+    return { is: 'open', because, turn: findLastCrash(sim) };
   },
 };

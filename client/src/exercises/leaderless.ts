@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { VirtualClass } from '../solo/virtual-class.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import type { Turn } from './exercise.js';
-import { isUp, leads, start } from './in-class.js';
+import type { DecisiveEvent } from './exercise.js';
+import { isNodeRunning, isLeader, startProtocol } from './in-class.js';
 
 /** Minimum election timeout. A node that has received a leader's message within this time refuses to vote. */
-const patienceMs = 150;
+const minElectionTimeoutMs = 150;
 /** Maximum election timeout. The wide range means that the first candidate usually has no rival. */
-const patienceMaxMs = 3_000;
+const maxElectionTimeoutMs = 3_000;
 /**
  * Speed for the last part of the wait. It is slow because a pause takes a few milliseconds of real time to
  * reach the nodes.
@@ -15,57 +15,57 @@ const patienceMaxMs = 3_000;
 const pace = 1 / 10;
 const slowlyMs = 50;
 /** Minimum gap between the first two election timeouts. An election takes less time than this. */
-const apartMs = 150;
+const minTimeoutGapMs = 150;
 /** Maximum time for trace events to reach the host. */
-const toldWithinMs = 1_000;
+const traceDelayMs = 1_000;
 
 /**
  * Starts Raft without PreVote, crashes the leader, and pauses `remainingTimeoutMs` of cluster time before the
  * first election timeout. Returns the remaining voters, ordered by timeout.
  */
-export async function leaderless(lesson: VirtualClass, leftMs: number): Promise<readonly VirtualTab[]> {
-  const { host } = lesson;
-  const options = { preVote: false, electionTimeoutMinMs: patienceMs, electionTimeoutMaxMs: patienceMaxMs };
-  const voters = await start(lesson, 'raft', options);
+export async function setUpLeaderlessRaft(sim: SimulatedRoom, remainingTimeoutMs: number): Promise<readonly VirtualTab[]> {
+  const { host } = sim;
+  const options = { preVote: false, electionTimeoutMinMs: minElectionTimeoutMs, electionTimeoutMaxMs: maxElectionTimeoutMs };
+  const voters = await startProtocol(sim, 'raft', options);
   for (;;) {
-    lesson.until(() => voters.some(leads));
-    lesson.advance(patienceMs);
-    const leader = voters.find(leads);
+    sim.advanceUntil(() => voters.some(isLeader));
+    sim.advance(minElectionTimeoutMs);
+    const leader = voters.find(isLeader);
     if (leader === undefined) continue;
-    await lesson.answer(host.quorate.crash(leader.id));
-    await lesson.answer(host.quorate.pause());
-    lesson.advance(toldWithinMs);
+    await sim.waitFor(host.quorate.crash(leader.id));
+    await sim.waitFor(host.quorate.pause());
+    sim.advance(traceDelayMs);
     const rest = voters
       .filter((tab) => tab !== leader)
-      .map((tab) => ({ tab, waitsMs: waitOf(lesson, tab) }))
+      .map((tab) => ({ tab, waitsMs: remainingElectionTimeout(sim, tab) }))
       .sort((a, b) => a.waitsMs - b.waitsMs);
     const [first, second] = rest;
-    const soonMs = patienceMs + leftMs + slowlyMs;
+    const soonMs = minElectionTimeoutMs + remainingTimeoutMs + slowlyMs;
     if (first === undefined || second === undefined) throw new RangeError('expected five voters');
-    if (first.waitsMs > soonMs && second.waitsMs > first.waitsMs + apartMs) {
-      await pass(lesson, first.waitsMs - leftMs - slowlyMs, 1);
-      await pass(lesson, waitOf(lesson, first.tab) - leftMs, pace);
+    if (first.waitsMs > soonMs && second.waitsMs > first.waitsMs + minTimeoutGapMs) {
+      await runFor(sim, first.waitsMs - remainingTimeoutMs - slowlyMs, 1);
+      await runFor(sim, remainingElectionTimeout(sim, first.tab) - remainingTimeoutMs, pace);
       return rest.map(({ tab }) => tab);
     }
-    await lesson.answer(host.quorate.resume());
-    await lesson.answer(host.quorate.restart(leader.id));
+    await sim.waitFor(host.quorate.resume());
+    await sim.waitFor(host.quorate.restart(leader.id));
   }
 }
 
 /** Runs a paused cluster for `clusterMs` of cluster time at the given speed, and pauses it again. */
-async function pass(lesson: VirtualClass, labMs: number, at: number): Promise<void> {
-  const { quorate } = lesson.host;
-  await lesson.answer(quorate.pace.set(at));
-  await lesson.answer(quorate.resume());
-  lesson.advance(labMs / at);
-  await lesson.answer(quorate.pause());
-  lesson.advance(toldWithinMs);
+async function runFor(sim: SimulatedRoom, clusterMs: number, at: number): Promise<void> {
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.pace.set(at));
+  await sim.waitFor(quorate.resume());
+  sim.advance(clusterMs / at);
+  await sim.waitFor(quorate.pause());
+  sim.advance(traceDelayMs);
 }
 
 /**
  * Returns the milliseconds left on a node's election timer in a paused cluster, or 0 if the timer is not set.
  */
-function waitOf({ host }: VirtualClass, { id }: VirtualTab): number {
+function remainingElectionTimeout({ host }: SimulatedRoom, { id }: VirtualTab): number {
   const events = host.quorate.trace().filter(({ node }) => node === id);
   const nowMs = events.at(-1)?.atMs ?? 0;
   const state = events.findLast(
@@ -79,21 +79,21 @@ function waitOf({ host }: VirtualClass, { id }: VirtualTab): number {
  * Fires a node's election timer, so that it becomes a candidate. Does nothing if the node is the leader or
  * has crashed.
  */
-export async function losesPatience(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
-  if (tab === undefined || !isUp(lesson, tab) || leads(tab)) return;
-  await lesson.answer(lesson.host.quorate.step({ node: tab.id, fire: 'election' }));
+export async function forceElectionTimeout(sim: SimulatedRoom, tab: VirtualTab | undefined): Promise<void> {
+  if (tab === undefined || !isNodeRunning(sim, tab) || isLeader(tab)) return;
+  await sim.waitFor(sim.host.quorate.step({ node: tab.id, fire: 'election' }));
 }
 
 /**
  * Returns the winner of the first election after the leader's crash and the voter that completed its
  * majority, or null if no node has won yet.
  */
-export function nextElection(lesson: VirtualClass): { readonly winner: NodeId; readonly turn: Turn } | null {
-  const events = lesson.host.quorate.trace();
-  const down = new Set(lesson.tabs.filter((tab) => !isUp(lesson, tab)).map(({ id }) => id));
+export function findNextElection(sim: SimulatedRoom): { readonly winner: NodeId; readonly turn: DecisiveEvent } | null {
+  const events = sim.host.quorate.trace();
+  const down = new Set(sim.tabs.filter((tab) => !isNodeRunning(sim, tab)).map(({ id }) => id));
   const led = events.flatMap((event) => (event.type === 'role' && event.role === 'leader' ? [event] : []));
-  const before = led.findLast(({ node }) => down.has(node))?.reign ?? 0;
-  const won = led.find(({ reign }) => reign > before);
+  const before = led.findLast(({ node }) => down.has(node))?.epoch ?? 0;
+  const won = led.find(({ epoch }) => epoch > before);
   if (won === undefined) return null;
   const answers = events.slice(0, events.indexOf(won)).flatMap((event) => {
     const isAnswer = event.type === 'delivered' && event.info.kind === 'RequestVoteResponse';

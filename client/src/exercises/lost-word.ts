@@ -1,45 +1,45 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
-import type { Exercise } from './exercise.js';
-import { cutOff, decisionOf, isUp, leaderFirst, start, write } from './in-class.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import type { Challenge } from './exercise.js';
+import { isolateNode, findFirstDelivery, isNodeRunning, waitForLeaderFirst, startProtocol, appendAtLeaderOnly } from './in-class.js';
 
 /**
  * Raft challenge: make an uncommitted entry on the leader's disk disappear from every log, without losing any
  * other entry.
  */
-export const lostWord: Exercise = {
+export const lostEntryChallenge: Challenge = {
   tabs: 6,
-  begin: async (lesson) => {
-    const cast = leaderFirst(lesson, await start(lesson, 'raft'));
-    await write(lesson, cast[0], 'pizza');
-    return cast;
+  setUp: async (sim) => {
+    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'raft'));
+    await appendAtLeaderOnly(sim, actors[0], 'pizza');
+    return actors;
   },
   moves: [
     {
       name: 'cutOff',
-      passesMs: 700,
-      play: (lesson, [leader]) => cutOff(lesson, leader),
+      durationMs: 700,
+      play: (sim, [leader]) => isolateNode(sim, leader),
     },
     {
       name: 'crash',
-      passesMs: 700,
-      play: (lesson, [leader]) => lesson.answer(lesson.host.quorate.crash(leader?.id)),
+      durationMs: 700,
+      play: (sim, [leader]) => sim.waitFor(sim.host.quorate.crash(leader?.id)),
     },
-    { name: 'repair', passesMs: 700, play: (lesson) => lesson.answer(lesson.host.quorate.faults.clear()) },
+    { name: 'repair', durationMs: 700, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
     {
       name: 'openAgain',
-      passesMs: 700,
-      play: (lesson, [leader]) => lesson.answer(lesson.host.quorate.restart(leader?.id)),
+      durationMs: 700,
+      play: (sim, [leader]) => sim.waitFor(sim.host.quorate.restart(leader?.id)),
     },
   ],
-  judge: (lesson, cast) => {
-    const decided = decisionOf(lesson, 'pizza');
+  evaluate: (sim, actors) => {
+    const decided = findFirstDelivery(sim, 'pizza');
     if (decided !== undefined) {
-      const because = reignsOf(lesson, 'pizza').size > 1 ? 'askedAgain' : 'decided';
+      const because = termsContaining(sim, 'pizza').size > 1 ? 'askedAgain' : 'decided';
       return { is: 'lost', because, turn: { event: decided, nodes: [] } };
     }
-    const ends = cast.map((tab) => {
+    const ends = actors.map((tab) => {
       const { appliedIndex, lastIndex } = tab.quorate.status();
-      return isUp(lesson, tab) ? `${appliedIndex} ${lastIndex}` : 'down';
+      return isNodeRunning(sim, tab) ? `${appliedIndex} ${lastIndex}` : 'down';
     });
     const [end = 'down'] = ends;
     const isSame = end !== 'down' && ends.every((each) => each === end) && new Set(end.split(' ')).size === 1;
@@ -51,7 +51,7 @@ export const lostWord: Exercise = {
  * Returns the terms in which a message was appended. There is more than one if the client retried with a new
  * leader.
  */
-function reignsOf({ host }: VirtualClass, word: string): ReadonlySet<number> {
+function termsContaining({ host }: SimulatedRoom, message: string): ReadonlySet<number> {
   const written = host.quorate.trace().flatMap((event) => (event.type === 'written' ? event.entries : []));
-  return new Set(written.filter(([, , , words]) => words === word).map(([, reign]) => reign));
+  return new Set(written.filter(([, , , words]) => words === message).map(([, epoch]) => epoch));
 }

@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { VirtualClass } from '../solo/virtual-class.js';
-import type { Exercise } from './exercise.js';
-import { addFaults, begun, isUp } from './in-class.js';
-import { leaderless, losesPatience, nextElection } from './leaderless.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
+import type { Challenge } from './exercise.js';
+import { addFaults, fireAndForget, isNodeRunning } from './in-class.js';
+import { setUpLeaderlessRaft, forceElectionTimeout, findNextElection } from './leaderless.js';
 
 /** Time left until the first election timeout when the challenge begins, enough for two elections. */
-const leftMs = 100;
+const remainingTimeoutMs = 100;
 /** Head start of the first candidate, so that its requests arrive first. */
 const aheadMs = 5;
 const slowMs = 120;
@@ -14,27 +14,27 @@ const slowMs = 120;
 const majority = 3;
 
 /** Raft challenge: cause a split vote without dropping any message. */
-export const nobodyWins: Exercise = {
+export const splitVoteChallenge: Challenge = {
   tabs: 6,
-  begin: async (lesson) => (await leaderless(lesson, leftMs)).toReversed(),
+  setUp: async (sim) => (await setUpLeaderlessRaft(sim, remainingTimeoutMs)).toReversed(),
   moves: [
-    { name: 'oneStands', passesMs: aheadMs, play: (lesson, [one]) => losesPatience(lesson, one) },
-    { name: 'otherStands', passesMs: aheadMs, play: (lesson, [, other]) => losesPatience(lesson, other) },
+    { name: 'firstTimesOut', durationMs: aheadMs, play: (sim, [one]) => forceElectionTimeout(sim, one) },
+    { name: 'otherTimesOut', durationMs: aheadMs, play: (sim, [, other]) => forceElectionTimeout(sim, other) },
     {
       name: 'crossed',
-      passesMs: 0,
-      play: (lesson, [a, b, c, d]) =>
-        addFaults(lesson, [
+      durationMs: 0,
+      play: (sim, [a, b, c, d]) =>
+        addFaults(sim, [
           { kind: 'delay', from: a?.id ?? '', to: c?.id ?? '', ms: slowMs },
           { kind: 'delay', from: b?.id ?? '', to: d?.id ?? '', ms: slowMs },
         ]),
     },
-    { name: 'goOn', passesMs: 200, play: () => begun(Promise.resolve()) },
+    { name: 'goOn', durationMs: 200, play: () => fireAndForget(Promise.resolve()) },
   ],
-  judge: (lesson, cast) => {
-    const up = cast.filter((tab) => isUp(lesson, tab)).length;
-    if (hasSplit(lesson, up)) return { is: 'solved', because: 'votesSplit' };
-    const election = nextElection(lesson);
+  evaluate: (sim, actors) => {
+    const up = actors.filter((tab) => isNodeRunning(sim, tab)).length;
+    if (hasSplit(sim, up)) return { is: 'solved', because: 'votesSplit' };
+    const election = findNextElection(sim);
     if (election === null) return { is: 'open', because: null };
     // The next election can still end in a split vote.
     return { is: 'open', because: 'tookVote', turn: election.turn };
@@ -42,7 +42,7 @@ export const nobodyWins: Exercise = {
 };
 
 /** Whether there is a term in which every running node has voted and no candidate has a majority. */
-function hasSplit({ host }: VirtualClass, voters: number): boolean {
+function hasSplit({ host }: SimulatedRoom, voters: number): boolean {
   /** The candidate that each node voted for, by term and then by voter. */
   const votes = new Map<number, Map<NodeId, NodeId>>();
   for (const event of host.quorate.trace()) {
@@ -60,7 +60,7 @@ function hasSplit({ host }: VirtualClass, voters: number): boolean {
  * for oneself.
  */
 function voteIn(event: TraceEvent): { readonly term: number; readonly to: NodeId } | null {
-  if (event.type === 'role' && event.role === 'candidate') return { term: event.reign, to: event.node };
+  if (event.type === 'role' && event.role === 'candidate') return { term: event.epoch, to: event.node };
   if (event.type !== 'note' || event.code !== 'vote-granted') return null;
   return { term: Number(event.data['term']), to: String(event.data['to']) };
 }

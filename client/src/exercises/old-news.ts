@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Exercise, Verdict } from './exercise.js';
-import { addFaults, begun, cutOff, lastTurn, leaderFirst, start } from './in-class.js';
+import type { Challenge, ChallengeVerdict } from './exercise.js';
+import { addFaults, fireAndForget, isolateNode, findLastEvent, waitForLeaderFirst, startProtocol } from './in-class.js';
 
 const path = '/lunch';
 const [before, after] = ['pizza', 'bulgogi'];
@@ -11,60 +11,60 @@ const [before, after] = ['pizza', 'bulgogi'];
 const slowRate = 0.01;
 
 /** Multi-Paxos challenge: make the lease holder serve a stale read. */
-export const oldNews: Exercise = {
+export const staleReadChallenge: Challenge = {
   tabs: 6,
   shows: 'leases',
-  begin: async (lesson) => {
-    const cast = leaderFirst(lesson, await start(lesson, 'multi-paxos'));
-    const [leader, writer] = cast;
+  setUp: async (sim) => {
+    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'multi-paxos'));
+    const [leader, writer] = actors;
     // Open the leader's session now, because it could not be committed during a partition.
-    await lesson.answer(leader.quorate.openSession());
-    if (writer !== undefined) await lesson.answer(writer.quorate.submit({ op: 'put', path, value: before }));
-    lesson.advance(1_000);
-    return cast;
+    await sim.waitFor(leader.quorate.openSession());
+    if (writer !== undefined) await sim.waitFor(writer.quorate.submit({ op: 'put', path, value: before }));
+    sim.advance(1_000);
+    return actors;
   },
   moves: [
     {
       name: 'slowClock',
-      passesMs: 0,
-      play: (lesson, [leader]) =>
-        addFaults(lesson, [{ kind: 'clock', node: leader?.id ?? '', rate: slowRate }]),
+      durationMs: 0,
+      play: (sim, [leader]) =>
+        addFaults(sim, [{ kind: 'clock', node: leader?.id ?? '', rate: slowRate }]),
     },
     {
       name: 'cutOff',
-      passesMs: 1_500,
-      play: (lesson, [leader]) => cutOff(lesson, leader),
+      durationMs: 1_500,
+      play: (sim, [leader]) => isolateNode(sim, leader),
     },
     {
       name: 'changes',
-      passesMs: 500,
+      durationMs: 500,
       play: (_lesson, [, writer]) =>
-        begun(writer?.quorate.submit({ op: 'put', path, value: after }) ?? Promise.resolve()),
+        fireAndForget(writer?.quorate.submit({ op: 'put', path, value: after }) ?? Promise.resolve()),
     },
     {
       name: 'reads',
-      passesMs: 500,
-      play: (_lesson, [leader]) => begun(leader?.quorate.submit({ op: 'get', path }) ?? Promise.resolve()),
+      durationMs: 500,
+      play: (_lesson, [leader]) => fireAndForget(leader?.quorate.submit({ op: 'get', path }) ?? Promise.resolve()),
     },
   ],
-  judge: (lesson, [leader, writer]) => {
+  evaluate: (sim, [leader, writer]) => {
     const changed = writer?.quorate.history().find(({ type, value }) => type === 'ok' && value === after);
     const reads = leader?.quorate.history().filter(({ f }) => f === 'get') ?? [];
-    const asked = reads.findLast(({ type }) => type === 'invoke');
-    const told = reads.findLast(({ type }) => type !== 'invoke');
-    if (asked === undefined) return { is: 'open', because: null };
+    const request = reads.findLast(({ type }) => type === 'invoke');
+    const response = reads.findLast(({ type }) => type !== 'invoke');
+    if (request === undefined) return { is: 'open', because: null };
     // A lease read produces no trace event, so point to the leader's last relevant event instead.
-    const open = (because: string, type: TraceEvent['type']): Verdict => ({
+    const open = (because: string, type: TraceEvent['type']): ChallengeVerdict => ({
       is: 'open',
       because,
-      turn: lastTurn(
-        lesson,
+      turn: findLastEvent(
+        sim,
         (event) => event.node === leader?.id && event.instance === 'server' && event.type === type,
       ),
     });
-    if (told?.op !== asked.op || told.type !== 'ok') return open('noAnswer', 'role');
-    if (told.value !== before) return open('isTrue', 'applied');
-    const wasChanged = changed !== undefined && changed.timeMs <= asked.timeMs;
+    if (response?.op !== request.op || response.type !== 'ok') return open('noAnswer', 'role');
+    if (response.value !== before) return open('isTrue', 'applied');
+    const wasChanged = changed !== undefined && changed.timeMs <= request.timeMs;
     return wasChanged ? { is: 'solved', because: 'believed' } : open('stillTrue', 'delivered');
   },
 };

@@ -1,6 +1,6 @@
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import type { Exercise } from './exercise.js';
-import { apart, cutOff, decisionOf, leaderFirst, start, write } from './in-class.js';
+import type { Challenge } from './exercise.js';
+import { partitionFaults, isolateNode, findFirstDelivery, waitForLeaderFirst, startProtocol, appendAtLeaderOnly } from './in-class.js';
 
 /**
  * Cluster time that each cut move takes. The election continues meanwhile, and finishes after little more
@@ -12,33 +12,33 @@ const cutMs = 60;
  * ZAB challenge: commit an entry that only the crashed leader has on disk, before the other nodes establish a
  * new epoch without it.
  */
-export const savePizza: Exercise = {
+export const rescuedEntryChallenge: Challenge = {
   tabs: 6,
-  begin: async (lesson) => {
-    const { host } = lesson;
-    const [leader, ...rest] = leaderFirst(lesson, await start(lesson, 'zab'));
-    await write(lesson, leader, 'pizza');
-    await lesson.answer(host.quorate.faults.set(apart(lesson, [leader])));
-    await lesson.answer(host.quorate.crash(leader.id));
+  setUp: async (sim) => {
+    const { host } = sim;
+    const [leader, ...rest] = waitForLeaderFirst(sim, await startProtocol(sim, 'zab'));
+    await appendAtLeaderOnly(sim, leader, 'pizza');
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader])));
+    await sim.waitFor(host.quorate.crash(leader.id));
     const isElected = ({ quorate }: VirtualTab): boolean => quorate.status().role === 'prospective-leader';
-    lesson.until(() => rest.some(isElected));
+    sim.advanceUntil(() => rest.some(isElected));
     return [leader, ...rest.filter((tab) => !isElected(tab))];
   },
   moves: [
     {
       name: 'openAgain',
-      passesMs: 500,
-      play: (lesson, [leader]) => lesson.answer(lesson.host.quorate.restart(leader?.id)),
+      durationMs: 500,
+      play: (sim, [leader]) => sim.waitFor(sim.host.quorate.restart(leader?.id)),
     },
-    { name: 'cutOne', passesMs: cutMs, play: (lesson, [, one]) => cutOff(lesson, one) },
-    { name: 'cutOther', passesMs: cutMs, play: (lesson, [, , other]) => cutOff(lesson, other) },
-    { name: 'repair', passesMs: 500, play: (lesson) => lesson.answer(lesson.host.quorate.faults.clear()) },
+    { name: 'cutOne', durationMs: cutMs, play: (sim, [, one]) => isolateNode(sim, one) },
+    { name: 'cutOther', durationMs: cutMs, play: (sim, [, , other]) => isolateNode(sim, other) },
+    { name: 'repair', durationMs: 500, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
   ],
-  judge: (lesson, [leader]) => {
-    const decided = decisionOf(lesson, 'pizza');
+  evaluate: (sim, [leader]) => {
+    const decided = findFirstDelivery(sim, 'pizza');
     if (decided !== undefined)
       return { is: 'solved', because: 'knewMost', turn: { event: decided, nodes: [] } };
-    const event = lesson.host.quorate
+    const event = sim.host.quorate
       .trace()
       .findLast((each) => each.type === 'note' && each.code === 'established');
     return event === undefined || event.node === leader?.id

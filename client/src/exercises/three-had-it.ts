@@ -1,8 +1,8 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import type { Exercise } from './exercise.js';
-import { apart, begun, decisionOf, leaderFirst, leads, start } from './in-class.js';
-import { losesPatience } from './leaderless.js';
+import type { Challenge } from './exercise.js';
+import { partitionFaults, fireAndForget, findFirstDelivery, waitForLeaderFirst, isLeader, startProtocol } from './in-class.js';
+import { forceElectionTimeout } from './leaderless.js';
 
 const pace = 1 / 20;
 /**
@@ -22,56 +22,56 @@ const options = {
  * Raft challenge (Figure 8 of the paper): get an entry overwritten although three of five nodes have stored
  * it, without violating an invariant.
  */
-export const threeHadIt: Exercise = {
+export const raftFigure8Challenge: Challenge = {
   tabs: 6,
-  begin: async (lesson) => {
-    const { host } = lesson;
-    const cast = leaderFirst(lesson, await start(lesson, 'raft', options));
-    const [leader, second, third, fourth, last] = cast;
+  setUp: async (sim) => {
+    const { host } = sim;
+    const actors = waitForLeaderFirst(sim, await startProtocol(sim, 'raft', options));
+    const [leader, second, third, fourth, last] = actors;
     if (second === undefined || third === undefined || fourth === undefined || last === undefined)
       throw new RangeError('expected five voters');
     // Open the client's session first, so that the next log entry is the message itself.
-    await lesson.answer(leader.quorate.broadcast('hello'));
-    lesson.advance(1_000);
-    await lesson.answer(host.quorate.pace.set(pace));
+    await sim.waitFor(leader.quorate.broadcast('hello'));
+    sim.advance(1_000);
+    await sim.waitFor(host.quorate.pace.set(pace));
     // (a) The entry is replicated to two nodes.
-    await lesson.answer(host.quorate.faults.set(apart(lesson, [leader, second])));
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader, second])));
     const before = lastIndexOf(second);
-    await begun(leader.quorate.broadcast('pizza'));
-    lesson.until(() => lastIndexOf(second) > before);
-    await lesson.answer(host.quorate.crash(leader.id));
+    await fireAndForget(leader.quorate.broadcast('pizza'));
+    sim.advanceUntil(() => lastIndexOf(second) > before);
+    await sim.waitFor(host.quorate.crash(leader.id));
     // (b) Another node becomes leader and appends an entry that it does not replicate.
-    await elect(lesson, last);
-    await lesson.answer(host.quorate.faults.set(apart(lesson, [last])));
-    await lesson.answer(host.quorate.crash(last.id));
+    await elect(sim, last);
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [last])));
+    await sim.waitFor(host.quorate.crash(last.id));
     // (c) The first leader is re-elected and replicates its entry to a third node.
-    await lesson.answer(host.quorate.faults.set(apart(lesson, [second])));
-    await lesson.answer(host.quorate.restart(leader.id));
-    await elect(lesson, leader);
-    await lesson.answer(host.quorate.faults.set(apart(lesson, [leader, third])));
-    lesson.until(() => lastIndexOf(third) > before);
-    await lesson.answer(host.quorate.pause());
-    await lesson.answer(host.quorate.faults.clear());
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [second])));
+    await sim.waitFor(host.quorate.restart(leader.id));
+    await elect(sim, leader);
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader, third])));
+    sim.advanceUntil(() => lastIndexOf(third) > before);
+    await sim.waitFor(host.quorate.pause());
+    await sim.waitFor(host.quorate.faults.clear());
     return [leader, last, second, third, fourth];
   },
   moves: [
     {
       name: 'crash',
-      passesMs: 100,
-      play: (lesson, [leader]) => lesson.answer(lesson.host.quorate.crash(leader?.id)),
+      durationMs: 100,
+      play: (sim, [leader]) => sim.waitFor(sim.host.quorate.crash(leader?.id)),
     },
     {
       name: 'openAgain',
-      passesMs: 100,
-      play: (lesson, [, last]) => lesson.answer(lesson.host.quorate.restart(last?.id)),
+      durationMs: 100,
+      play: (sim, [, last]) => sim.waitFor(sim.host.quorate.restart(last?.id)),
     },
-    { name: 'lastStands', passesMs: 400, play: (lesson, [, last]) => losesPatience(lesson, last) },
-    { name: 'otherStands', passesMs: 400, play: (lesson, [, , second]) => losesPatience(lesson, second) },
+    { name: 'lastTimesOut', durationMs: 400, play: (sim, [, last]) => forceElectionTimeout(sim, last) },
+    { name: 'otherTimesOut', durationMs: 400, play: (sim, [, , second]) => forceElectionTimeout(sim, second) },
   ],
-  judge: (lesson, [, last]) => {
-    const decided = decisionOf(lesson, 'pizza');
+  evaluate: (sim, [, last]) => {
+    const decided = findFirstDelivery(sim, 'pizza');
     if (decided !== undefined) return { is: 'lost', because: 'decided', turn: { event: decided, nodes: [] } };
-    const events = lesson.host.quorate.trace();
+    const events = sim.host.quorate.trace();
     const index = events
       .flatMap((event) => (event.type === 'written' ? event.entries : []))
       .find(([, , , words]) => words === 'pizza')?.[0];
@@ -93,15 +93,15 @@ export const threeHadIt: Exercise = {
  * Forces election timeouts at a node until it wins. It may lose in terms in which the others have already
  * voted.
  */
-async function elect(lesson: VirtualClass, tab: VirtualTab): Promise<void> {
-  const { quorate } = lesson.host;
-  while (!leads(tab)) {
-    await lesson.answer(quorate.pause());
-    await losesPatience(lesson, tab);
-    await lesson.answer(quorate.resume());
-    const { reign } = tab.quorate.status();
-    const untilMs = lesson.clock.now() + 100 / pace;
-    lesson.until(() => leads(tab) || tab.quorate.status().reign > reign + 1 || lesson.clock.now() > untilMs);
+async function elect(sim: SimulatedRoom, tab: VirtualTab): Promise<void> {
+  const { quorate } = sim.host;
+  while (!isLeader(tab)) {
+    await sim.waitFor(quorate.pause());
+    await forceElectionTimeout(sim, tab);
+    await sim.waitFor(quorate.resume());
+    const { epoch } = tab.quorate.status();
+    const untilMs = sim.clock.now() + 100 / pace;
+    sim.advanceUntil(() => isLeader(tab) || tab.quorate.status().epoch > epoch + 1 || sim.clock.now() > untilMs);
   }
 }
 

@@ -1,71 +1,71 @@
-import type { VirtualClass } from '../solo/virtual-class.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import type { Exercise } from './exercise.js';
-import { begun, decisionOf, isUp, lastDelivery, leads, start } from './in-class.js';
+import type { Challenge } from './exercise.js';
+import { fireAndForget, findFirstDelivery, isNodeRunning, findLastDelivery, isLeader, startProtocol } from './in-class.js';
 
 /**
  * PBFT challenge: make two correct replicas diverge. One faulty replica out of four is tolerated, so it takes
  * two.
  */
-export const twoTruths: Exercise = {
+export const pbftDivergenceChallenge: Challenge = {
   tabs: 5,
   shows: 'heard',
-  begin: async (lesson) => {
-    const { host } = lesson;
-    const voters = await start(lesson, 'pbft');
+  setUp: async (sim) => {
+    const { host } = sim;
+    const voters = await startProtocol(sim, 'pbft');
     // Open each client's session first, so that later log entries are the messages themselves.
-    for (const { quorate } of voters) await lesson.answer(quorate.broadcast('hello'));
-    lesson.advance(1_000);
-    const first = voters.findIndex(leads);
-    const cast = [...voters.slice(first), ...voters.slice(0, first)];
-    await lesson.answer(host.quorate.crash(cast[1]?.id));
-    lesson.advance(1_000);
-    return cast;
+    for (const { quorate } of voters) await sim.waitFor(quorate.broadcast('hello'));
+    sim.advance(1_000);
+    const first = voters.findIndex(isLeader);
+    const actors = [...voters.slice(first), ...voters.slice(0, first)];
+    await sim.waitFor(host.quorate.crash(actors[1]?.id));
+    sim.advance(1_000);
+    return actors;
   },
   moves: [
-    { name: 'leaderLies', passesMs: 0, play: (lesson, [leader]) => tellsTwoStories(lesson, leader) },
-    { name: 'otherLies', passesMs: 0, play: (lesson, [, other]) => tellsTwoStories(lesson, other) },
+    { name: 'leaderEquivocates', durationMs: 0, play: (sim, [leader]) => makeEquivocate(sim, leader) },
+    { name: 'otherEquivocates', durationMs: 0, play: (sim, [, other]) => makeEquivocate(sim, other) },
     {
       name: 'openAgain',
-      passesMs: 300,
-      play: (lesson, [, other]) => lesson.answer(lesson.host.quorate.restart(other?.id)),
+      durationMs: 300,
+      play: (sim, [, other]) => sim.waitFor(sim.host.quorate.restart(other?.id)),
     },
     {
       name: 'twoWords',
-      passesMs: 1_000,
-      play: async (_lesson, [, , ...honest]) => {
+      durationMs: 1_000,
+      play: async (_lesson, [, , ...correct]) => {
         const words = ['tea', 'pizza'];
-        for (const [i, { quorate }] of honest.entries()) await begun(quorate.broadcast(words[i] ?? ''));
+        for (const [i, { quorate }] of correct.entries()) await fireAndForget(quorate.broadcast(words[i] ?? ''));
       },
     },
   ],
-  judge: (lesson, [, other, ...honest]) => {
-    const [one = [], two = []] = honest.map((tab) => heardAt(lesson, tab));
-    const event = one.find((heard, i) => two[i] !== undefined && wordOf(two[i]) !== wordOf(heard));
+  evaluate: (sim, [, other, ...correct]) => {
+    const [one = [], two = []] = correct.map((tab) => deliveriesAt(sim, tab));
+    const event = one.find((delivery, i) => two[i] !== undefined && messageKey(two[i]) !== messageKey(delivery));
     if (event !== undefined) return { is: 'solved', because: 'twoLied', turn: { event, nodes: [] } };
-    const { liars } = lesson.host.quorate.room();
-    const isSaid = decisionOf(lesson, 'tea') !== undefined;
+    const { byzantineNodes } = sim.host.quorate.room();
+    const isDelivered = findFirstDelivery(sim, 'tea') !== undefined;
     // Making a node Byzantine produces no trace event, so there is nothing to point to before the first
     // delivery.
-    const turn = isSaid ? lastDelivery(lesson) : undefined;
-    if (liars.length === 1) return { is: 'open', because: 'oneLies', turn };
-    if (liars.length === 2)
+    const turn = isDelivered ? findLastDelivery(sim) : undefined;
+    if (byzantineNodes.length === 1) return { is: 'open', because: 'oneLies', turn };
+    if (byzantineNodes.length === 2)
       return one.length === two.length
         ? { is: 'open', because: 'twoLie' }
-        : { is: 'open', because: 'isBehind', turn: lastDelivery(lesson) };
-    if (isSaid) return { is: 'open', because: 'nobodyLies', turn };
-    return { is: 'open', because: other !== undefined && isUp(lesson, other) ? null : 'isDown' };
+        : { is: 'open', because: 'isBehind', turn: findLastDelivery(sim) };
+    if (isDelivered) return { is: 'open', because: 'nobodyLies', turn };
+    return { is: 'open', because: other !== undefined && isNodeRunning(sim, other) ? null : 'isDown' };
   },
 };
 
 /** Makes a node equivocate. Does nothing if the node has crashed. */
-async function tellsTwoStories(lesson: VirtualClass, tab: VirtualTab | undefined): Promise<void> {
-  if (tab !== undefined && isUp(lesson, tab))
-    await lesson.answer(lesson.host.quorate.lies.add(tab.id, 'equivocating'));
+async function makeEquivocate(sim: SimulatedRoom, tab: VirtualTab | undefined): Promise<void> {
+  if (tab !== undefined && isNodeRunning(sim, tab))
+    await sim.waitFor(sim.host.quorate.byzantine.add(tab.id, 'equivocating'));
 }
 
 /** Returns a node's delivery events, in order. */
-function heardAt({ host }: VirtualClass, { id }: VirtualTab) {
+function deliveriesAt({ host }: SimulatedRoom, { id }: VirtualTab) {
   return host.quorate
     .trace()
     .flatMap((event) =>
@@ -73,6 +73,6 @@ function heardAt({ host }: VirtualClass, { id }: VirtualTab) {
     );
 }
 
-function wordOf({ origin, preview }: { readonly origin: string; readonly preview: string }): string {
+function messageKey({ origin, preview }: { readonly origin: string; readonly preview: string }): string {
   return `${origin} ${preview}`;
 }

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  FRAME_BYTES_MAX,
+  MAX_FRAME_BYTES,
   FRAMING_VERSION,
   FrameReader,
-  MESSAGE_BYTES_MAX,
+  MAX_MESSAGE_BYTES,
   MessageWriter,
   type WireLane,
 } from './framing.js';
@@ -72,7 +72,7 @@ describe('framing', () => {
       fc.property(fc.array(fc.tuple(lane, size, fc.nat(255)), { maxLength: 12 }), (shapes) => {
         const frames = shapes.map(([lane, length, fill]) => ({ lane, frame: frameOf(length, fill) }));
         const messages = write(frames);
-        expect(messages.every(({ length }) => length <= MESSAGE_BYTES_MAX)).toBe(true);
+        expect(messages.every(({ length }) => length <= MAX_MESSAGE_BYTES)).toBe(true);
         const { received, codes } = read(messages);
         expect(codes).toEqual([]);
         expect(received.map(fingerprint)).toEqual(frames.map(fingerprint));
@@ -87,8 +87,8 @@ describe('framing', () => {
   });
 
   it('accepts a frame of the maximum size and rejects a larger one as oversized', () => {
-    expect(read(write([protocolFrame(FRAME_BYTES_MAX)])).received[0]?.frame.length).toBe(FRAME_BYTES_MAX);
-    const tooLarge = read(write([protocolFrame(FRAME_BYTES_MAX + 1), protocolFrame(5)]));
+    expect(read(write([protocolFrame(MAX_FRAME_BYTES)])).received[0]?.frame.length).toBe(MAX_FRAME_BYTES);
+    const tooLarge = read(write([protocolFrame(MAX_FRAME_BYTES + 1), protocolFrame(5)]));
     expect(tooLarge.codes).toEqual(['oversized']);
     expect(tooLarge.received).toEqual([protocolFrame(5)]);
   });
@@ -132,7 +132,7 @@ describe('framing', () => {
       Uint8Array.of(FRAMING_VERSION, 3 | FIRST | LAST, 0, 1, 7),
       'unexpected-lane',
     ],
-    ['a message that is too long', new Uint8Array(MESSAGE_BYTES_MAX + 1).fill(1), 'oversized'],
+    ['a message that is too long', new Uint8Array(MAX_MESSAGE_BYTES + 1).fill(1), 'oversized'],
   ])('reports a typed violation for %s and continues reading', (_what, message, code) => {
     const { received, codes } = read([message, ...write([protocolFrame(5)])]);
     expect(codes).toEqual([code]);
@@ -165,7 +165,7 @@ describe('framing', () => {
       fc.property(hostile, (messages) => {
         const reader = new FrameReader('main', bytesMax);
         const { received } = read(messages, reader);
-        expect(received.every(({ frame }) => frame.length <= MESSAGE_BYTES_MAX)).toBe(true);
+        expect(received.every(({ frame }) => frame.length <= MAX_MESSAGE_BYTES)).toBe(true);
         read(write([protocolFrame(1)]), reader);
         expect(read(write([protocolFrame(5)]), reader)).toEqual({ received: [protocolFrame(5)], codes: [] });
       }),

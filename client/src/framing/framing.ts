@@ -13,8 +13,8 @@ import { type ChannelName, type Lane, MeshViolation } from './lanes.js';
  */
 export const FRAMING_VERSION = 1;
 /** The largest data channel message that all browsers can exchange with each other. */
-export const MESSAGE_BYTES_MAX = 16 * 1024;
-export const FRAME_BYTES_MAX = 4 * 1024 * 1024;
+export const MAX_MESSAGE_BYTES = 16 * 1024;
+export const MAX_FRAME_BYTES = 4 * 1024 * 1024;
 
 /**
  * The lanes used on the wire: the callers' lanes plus `link`, which carries the mesh's own messages and has
@@ -43,7 +43,7 @@ export const channelOf = (lane: WireLane): ChannelName => (lane === 'bulk' ? 'bu
  * until the next `put`.
  */
 export class MessageWriter {
-  readonly #bytes = new Uint8Array(MESSAGE_BYTES_MAX);
+  readonly #bytes = new Uint8Array(MAX_MESSAGE_BYTES);
   readonly #view = new DataView(this.#bytes.buffer);
   #length = 1;
 
@@ -60,14 +60,14 @@ export class MessageWriter {
    * byte. The frame is complete when that equals its length. Returns `null` if nothing fits.
    */
   put(lane: WireLane, frame: Uint8Array, offset: number): number | null {
-    const room = MESSAGE_BYTES_MAX - this.#length - SEGMENT_HEAD_BYTES;
+    const capacity = MAX_MESSAGE_BYTES - this.#length - SEGMENT_HEAD_BYTES;
     const left = frame.length - offset;
     const first = offset === 0;
-    const whole = first && left <= room;
+    const whole = first && left <= capacity;
     const longHead = first && !whole;
-    const payloadRoom = longHead ? room - FRAME_LENGTH_BYTES : room;
-    if (payloadRoom < 0 || (payloadRoom === 0 && left > 0)) return null;
-    const length = Math.min(left, payloadRoom);
+    const payloadCapacity = longHead ? capacity - FRAME_LENGTH_BYTES : capacity;
+    if (payloadCapacity < 0 || (payloadCapacity === 0 && left > 0)) return null;
+    const length = Math.min(left, payloadCapacity);
     const last = length === left;
     this.#bytes[this.#length] = LANE_CODES[lane] | (first ? FIRST : 0) | (last ? LAST : 0);
     this.#view.setUint16(this.#length + 1, length);
@@ -88,18 +88,18 @@ export class MessageWriter {
   }
 }
 
-type Partial = { readonly bytes: Uint8Array<ArrayBuffer>; filled: number };
+type PartialFrame = { readonly bytes: Uint8Array<ArrayBuffer>; filled: number };
 
 /**
  * The reassembly state of a lane: between frames, inside a frame, or skipping the rest of a dropped frame.
  */
-type LaneReading =
+type LaneState =
   | { readonly kind: 'between' }
-  | ({ readonly kind: 'within' } & Partial)
+  | ({ readonly kind: 'within' } & PartialFrame)
   | { readonly kind: 'skipping' };
 
-const BETWEEN: LaneReading = { kind: 'between' };
-const SKIPPING: LaneReading = { kind: 'skipping' };
+const BETWEEN: LaneState = { kind: 'between' };
+const SKIPPING: LaneState = { kind: 'skipping' };
 
 type Segment = {
   readonly lane: WireLane;
@@ -116,12 +116,12 @@ type Segment = {
  */
 export class FrameReader {
   readonly #channel: ChannelName;
-  readonly #frameBytesMax: number;
-  readonly #reading = new Map<WireLane, LaneReading>();
+  readonly #maxFrameBytes: number;
+  readonly #reading = new Map<WireLane, LaneState>();
 
-  constructor(channel: ChannelName, frameBytesMax = FRAME_BYTES_MAX) {
+  constructor(channel: ChannelName, maxFrameBytes = MAX_FRAME_BYTES) {
     this.#channel = channel;
-    this.#frameBytesMax = frameBytesMax;
+    this.#maxFrameBytes = maxFrameBytes;
   }
 
   /**
@@ -132,14 +132,14 @@ export class FrameReader {
     message: unknown,
     deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
   ): MeshViolation | null {
-    const bad = checkMessage(message);
-    if (bad instanceof MeshViolation) return this.#dropUnfinished(bad);
-    const view = new DataView(bad.buffer, bad.byteOffset, bad.byteLength);
+    const checked = checkMessage(message);
+    if (checked instanceof MeshViolation) return this.#dropUnfinished(checked);
+    const view = new DataView(checked.buffer, checked.byteOffset, checked.byteLength);
     let at = 1;
-    while (at < bad.length) {
-      const segment = readSegment(bad, view, at);
+    while (at < checked.length) {
+      const segment = readSegment(checked, view, at);
       if (segment instanceof MeshViolation) return this.#dropUnfinished(segment);
-      at = segment.payload.byteOffset - bad.byteOffset + segment.payload.length;
+      at = segment.payload.byteOffset - checked.byteOffset + segment.payload.length;
       const violation = this.#takeSegment(segment, deliver);
       // The rest of the message is dropped, and it may contain segments of any lane.
       if (violation !== null) return this.#dropUnfinished(violation);
@@ -175,11 +175,11 @@ export class FrameReader {
       return null;
     }
     const frameLength = segment.frameLength ?? 0;
-    if (frameLength > this.#frameBytesMax) {
+    if (frameLength > this.#maxFrameBytes) {
       this.#reading.set(lane, SKIPPING);
       return new MeshViolation(
         'oversized',
-        `the frame has ${frameLength} bytes; send at most ${this.#frameBytesMax}`,
+        `the frame has ${frameLength} bytes; send at most ${this.#maxFrameBytes}`,
       );
     }
     if (payload.length >= frameLength) {
@@ -194,7 +194,7 @@ export class FrameReader {
 
   #continue(
     { lane, last, payload }: Segment,
-    reading: LaneReading,
+    reading: LaneState,
     deliver: (lane: WireLane, frame: Uint8Array<ArrayBuffer>) => void,
   ): MeshViolation | null {
     if (reading.kind === 'skipping') {
@@ -231,10 +231,10 @@ function checkMessage(message: unknown): Uint8Array | MeshViolation {
   if (!(message instanceof Uint8Array)) {
     return new MeshViolation('not-binary', 'received a text message; send binary messages only');
   }
-  if (message.length > MESSAGE_BYTES_MAX) {
+  if (message.length > MAX_MESSAGE_BYTES) {
     return new MeshViolation(
       'oversized',
-      `the message has ${message.length} bytes; send at most ${MESSAGE_BYTES_MAX}`,
+      `the message has ${message.length} bytes; send at most ${MAX_MESSAGE_BYTES}`,
     );
   }
   if (message.length <= SEGMENT_HEAD_BYTES) {

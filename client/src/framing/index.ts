@@ -1,8 +1,8 @@
 export {
   channelOf,
-  FRAME_BYTES_MAX,
+  MAX_FRAME_BYTES,
   FrameReader,
-  MESSAGE_BYTES_MAX,
+  MAX_MESSAGE_BYTES,
   MessageWriter,
   type WireLane,
 } from './framing.js';

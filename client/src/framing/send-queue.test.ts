@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { FrameReader, MESSAGE_BYTES_MAX, MessageWriter } from './framing.js';
+import { FrameReader, MAX_MESSAGE_BYTES, MessageWriter } from './framing.js';
 import { SendQueue } from './send-queue.js';
 
 const limits = {
-  link: { bytesMax: 100, framesMax: 4 },
-  control: { bytesMax: 1_000, framesMax: 4 },
-  protocol: { bytesMax: 100_000, framesMax: 5_000 },
-  bulk: { bytesMax: 100, framesMax: 4 },
+  link: { maxBytes: 100, maxFrames: 4 },
+  control: { maxBytes: 1_000, maxFrames: 4 },
+  protocol: { maxBytes: 100_000, maxFrames: 5_000 },
+  bulk: { maxBytes: 100, maxFrames: 4 },
 };
 
 const queueOf = () => new SendQueue('main', new MessageWriter(), limits);
@@ -37,12 +37,12 @@ describe('SendQueue', () => {
     const reader = new FrameReader('main');
     const out: string[] = [];
     const step = () => reader.read(queue.next(), (lane, frame) => out.push(`${lane} ${frame.length}`));
-    queue.push('protocol', new Uint8Array(2 * MESSAGE_BYTES_MAX));
+    queue.push('protocol', new Uint8Array(2 * MAX_MESSAGE_BYTES));
     step();
     queue.push('control', new Uint8Array(10));
     step();
     step();
-    expect(out).toEqual(['control 10', `protocol ${2 * MESSAGE_BYTES_MAX}`]);
+    expect(out).toEqual(['control 10', `protocol ${2 * MAX_MESSAGE_BYTES}`]);
   });
 
   it("rejects frames beyond a lane's frame or byte limit without affecting other lanes", () => {
@@ -68,7 +68,7 @@ describe('SendQueue', () => {
     const arrived: number[] = [];
     const step = () => reader.read(queue.next(), (_lane, frame) => arrived.push(frame.length));
     step();
-    expect(queue.bytes).toBeGreaterThan(100_000 - MESSAGE_BYTES_MAX);
+    expect(queue.bytes).toBeGreaterThan(100_000 - MAX_MESSAGE_BYTES);
     expect(queue.bytes).toBeLessThan(100_000);
     while (!queue.isEmpty) step();
     expect(arrived).toEqual([100_000]);

@@ -1,21 +1,21 @@
-import { CHANNEL_LANES, FRAME_BYTES_MAX, type MessageWriter, type WireLane } from './framing.js';
+import { CHANNEL_LANES, MAX_FRAME_BYTES, type MessageWriter, type WireLane } from './framing.js';
 import type { ChannelName } from './lanes.js';
 
-export type QueueLimits = { readonly bytesMax: number; readonly framesMax: number };
+export type QueueLimits = { readonly maxBytes: number; readonly maxFrames: number };
 
 /** Send queue limits per lane. Every lane except `link` can hold at least two frames of the maximum size. */
 export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
-  link: { bytesMax: 64 * 1024, framesMax: 256 },
-  control: { bytesMax: 2 * FRAME_BYTES_MAX, framesMax: 4_096 },
-  protocol: { bytesMax: 2 * FRAME_BYTES_MAX, framesMax: 16_384 },
-  bulk: { bytesMax: 4 * FRAME_BYTES_MAX, framesMax: 16_384 },
+  link: { maxBytes: 64 * 1024, maxFrames: 256 },
+  control: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 4_096 },
+  protocol: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 16_384 },
+  bulk: { maxBytes: 4 * MAX_FRAME_BYTES, maxFrames: 16_384 },
 };
 
 /**
  * The number of sent frames after which the queue's array is compacted. Compaction is batched because it
  * copies all remaining frames.
  */
-const TAKEN_MAX = 1_024;
+const COMPACTION_THRESHOLD = 1_024;
 
 class LaneQueue {
   readonly lane: WireLane;
@@ -36,7 +36,7 @@ class LaneQueue {
   }
 
   push(frame: Uint8Array): boolean {
-    if (this.count >= this.#limits.framesMax || this.bytes + frame.length > this.#limits.bytesMax)
+    if (this.count >= this.#limits.maxFrames || this.bytes + frame.length > this.#limits.maxBytes)
       return false;
     this.#frames.push(frame);
     this.bytes += frame.length;
@@ -63,7 +63,7 @@ class LaneQueue {
   #shift(): void {
     this.#offset = 0;
     this.#head += 1;
-    if (this.#head === this.#frames.length || this.#head >= TAKEN_MAX) {
+    if (this.#head === this.#frames.length || this.#head >= COMPACTION_THRESHOLD) {
       this.#frames = this.#frames.slice(this.#head);
       this.#head = 0;
     }

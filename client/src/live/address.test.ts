@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { fullMeshOf, parseAddress, searchOf } from './address.js';
-import { browserName } from './browser-name.js';
+import { parseFullMeshLimit, parseRoute, formatRoomQuery } from './address.js';
+import { describeBrowser } from './browser-name.js';
 
 describe('page routes', () => {
   test.each([
@@ -16,21 +16,21 @@ describe('page routes', () => {
     ['?key=abcd', { page: 'front', room: null, key: null }],
     ['?room=maple-otter-42&watch=1', { page: 'watch', room: 'maple-otter-42', key: null }],
   ])('parses the query string "%s" into a route', (search, address) => {
-    expect(parseAddress(search)).toEqual(address);
+    expect(parseRoute(search)).toEqual(address);
   });
 
   test('round-trips join and watch routes through the query string', () => {
     const address = { page: 'join', room: 'maple-otter-42', name: 'tiger 2 & co', key: null } as const;
-    expect(parseAddress(searchOf(address))).toEqual(address);
+    expect(parseRoute(formatRoomQuery(address))).toEqual(address);
     const watch = { page: 'watch', room: 'maple-otter-42', key: 'mq4zk7h2ws3apx6d' } as const;
-    expect(parseAddress(searchOf(watch))).toEqual(watch);
-    expect(fullMeshOf(searchOf(watch, 4))).toBe(4);
+    expect(parseRoute(formatRoomQuery(watch))).toEqual(watch);
+    expect(parseFullMeshLimit(formatRoomQuery(watch, 4))).toBe(4);
   });
 
   test.each(['', '?mesh=', '?mesh=0', '?mesh=2.5', '?mesh=all'])(
     'ignores the missing or invalid mesh parameter in %j',
     (search) => {
-      expect(fullMeshOf(search)).toBeUndefined();
+      expect(parseFullMeshLimit(search)).toBeUndefined();
     },
   );
 });
@@ -51,6 +51,6 @@ describe('describeBrowser', () => {
       'Edge/laptop',
     ],
   ])('identifies the browser and device in %s', (userAgent, name) => {
-    expect(browserName(userAgent)).toBe(name);
+    expect(describeBrowser(userAgent)).toBe(name);
   });
 });

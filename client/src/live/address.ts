@@ -2,13 +2,13 @@
  * The page that a URL requests: `/?host=1&name=NAME`, `/?room=CODE&name=NAME`, `/?room=CODE&watch=1`, or the
  * home page. `key` is the prefix of the host's node id from an invitation link, or null if the link has none.
  */
-export type Address =
+export type PageRoute =
   | { readonly page: 'front'; readonly room: string | null; readonly key: string | null }
   | { readonly page: 'host'; readonly name: string; readonly room: null }
   | { readonly page: 'join'; readonly room: string; readonly name: string; readonly key: string | null }
   | { readonly page: 'watch'; readonly room: string; readonly key: string | null };
 
-export function parseAddress(search: string): Address {
+export function parseRoute(search: string): PageRoute {
   const params = new URLSearchParams(search);
   const name = params.get('name');
   const room = params.get('room');
@@ -24,14 +24,14 @@ export function parseAddress(search: string): Address {
  * small room use the partial mesh, for tests and demonstrations. Returns undefined if the parameter is
  * missing or invalid.
  */
-export function fullMeshOf(search: string): number | undefined {
+export function parseFullMeshLimit(search: string): number | undefined {
   const given = Number(new URLSearchParams(search).get('mesh') ?? Number.NaN);
   return Number.isSafeInteger(given) && given > 0 ? given : undefined;
 }
 
 /** Builds the query string with which a reload rejoins the room as the same node or watcher. */
-export function searchOf(
-  address: Exclude<Address, { page: 'front' } | { page: 'host' }>,
+export function formatRoomQuery(
+  address: Exclude<PageRoute, { page: 'front' } | { page: 'host' }>,
   fullMesh?: number,
 ): string {
   const params = new URLSearchParams({ room: address.room });

@@ -2,7 +2,7 @@
  * Derives a label such as `Chrome/phone` from a user agent string. It is only displayed in the tab list and
  * affects no behaviour.
  */
-export function browserName(userAgent: string): string {
+export function describeBrowser(userAgent: string): string {
   const brand = /Edg\//.test(userAgent)
     ? 'Edge'
     : /Firefox\//.test(userAgent)

@@ -7,7 +7,7 @@ import { SignalingError } from '../mesh/index.js';
 import { isHostKey } from '../room/index.js';
 
 /** Normalises a room code typed by the user. Throws a `QuorateError` if it is not a valid code. */
-export function checkCode(typed: string): string {
+export function parseRoomCode(typed: string): string {
   const code = v.safeParse(RoomCodeSchema, normaliseRoomCode(typed));
   if (code.success) return code.output;
   throw new QuorateError('unknown-room', `A ${describeIssues(code.issues, 'code')}.`);
@@ -17,7 +17,7 @@ export function checkCode(typed: string): string {
  * Validates the host key from an invitation link, and throws if it is malformed. A truncated key could match
  * many hosts.
  */
-export function checkHostKey(given: string | null): string | null {
+export function validateHostKey(given: string | null): string | null {
   if (given === null || isHostKey(given)) return given;
   throw new QuorateError('bad-link', 'The host key in this link is incomplete. Copy the link again.');
 }

@@ -1,8 +1,8 @@
 import { nextInt, pick, seedRandom } from '@quorate/shared/core';
 import { test } from 'vitest';
-import { collusionTrial, type Scenario } from './testing/collusion.js';
+import { runCollusionScenario, type CollusionScenario } from './testing/collusion.js';
 
-function sampleScenario(seed: number): Scenario {
+function sampleScenario(seed: number): CollusionScenario {
   const random = seedRandom(seed, 'collusion');
   return {
     seed,
@@ -21,6 +21,6 @@ function sampleScenario(seed: number): Scenario {
 test.each(Array.from({ length: 40 }, (_, seed) => sampleScenario(seed)))(
   'two of four colluding replicas violate agreement: %j',
   async (scenario) => {
-    await collusionTrial(scenario);
+    await runCollusionScenario(scenario);
   },
 );

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { nth } from '../solo/testing/lesson.js';
-import { collusionTrial, isViolated, pbftClass, type Scenario, submit } from './testing/collusion.js';
+import { tabAt } from '../solo/testing/lesson.js';
+import { runCollusionScenario, isAgreementViolated, startPbftRoom, type CollusionScenario, submitPut } from './testing/collusion.js';
 
-const plain: Scenario = {
+const plain: CollusionScenario = {
   seed: 1,
   backup: 0,
   first: 'primary',
@@ -16,7 +16,7 @@ const plain: Scenario = {
 };
 
 describe('collusion between the primary and one backup of four PBFT replicas', () => {
-  test.each<Partial<Scenario>>([
+  test.each<Partial<CollusionScenario>>([
     {},
     { seed: 2, first: 'backup', backup: 1, before: 'commit', submitter: 2 },
     { seed: 3, between: 'commit', submitter: 3, commands: 3 },
@@ -25,51 +25,51 @@ describe('collusion between the primary and one backup of four PBFT replicas', (
     { seed: 1, first: 'backup', before: 'view-change', between: 'reload-host' },
     { seed: 6, between: 'reload-host', byHost: 'primary', submitter: 1 },
   ])('violates agreement on the next command: %o', async (varied) => {
-    await collusionTrial({ ...plain, ...varied });
+    await runCollusionScenario({ ...plain, ...varied });
   });
 });
 
 test('a colluding primary follows the protocol once its partner has stopped colluding', async () => {
-  const { lesson, replicas, primary, backups } = await pbftClass(7);
+  const { sim, replicas, primary, backups } = await startPbftRoom(7);
   const [partner = primary] = backups;
-  for (const { id, quorate } of [primary, partner]) await lesson.answer(quorate.lies.add(id, 'colluding'));
-  await lesson.answer(partner.quorate.lies.remove(partner.id));
-  lesson.advance(100);
-  for (const tab of replicas) await lesson.answer(submit(tab, tab.name));
-  lesson.advance(3_000);
-  expect(isViolated(lesson.host)).toBe(false);
+  for (const { id, quorate } of [primary, partner]) await sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  await sim.waitFor(partner.quorate.byzantine.remove(partner.id));
+  sim.advance(100);
+  for (const tab of replicas) await sim.waitFor(submitPut(tab, tab.name));
+  sim.advance(3_000);
+  expect(isAgreementViolated(sim.host)).toBe(false);
   expect(new Set(replicas.map(({ quorate }) => quorate.status().digest)).size).toBe(1);
-  expect(lesson.host.quorate.evidence()).toEqual([]);
+  expect(sim.host.quorate.evidence()).toEqual([]);
 });
 
 test('the checker reports conflicting batches of different lengths as an agreement violation', async () => {
-  const { lesson, primary, backups } = await pbftClass(8);
-  const { host } = lesson;
-  await lesson.answer(submit(host, 'tea'));
+  const { sim, primary, backups } = await startPbftRoom(8);
+  const { host } = sim;
+  await sim.waitFor(submitPut(host, 'tea'));
   for (const { id, quorate } of [primary, ...backups.slice(0, 1)])
-    await lesson.answer(quorate.lies.add(id, 'colluding'));
-  lesson.advance(100);
+    await sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  sim.advance(100);
   // Both commands travel in one request, which one correct replica receives as a single null entry.
-  await lesson.answer(Promise.all([submit(host, 'pizza'), submit(host, 'kimbap')]));
-  lesson.until(() => isViolated(host), 3_000);
+  await sim.waitFor(Promise.all([submitPut(host, 'pizza'), submitPut(host, 'kimbap')]));
+  sim.advanceUntil(() => isAgreementViolated(host), 3_000);
 });
 
 test('a violation remains after a correct replica turns Byzantine and reveals itself, also after a reload', async () => {
-  const { lesson, primary, backups } = await pbftClass(2);
-  const { host } = lesson;
-  for (const { id, quorate } of [primary, nth(backups, 0)])
-    await lesson.answer(quorate.lies.add(id, 'colluding'));
-  lesson.advance(100);
-  await lesson.answer(submit(host, 'pizza'));
-  lesson.until(() => isViolated(host), 3_000);
-  const { id, quorate } = nth(backups, 1);
-  await lesson.answer(quorate.lies.add(id, 'delaying'));
-  await lesson.answer(quorate.reveal(id));
-  lesson.advance(500);
-  expect(host.quorate.safety()?.leftOut).toContain(id);
-  expect(isViolated(host)).toBe(true);
+  const { sim, primary, backups } = await startPbftRoom(2);
+  const { host } = sim;
+  for (const { id, quorate } of [primary, tabAt(backups, 0)])
+    await sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  sim.advance(100);
+  await sim.waitFor(submitPut(host, 'pizza'));
+  sim.advanceUntil(() => isAgreementViolated(host), 3_000);
+  const { id, quorate } = tabAt(backups, 1);
+  await sim.waitFor(quorate.byzantine.add(id, 'delaying'));
+  await sim.waitFor(quorate.reveal(id));
+  sim.advance(500);
+  expect(host.quorate.safety()?.excluded).toContain(id);
+  expect(isAgreementViolated(host)).toBe(true);
   host.close();
   host.open();
-  lesson.advance(3_000);
-  lesson.until(() => isViolated(host) && host.quorate.safety()?.leftOut.length === 3, 5_000);
+  sim.advance(3_000);
+  sim.advanceUntil(() => isAgreementViolated(host) && host.quorate.safety()?.excluded.length === 3, 5_000);
 });

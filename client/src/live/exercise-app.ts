@@ -1,49 +1,49 @@
 import { signal } from '@preact/signals';
-import { Attempt, beginningOf, exerciseNames, exercises, movesMax, writeAnswer } from '../exercises/index.js';
+import { ChallengeAttempt, createChallengeSetup, challengeNames, challenges, maxMoves, formatAnswerLine } from '../exercises/index.js';
 import { runStrings } from '../strings/index.js';
-import type { ExerciseLab, Exercising } from '../views/index.js';
-import { alonePages, type ExerciseAddress, exerciseSearch, load, tabsInClass } from './alone-address.js';
-import { Grader } from './grader.js';
-import { inRealTime } from './in-real-time.js';
-import { signed } from './made-by.js';
+import type { ChallengeControls, ChallengeState } from '../views/index.js';
+import { playgroundNavigation, type ChallengeRoute, formatChallengeQuery, navigateTo, defaultTabCount } from './alone-address.js';
+import { ChallengeGrader } from './grader.js';
+import { runInRealTime } from './in-real-time.js';
+import { withVersionParam } from './made-by.js';
 import { browserPage } from './page.js';
-import { playerName, rememberPlayer } from './player.js';
-import { SoloApp } from './solo-app.js';
+import { loadPlayerName, savePlayerName } from './player.js';
+import { SimulatedApp } from './solo-app.js';
 
 /**
  * The application for attempting a challenge in a simulated room. The moves made so far are stored in the
  * URL.
  */
-export class ExerciseApp extends SoloApp {
-  readonly #exercise = signal<Exercising | null>(null);
-  readonly #grader = new Grader();
-  #attempt: Attempt | null = null;
-  #address: ExerciseAddress;
-  override readonly lab: ExerciseLab;
+export class ChallengeApp extends SimulatedApp {
+  readonly #challengeState = signal<ChallengeState | null>(null);
+  readonly #grader = new ChallengeGrader();
+  #attempt: ChallengeAttempt | null = null;
+  #address: ChallengeRoute;
+  override readonly playground: ChallengeControls;
 
-  constructor(address: ExerciseAddress) {
-    super(tabsInClass);
-    const name = address.name === '' ? playerName() : address.name;
+  constructor(address: ChallengeRoute) {
+    super(defaultTabCount);
+    const name = address.name === '' ? loadPlayerName() : address.name;
     this.#address = { ...address, name };
-    this.lab = {
-      ...alonePages,
-      open: (exercise) => load(`?${new URLSearchParams({ exercise, name })}`),
+    this.playground = {
+      ...playgroundNavigation,
+      open: (challenge) => navigateTo(`?${new URLSearchParams({ exercise: challenge, name })}`),
       name,
       playAs: (typed) => {
-        const other = rememberPlayer(typed);
-        return this.#go({ exercise: address.exercise, name: other, moves: [], tries: 1 });
+        const other = savePlayerName(typed);
+        return this.#navigate({ challenge: address.challenge, name: other, moves: [], tries: 1 });
       },
-      exercise: this.#exercise,
-      press: (move) => this.#press(move),
+      challenge: this.#challengeState,
+      playMove: (move) => this.#makeMove(move),
       undo: async () => {
         const { moves, tries } = this.#address;
-        if (moves.length === 0 || this.#exercise.value?.isPlaying !== false) return;
+        if (moves.length === 0 || this.#challengeState.value?.isPlaying !== false) return;
         const hasFailed = this.#attempt?.verdict.is === 'lost';
-        await this.#go({ ...this.#address, moves: moves.slice(0, -1), tries: hasFailed ? tries + 1 : tries });
+        await this.#navigate({ ...this.#address, moves: moves.slice(0, -1), tries: hasFailed ? tries + 1 : tries });
       },
-      again: () => this.#go({ ...this.#address, moves: [], tries: this.#address.tries + 1 }),
-      handIn: (why) => writeAnswer({ ...this.#address, why }),
-      answers: address.isReading ? this.#grader.table : null,
+      restart: () => this.#navigate({ ...this.#address, moves: [], tries: this.#address.tries + 1 }),
+      encodeSubmission: (why) => formatAnswerLine({ ...this.#address, why }),
+      answers: address.isGrading ? this.#grader.table : null,
       readAnswers: (pasted) => this.#grader.grade(pasted),
     };
   }
@@ -51,40 +51,40 @@ export class ExerciseApp extends SoloApp {
   /** Sets up the challenge and replays the moves in the URL. */
   async enter(): Promise<void> {
     const address = this.#address;
-    const beginning = beginningOf(exercises[address.exercise], address.name);
-    this.sit(beginning.lesson, beginning.lesson.host);
-    await this.inAHurry(async () => {
-      this.#attempt = await Attempt.begin(beginning);
+    const setup = createChallengeSetup(challenges[address.challenge], address.name);
+    this.attachTab(setup.sim, setup.sim.host);
+    await this.fastForward(async () => {
+      this.#attempt = await ChallengeAttempt.begin(setup);
       await this.#attempt.replay(address.moves);
     });
     // The name may have come from local storage, so write it to the URL.
-    if (!address.isReading) history.replaceState(null, '', signed(exerciseSearch(address)));
-    this.#show(false);
+    if (!address.isGrading) history.replaceState(null, '', withVersionParam(formatChallengeQuery(address)));
+    this.#publishState(false);
   }
 
-  async #press(move: number): Promise<void> {
+  async #makeMove(move: number): Promise<void> {
     const attempt = this.#attempt;
-    if (attempt === null || this.#exercise.value?.isPlaying !== false || !(move in attempt.exercise.moves))
+    if (attempt === null || this.#challengeState.value?.isPlaying !== false || !(move in attempt.challenge.moves))
       return;
-    if (attempt.moves.length >= movesMax) throw new Error(runStrings.peek().exercises.tooLong);
-    this.#show(true);
+    if (attempt.moves.length >= maxMoves) throw new Error(runStrings.peek().challenges.tooLong);
+    this.#publishState(true);
     try {
-      await this.#passTo(await attempt.press(move));
-      await attempt.settle();
+      await this.#playUntil(await attempt.makeMove(move));
+      await attempt.finishMove();
     } finally {
       // Record the move even after a failure, so that Undo removes this move and not the one before it.
       this.#address = { ...this.#address, moves: attempt.moves };
-      this.#show(false);
+      this.#publishState(false);
     }
-    history.replaceState(null, '', signed(exerciseSearch(this.#address)));
+    history.replaceState(null, '', withVersionParam(formatChallengeQuery(this.#address)));
   }
 
   /** Advances the simulation in real time until its clock reaches exactly `untilMs`. */
-  #passTo(untilMs: number): Promise<void> {
-    const { clock } = this.lesson;
+  #playUntil(untilMs: number): Promise<void> {
+    const { clock } = this.sim;
     return new Promise((resolve) => {
       if (clock.now() >= untilMs) return resolve();
-      const stop = inRealTime(browserPage.scheduler, (ms) => {
+      const stop = runInRealTime(browserPage.scheduler, (ms) => {
         if (clock.now() >= untilMs) return;
         clock.advanceTo(Math.min(clock.now() + ms, untilMs));
         if (clock.now() < untilMs) return;
@@ -94,16 +94,16 @@ export class ExerciseApp extends SoloApp {
     });
   }
 
-  #show(isPlaying: boolean): void {
-    const { exercise: name, tries } = this.#address;
+  #publishState(isPlaying: boolean): void {
+    const { challenge: name, tries } = this.#address;
     const attempt = this.#attempt;
     if (attempt === null) return;
-    this.#exercise.value = {
+    this.#challengeState.value = {
       name,
-      all: exerciseNames,
-      shows: attempt.exercise.shows ?? null,
-      cast: attempt.cast.map(({ id }) => id),
-      moves: attempt.exercise.moves.map((move) => move.name),
+      all: challengeNames,
+      shows: attempt.challenge.shows ?? null,
+      actors: attempt.actors.map(({ id }) => id),
+      moves: attempt.challenge.moves.map((move) => move.name),
       done: [...attempt.moves],
       isPlaying,
       verdict: attempt.verdict,
@@ -112,7 +112,7 @@ export class ExerciseApp extends SoloApp {
   }
 
   /** Reloads the page with a new route, which replays the challenge from the start. */
-  #go(address: ExerciseAddress): Promise<void> {
-    return load(exerciseSearch(address));
+  #navigate(address: ChallengeRoute): Promise<void> {
+    return navigateTo(formatChallengeQuery(address));
   }
 }

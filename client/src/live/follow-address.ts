@@ -1,13 +1,13 @@
 import type { App } from '../views/index.js';
-import { parseAddress } from './address.js';
+import { parseRoute } from './address.js';
 
 /**
  * Reloads the page when the Back or Forward button moves between the home page and a room, or between two
  * rooms.
  */
-export function followAddress(app: App): void {
+export function reloadOnHistoryNavigation(app: App): void {
   addEventListener('popstate', () => {
-    if (isElsewhere(app)) window.location.reload();
+    if (isDifferentPage(app)) window.location.reload();
   });
 }
 
@@ -15,8 +15,8 @@ export function followAddress(app: App): void {
  * Whether the URL refers to a different page or room than the app shows. The fragment is ignored, because it
  * only selects a screen.
  */
-function isElsewhere(app: App): boolean {
-  const address = parseAddress(window.location.search);
+function isDifferentPage(app: App): boolean {
+  const address = parseRoute(window.location.search);
   const isAtFront = app.page.peek() === 'front';
   if (isAtFront !== (address.page === 'front')) return true;
   const room = app.room.peek();

@@ -1,35 +1,35 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { withCrashes } from '../course/crashes.js';
-import type { Play } from '../course/play.js';
-import type { FreeLab } from '../views/index.js';
+import { insertCrashEvents } from '../course/crashes.js';
+import type { Simulation } from '../course/play.js';
+import type { FreePlaygroundControls } from '../views/index.js';
 import { browserPage } from './page.js';
-import { SoloApp } from './solo-app.js';
+import { SimulatedApp } from './solo-app.js';
 
 /**
  * Additional lag behind real time that is tolerated before the offset applied to event timestamps is updated.
  */
-const steadyMs = 50;
+const lagToleranceMs = 50;
 /**
  * Maximum number of lag samples, enough for a few minutes on a machine that cannot keep up with the
  * simulation.
  */
-const delaysMax = 4_096;
+const maxLagSamples = 4_096;
 /** The application that displays one branch of the playground. */
-export class FreeApp extends SoloApp {
-  readonly play: Play;
-  override readonly lab: FreeLab;
+export class PlaygroundApp extends SimulatedApp {
+  readonly simulation: Simulation;
+  override readonly playground: FreePlaygroundControls;
   /**
    * History of how far the simulation's clock lags behind the page's clock, with the time at which each value
    * took effect.
    */
-  #delays: readonly { readonly fromMs: number; readonly ms: number }[] = [];
+  #lagSamples: readonly { readonly fromMs: number; readonly ms: number }[] = [];
 
-  constructor(play: Play, lab: FreeLab) {
-    super(play.lesson.tabs.length, 0, play.quorate);
-    this.play = play;
-    this.lab = lab;
-    super.look('run');
-    this.see(play.lesson, play.lesson.host);
+  constructor(simulation: Simulation, lab: FreePlaygroundControls) {
+    super(simulation.sim.tabs.length, 0, simulation.quorate);
+    this.simulation = simulation;
+    this.playground = lab;
+    super.setObserved('run');
+    this.displayTab(simulation.sim, simulation.sim.host);
   }
 
   /**
@@ -38,25 +38,25 @@ export class FreeApp extends SoloApp {
    */
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
     const behindMs = this.behindMs();
-    listener(withCrashes(this.play.told.all).map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
+    listener(insertCrashEvents(this.simulation.trace.all).map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
     return super.onTrace(listener);
   }
 
-  override look(): void {
+  override setObserved(): void {
     // The trace subscription is fixed, because changing the view must not affect the simulation.
   }
 
-  async pass(ms: number): Promise<void> {
-    await this.play.pass(ms);
+  async advance(ms: number): Promise<void> {
+    await this.simulation.advance(ms);
     this.hasEnded();
   }
 
   /** Converts a time on the page's clock to the virtual time that was being displayed then. */
-  momentAt(wallMs: number): number {
-    const { page } = this.lesson.host.room;
-    const delay = this.#delays.findLast(({ fromMs }) => fromMs <= wallMs) ?? this.#delays[0];
-    const begunMs = page.wallMs() - this.play.nowMs;
-    return Math.max(0, Math.min(wallMs - (delay?.ms ?? this.behindMs()) - begunMs, this.play.nowMs));
+  simulationTimeAt(wallMs: number): number {
+    const { page } = this.sim.host.room;
+    const delay = this.#lagSamples.findLast(({ fromMs }) => fromMs <= wallMs) ?? this.#lagSamples[0];
+    const begunMs = page.wallMs() - this.simulation.nowMs;
+    return Math.max(0, Math.min(wallMs - (delay?.ms ?? this.behindMs()) - begunMs, this.simulation.nowMs));
   }
 
   /**
@@ -65,9 +65,9 @@ export class FreeApp extends SoloApp {
    */
   override behindMs(): number {
     const ms = super.behindMs();
-    const last = this.#delays.at(-1);
-    if (last !== undefined && last.ms <= ms && ms < last.ms + steadyMs) return last.ms;
-    this.#delays = [...this.#delays.slice(1 - delaysMax), { fromMs: browserPage.wallMs(), ms }];
+    const last = this.#lagSamples.at(-1);
+    if (last !== undefined && last.ms <= ms && ms < last.ms + lagToleranceMs) return last.ms;
+    this.#lagSamples = [...this.#lagSamples.slice(1 - maxLagSamples), { fromMs: browserPage.wallMs(), ms }];
     return ms;
   }
 }

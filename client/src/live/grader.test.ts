@@ -1,40 +1,40 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Attempt, beginningOf, exercises, writeAnswer } from '../exercises/index.js';
-import { solutions } from '../exercises/testing/tries.js';
-import { Grader } from './grader.js';
+import { ChallengeAttempt, createChallengeSetup, challenges, formatAnswerLine } from '../exercises/index.js';
+import { referenceSolutions } from '../exercises/testing/tries.js';
+import { ChallengeGrader } from './grader.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-const exercise = 'nobodyWins';
+const challenge = 'nobodyWins';
 
 /** Returns the answer line of a student who solved the challenge and then made `extra` further moves. */
 function lineOf(name: string, extra = 0): string {
-  const all: readonly string[] = beginningOf(exercises[exercise], name).exercise.moves.map(
+  const all: readonly string[] = createChallengeSetup(challenges[challenge], name).challenge.moves.map(
     (move) => move.name,
   );
-  const moves = [...solutions[exercise], ...Array<string>(extra).fill('crossed')].map((move) =>
+  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('crossed')].map((move) =>
     all.indexOf(move),
   );
-  return writeAnswer({ exercise, moves, name, why: 'two of four' });
+  return formatAnswerLine({ challenge, moves, name, why: 'two of four' });
 }
 
-const gradesOf = ({ table }: Grader) =>
+const gradesOf = ({ table }: ChallengeGrader) =>
   table.value.rows.map((row) => ('problem' in row ? row.problem : row.grade));
 
 test('marks an answer line whose replay throws, and grades the other lines', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  vi.spyOn(Attempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
-  const grader = new Grader();
-  const changed = writeAnswer({ exercise, moves: [1], name: 'Tom', why: 'so' });
+  vi.spyOn(ChallengeAttempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
+  const grader = new ChallengeGrader();
+  const changed = formatAnswerLine({ challenge, moves: [1], name: 'Tom', why: 'so' });
   await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
   expect(gradesOf(grader)).toEqual(['error', 'damaged', 'solved', 'mismatch']);
   expect(warn).toHaveBeenCalledOnce();
 });
 
 test('grades short answer lines first, and cancels a long replay when new text is pasted', async () => {
-  const grader = new Grader();
-  const press = vi.spyOn(Attempt.prototype, 'press');
+  const grader = new ChallengeGrader();
+  const press = vi.spyOn(ChallengeAttempt.prototype, 'press');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
   const first = await new Promise((resolve) =>
     effect(() => {
@@ -44,11 +44,11 @@ test('grades short answer lines first, and cancels a long replay when new text i
   expect(first).toEqual(['pending', 'solved']);
   await Promise.all([grading, grader.grade(lineOf('Zoe'))]);
   expect(gradesOf(grader)).toEqual(['solved']);
-  expect(press).toHaveBeenCalledTimes(solutions[exercise].length);
+  expect(press).toHaveBeenCalledTimes(referenceSolutions[challenge].length);
 });
 
 test('accepts an answer whose name was line-wrapped and Unicode-normalised in transit', async () => {
-  const grader = new Grader();
+  const grader = new ChallengeGrader();
   await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
   expect(gradesOf(grader)).toEqual(['solved']);
 });

@@ -1,16 +1,16 @@
 import { type Signal, signal } from '@preact/signals';
-import { type Answer, Attempt, beginningOf, exercises, readAnswers } from '../exercises/index.js';
-import type { AnswerTable, Grade } from '../views/index.js';
-import { exerciseSearch } from './alone-address.js';
-import { nextTurn } from './next-turn.js';
+import { type ChallengeAnswer, ChallengeAttempt, createChallengeSetup, challenges, parseAnswerLines } from '../exercises/index.js';
+import type { AnswerTable, AnswerGrade } from '../views/index.js';
+import { formatChallengeQuery } from './alone-address.js';
+import { yieldToEventLoop } from './next-turn.js';
 
-type Parsed = ReturnType<typeof readAnswers>;
+type Parsed = ReturnType<typeof parseAnswerLines>;
 
 /** Grades pasted answer lines by replaying their moves. A line that throws or takes long does not affect the others. */
-export class Grader {
+export class ChallengeGrader {
   readonly table: Signal<AnswerTable> = signal({ rows: [], omitted: 0 });
   /** Grades of the current lines by link, so that editing the pasted text replays only what changed. */
-  #grades = new Map<string, Grade>();
+  #grades = new Map<string, AnswerGrade>();
   #parsed: Parsed | null = null;
 
   /**
@@ -18,7 +18,7 @@ export class Grader {
    * supersedes this one.
    */
   async grade(pasted: string): Promise<void> {
-    const parsed = readAnswers(pasted);
+    const parsed = parseAnswerLines(pasted);
     const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
     const links = new Set(answers.map(linkTo));
     this.#parsed = parsed;
@@ -34,11 +34,11 @@ export class Grader {
     }
   }
 
-  async #replay({ exercise, name, moves }: Answer, parsed: Parsed): Promise<Grade> {
+  async #replay({ challenge, name, moves }: ChallengeAnswer, parsed: Parsed): Promise<AnswerGrade> {
     try {
-      const attempt = await Attempt.begin(beginningOf(exercises[exercise], name));
+      const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[challenge], name));
       for (const move of moves) {
-        await nextTurn();
+        await yieldToEventLoop();
         if (this.#parsed !== parsed) return 'pending';
         await attempt.replay([move]);
       }
@@ -61,6 +61,6 @@ export class Grader {
   }
 }
 
-function linkTo(answer: Answer): string {
-  return exerciseSearch({ ...answer, tries: 1 });
+function linkTo(answer: ChallengeAnswer): string {
+  return formatChallengeQuery({ ...answer, tries: 1 });
 }

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { inRealTime } from './in-real-time.js';
+import { runInRealTime } from './in-real-time.js';
 
 test('advances virtual time with real time, and catches up at most 100 ms after a sleep', () => {
   const real = new VirtualClock();
-  const lesson = new VirtualClock();
-  const stop = inRealTime(real, (ms) => lesson.advance(ms));
+  const sim = new VirtualClock();
+  const stop = runInRealTime(real, (ms) => sim.advance(ms));
   real.advance(1_000);
-  expect(lesson.now()).toBe(1_000);
+  expect(sim.now()).toBe(1_000);
   real.advance(60_000, true);
-  expect(lesson.now()).toBe(1_100);
+  expect(sim.now()).toBe(1_100);
   stop();
   real.advance(1_000);
-  expect(lesson.now()).toBe(1_100);
+  expect(sim.now()).toBe(1_100);
 });
 
 test('slows the simulation instead of blocking the page on a slow machine', () => {
@@ -25,9 +25,9 @@ test('slows the simulation instead of blocking the page on a slow machine', () =
       return () => undefined;
     },
   };
-  let lessonMs = 0;
-  inRealTime(real, (ms) => {
-    lessonMs += ms;
+  let simulatedMs = 0;
+  runInRealTime(real, (ms) => {
+    simulatedMs += ms;
     nowMs += 4 * ms;
   });
   for (let tick = 0; tick < 10; tick += 1) {
@@ -36,5 +36,5 @@ test('slows the simulation instead of blocking the page on a slow machine', () =
     due();
     expect(nowMs - beganMs).toBe(20);
   }
-  expect(lessonMs).toBe(50);
+  expect(simulatedMs).toBe(50);
 });

@@ -3,18 +3,18 @@ import type { Scheduler } from '../mesh/index.js';
 const tickMs = 20;
 const stepMs = 5;
 /** Maximum time that the simulation catches up on after the tab was hidden or the machine slept. */
-const behindMaxMs = 100;
+const maxCatchUpMs = 100;
 /**
  * CPU budget per tick, which keeps the page responsive. A simulation that needs more runs slower than real
  * time.
  */
-const workMaxMs = 12;
+const maxWorkPerTickMs = 12;
 
 /**
  * Calls `advance` periodically so that virtual time follows real time and never runs ahead of it. `advance`
  * may be asynchronous. Returns a function that stops the calls.
  */
-export function inRealTime(
+export function runInRealTime(
   real: Pick<Scheduler, 'now' | 'after'>,
   advance: (ms: number) => void | Promise<void>,
 ): () => void {
@@ -23,9 +23,9 @@ export function inRealTime(
   const tick = async (): Promise<void> => {
     stop = real.after(tickMs, tick);
     const nowMs = real.now();
-    let dueMs = Math.min(nowMs - lastMs, behindMaxMs);
+    let dueMs = Math.min(nowMs - lastMs, maxCatchUpMs);
     lastMs = nowMs;
-    for (; dueMs > 0 && real.now() - nowMs < workMaxMs; dueMs -= stepMs) {
+    for (; dueMs > 0 && real.now() - nowMs < maxWorkPerTickMs; dueMs -= stepMs) {
       const passing = advance(Math.min(stepMs, dueMs));
       if (passing !== undefined) await passing;
     }

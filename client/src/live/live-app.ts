@@ -1,54 +1,54 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../api/error.js';
-import { inTime } from '../browser/index.js';
-import { isCheck } from '../check/index.js';
-import { browserPorts, createPageMesh, passing, Signaling, SignalingError } from '../mesh/index.js';
+import { withTimeout } from '../browser/index.js';
+import { isNetworkCheckRoom } from '../check/index.js';
+import { browserPorts, createPageMesh, transientErrorCodes, SignalingClient, SignalingError } from '../mesh/index.js';
 import {
-  type Claim,
+  type IdentityClaim,
   claimIdentity,
   createIdentity,
-  createVisitor,
-  type FreshIdentity,
+  createObserverIdentity,
+  type UnclaimedIdentity,
   forgetIdentity,
-  keptIdentities,
-  Lab,
-  type LabListener,
+  listStoredIdentities,
+  NodeHandle,
+  type NodeListener,
   type NodeFailure,
 } from '../node/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 import {
   checkName,
   createDocument,
-  foundRoom,
+  signFirstVersion,
   hostKeyOf,
   Quorate,
   Room,
   type RoomVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
-import type { App, KeptName, Notice, Problem } from '../views/index.js';
-import { fullMeshOf, parseAddress, searchOf } from './address.js';
-import { browserName } from './browser-name.js';
-import { asQuorateError, checkCode, checkHostKey } from './checks.js';
+import type { App, StoredIdentity, AppNotice, AppError } from '../views/index.js';
+import { parseFullMeshLimit, parseRoute, formatRoomQuery } from './address.js';
+import { describeBrowser } from './browser-name.js';
+import { asQuorateError, parseRoomCode, validateHostKey } from './checks.js';
 import { browserPage } from './page.js';
 import { RoomSignals } from './room-signals.js';
-import { type KeptRoom, nothingKept, RoomStorage } from './room-storage.js';
-import { PageServer } from './server/page-server.js';
-import { linkIdentity, seatProver, signerOf } from './signatures.js';
-import { isWorkerMissing, keepWorker, startWorker } from './start-worker.js';
+import { type StoredRoom, emptyStoredRoom, RoomStorage } from './room-storage.js';
+import { ServerLocator } from './server/page-server.js';
+import { createLinkIdentity, createMembershipProver, createSigner } from './signatures.js';
+import { isWorkerMissing, cacheWorkerScripts, startWorker } from './start-worker.js';
 
 /**
  * This page's identity in its room. A watching page has a temporary node id for its links and no persistent
  * identity.
  */
-type Seat = {
+type LocalMember = {
   readonly nodeId: NodeId;
   /** The key pair that proves ownership of the node id. */
-  readonly proves: FreshIdentity;
+  readonly identity: UnclaimedIdentity;
   readonly code: string;
   readonly name: string;
-  readonly claim: Claim | null;
+  readonly claim: IdentityClaim | null;
 };
 
 /** The member name of a watch-only page, as the server and other tabs see it. */
@@ -59,16 +59,16 @@ const slowStartMs = 5_000;
 const slowSaveMs = 10_000;
 const serverRetryMs = 1_000;
 
-function seatOf(claim: Claim, code: string): Seat {
+function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
   const { nodeId, name } = claim.identity;
-  return { nodeId, proves: claim.identity, code, name, claim };
+  return { nodeId, identity: claim.identity, code, name, claim };
 }
 
 /** Creates the first version of a new room's document, signed by its host. */
-function found({ identity }: Claim, code: string): Promise<RoomVersion> {
+function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomVersion> {
   const document = createDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
   return new Promise((resolve, reject) =>
-    foundRoom(signerOf(identity), document, (version) => {
+    signFirstVersion(createSigner(identity), document, (version) => {
       if (version === null)
         reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
       else resolve(version);
@@ -76,14 +76,14 @@ function found({ identity }: Claim, code: string): Promise<RoomVersion> {
   );
 }
 
-function createLab({ identity, origin }: Claim, listener: LabListener): Lab {
+function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
   const { nodeId, room, keys, generation } = identity;
-  return new Lab({
+  return new NodeHandle({
     self: nodeId,
     room,
     keys,
     fence: { generation },
-    returning: origin === 'returning',
+    isReturning: origin === 'returning',
     listener,
     createWorker: startWorker,
     ...browserPage,
@@ -93,7 +93,7 @@ function createLab({ identity, origin }: Claim, listener: LabListener): Lab {
 /** The application for a real room, with WebRTC links and a node running in a Web Worker. */
 export class LiveApp extends RoomSignals implements App {
   readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
-  readonly problem: Signal<Problem | null> = signal(null);
+  readonly problem: Signal<AppError | null> = signal(null);
   /** What start-up is waiting for, if that is known. */
   readonly #waitingFor: Signal<string | null> = signal(null);
   readonly #isSlow = signal(false);
@@ -103,30 +103,30 @@ export class LiveApp extends RoomSignals implements App {
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly #isPacketRefused = signal(false);
   /** Whether the latest room state has not been saved, because the save failed or is slow. */
-  readonly #isUnkept = signal(false);
+  readonly #isUnsaved = signal(false);
   readonly #isChunkMissing = signal(false);
   /** The server rejects this page's version of the signaling protocol. */
   readonly #isIncompatible = signal(false);
-  readonly notice = computed<Notice | null>(() => {
+  readonly notice = computed<AppNotice | null>(() => {
     if (this.#isIncompatible.value) return 'server-upgraded';
     if (this.room.value !== null && (this.#isChunkMissing.value || isWorkerMissing.value))
       return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
-    if (this.#isUnkept.value) return 'not-kept';
+    if (this.#isUnsaved.value) return 'not-kept';
     if (this.isMixed.value) return 'mixed-versions';
     return this.#isPacketRefused.value ? 'packet-too-large' : null;
   });
-  readonly lab = null;
+  readonly playground = null;
   readonly invitedTo = invitation();
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
-  readonly #signaling = new Signaling();
-  readonly #server = new PageServer(this.#signaling);
+  readonly #signaling = new SignalingClient();
+  readonly #server = new ServerLocator(this.#signaling);
   readonly addresses = this.#server.pages;
   /** The home page may stay open across a server upgrade. Any other URL enters a room right after loading. */
-  readonly #mayBeOutdated = parseAddress(window.location.search).page === 'front';
+  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'front';
   #watching = false;
-  #claimed: Claim | null = null;
+  #claimed: IdentityClaim | null = null;
   #room: Room | null = null;
 
   constructor() {
@@ -146,48 +146,48 @@ export class LiveApp extends RoomSignals implements App {
     return this.#watching;
   }
 
-  async kept(): Promise<readonly KeptName[]> {
-    return keptIdentities();
+  async storedIdentities(): Promise<readonly StoredIdentity[]> {
+    return listStoredIdentities();
   }
 
   host(typed: string): Promise<void> {
     return this.#enter(async () => {
       const name = checkName(typed);
       const fresh = await createIdentity();
-      this.#signaling.proveBy(seatProver(fresh));
+      this.#signaling.setProver(createMembershipProver(fresh));
       const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
       const claim = await this.#claim(code, name, fresh);
-      const seat = seatOf(claim, code);
-      const version = await found(claim, code);
+      const member = memberFromClaim(claim, code);
+      const version = await createFirstVersion(claim, code);
       // Save immediately. If the host closed the tab before the next save, the room would be left without a
       // host.
-      await this.#storage.save({ ...nothingKept, node: seat.nodeId, version, byLink: true });
-      await this.#sit(seat, { ...nothingKept, version, byLink: true }, true);
+      await this.#storage.save({ ...emptyStoredRoom, node: member.nodeId, version, byLink: true });
+      await this.#enterRoom(member, { ...emptyStoredRoom, version, byLink: true }, true);
     });
   }
 
   join(code: string, name: string, key: string | null): Promise<void> {
     return this.#enter(async () => {
-      const room = checkCode(code);
-      const hostKey = checkHostKey(key);
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
       const claim = await this.#claim(room, checkName(name));
-      const seat = seatOf(claim, room);
-      const kept = await this.#load(seat, hostKey);
+      const member = memberFromClaim(claim, room);
+      const stored = await this.#load(member, hostKey);
       // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
       // present.
-      const isMember = kept.version?.document.removed.includes(seat.nodeId) === false;
-      await this.#sit(seat, kept, await this.#joinServer(seat, isMember), hostKey);
+      const isMember = stored.version?.document.removed.includes(member.nodeId) === false;
+      await this.#enterRoom(member, stored, await this.#joinServer(member, isMember), hostKey);
     });
   }
 
   watch(code: string, key: string | null): Promise<void> {
     return this.#enter(async () => {
-      const room = checkCode(code);
-      const hostKey = checkHostKey(key);
-      const fresh = await createVisitor();
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
+      const fresh = await createObserverIdentity();
       this.#watching = true;
-      const seat = { nodeId: fresh.nodeId, proves: fresh, code: room, name: watcherName, claim: null };
-      await this.#sit(seat, nothingKept, await this.#joinServer(seat, false), hostKey);
+      const member = { nodeId: fresh.nodeId, identity: fresh, code: room, name: watcherName, claim: null };
+      await this.#enterRoom(member, emptyStoredRoom, await this.#joinServer(member, false), hostKey);
     });
   }
 
@@ -226,7 +226,7 @@ export class LiveApp extends RoomSignals implements App {
   }
 
   /** Runs one procedure for entering a room. An error is shown on screen and also rethrown for scripts. */
-  async #enter(way: () => Promise<void>): Promise<void> {
+  async #enter(join: () => Promise<void>): Promise<void> {
     this.problem.value = null;
     this.page.value = 'joining';
     const slowTimer = setTimeout(() => {
@@ -236,7 +236,7 @@ export class LiveApp extends RoomSignals implements App {
       // The address already names the room, so the reloaded page enters it.
       if (this.#mayBeOutdated) await reloadIfOutdated();
       await this.#server.found;
-      await way();
+      await join();
       // The first peer may already have reported that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
@@ -244,7 +244,7 @@ export class LiveApp extends RoomSignals implements App {
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
       // The clean-up can fail for the same reason as the join.
-      await this.#giveUpClaim().catch((left: unknown) => console.warn('Could not clean up after a failed join:', left));
+      await this.#releaseClaim().catch((left: unknown) => console.warn('Could not clean up after a failed join:', left));
       throw error;
     } finally {
       clearTimeout(slowTimer);
@@ -269,7 +269,7 @@ export class LiveApp extends RoomSignals implements App {
     }
   }
 
-  async #claim(room: string, name: string, fresh?: FreshIdentity): Promise<Claim> {
+  async #claim(room: string, name: string, fresh?: UnclaimedIdentity): Promise<IdentityClaim> {
     this.#claimed = await claimIdentity({
       room,
       name,
@@ -277,7 +277,7 @@ export class LiveApp extends RoomSignals implements App {
       onWaiting: ({ name: waitingFor, remainingMs }) => {
         this.#waitingFor.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
       },
-      onSucceeded: () => this.#end(strings.value.joining.succeeded),
+      onSuperseded: () => this.#stopAsSuperseded(strings.value.joining.takenOver),
     });
     this.#waitingFor.value = null;
     return this.#claimed;
@@ -286,7 +286,7 @@ export class LiveApp extends RoomSignals implements App {
   /**
    * Releases the claimed identity after a failed join, and deletes it if the node has never been in the room.
    */
-  async #giveUpClaim(): Promise<void> {
+  async #releaseClaim(): Promise<void> {
     const claim = this.#claimed;
     if (claim === null || this.#room !== null) return;
     this.#claimed = null;
@@ -296,10 +296,10 @@ export class LiveApp extends RoomSignals implements App {
   }
 
   /** Stops this tab because another tab has taken over its node. Two tabs must never act as the same node. */
-  #end(message: string): void {
+  #stopAsSuperseded(message: string): void {
     this.#room?.halt();
     this.#signaling.close();
-    this.problem.value = { code: 'succeeded', message };
+    this.problem.value = { code: 'superseded', message };
     this.page.value = 'error';
   }
 
@@ -307,11 +307,11 @@ export class LiveApp extends RoomSignals implements App {
    * Loads this node's stored room state. An ended room is loaded too, so that this tab can inform members
    * that missed the end.
    */
-  async #load({ code, nodeId }: Seat, hostKey: string | null): Promise<KeptRoom> {
+  async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
     const kept = await this.#storage.load(code, nodeId);
     const { version } = kept;
     // The stored room has a different host than the link names, so it is another room with the same code.
-    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return nothingKept;
+    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
     return kept;
   }
 
@@ -319,9 +319,9 @@ export class LiveApp extends RoomSignals implements App {
    * Handles the end of the room or this tab's removal. After the end, the tab stays connected to inform
    * members that return later.
    */
-  async #over(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
+  async #onRoomOver(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
     // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
-    await inTime(this.#storage.settled()).catch((cause: unknown) =>
+    await withTimeout(this.#storage.settled()).catch((cause: unknown) =>
       console.warn('The room has not been saved yet:', cause),
     );
     this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
@@ -333,46 +333,46 @@ export class LiveApp extends RoomSignals implements App {
    * Joins the room on the signaling server and resolves to whether that succeeded. A returning member can
    * enter while the server is unavailable, and connects to its peers once the server is back.
    */
-  async #joinServer({ nodeId, code, name, claim, proves }: Seat, known: boolean): Promise<boolean> {
-    this.#signaling.proveBy(seatProver(proves));
+  async #joinServer({ nodeId, code, name, claim, identity }: LocalMember, known: boolean): Promise<boolean> {
+    this.#signaling.setProver(createMembershipProver(identity));
     try {
       const request = { code, name, nodeId, watch: claim === null, known };
       const join = () => this.#signaling.join(request);
       const { members } = await (known ? join() : this.#untilServerResponds(join));
-      if (known || !isCheck(members, nodeId)) return true;
+      if (known || !isNetworkCheckRoom(members, nodeId)) return true;
       await this.#signaling.leave();
-      throw new QuorateError('is-check', strings.value.errors['is-check']);
+      throw new QuorateError('network-check-room', strings.value.errors['network-check-room']);
     } catch (error) {
-      if (known && error instanceof SignalingError && passing.has(error.code)) return false;
+      if (known && error instanceof SignalingError && transientErrorCodes.has(error.code)) return false;
       throw error;
     }
   }
 
-  async #sit(seat: Seat, kept: KeptRoom, isSeated: boolean, linkKey: string | null = null): Promise<void> {
-    const { nodeId: self, proves, code, name, claim } = seat;
+  async #enterRoom(member: LocalMember, kept: StoredRoom, hasJoinedServer: boolean, linkKey: string | null = null): Promise<void> {
+    const { nodeId: self, identity, code, name, claim } = member;
     const watching = claim === null;
     const keptKey = kept.version === null || !kept.byLink ? null : hostKeyOf(kept.version.document.host);
     const hostKey = linkKey ?? keptKey;
-    const signer = signerOf(proves);
+    const signer = createSigner(identity);
     const ports = browserPorts(() => this.#signaling.iceServers);
-    const mesh = createPageMesh(this.#signaling, linkIdentity(code, signer), ports);
-    const fullMeshMax = fullMeshOf(window.location.search);
+    const mesh = createPageMesh(this.#signaling, createLinkIdentity(code, signer), ports);
+    const maxFullMeshSize = parseFullMeshLimit(window.location.search);
     const room = new Room({
       self,
       name,
       code,
-      browser: browserName(navigator.userAgent),
+      browser: describeBrowser(navigator.userAgent),
       page: browserPage,
       mesh,
-      fullMeshMax,
+      maxFullMeshSize,
       version: kept.version,
       hostKey,
       tabs: kept.tabs,
       signer: watching ? null : signer,
-      lies: kept.lies,
+      byzantine: kept.byzantine,
       answers: kept.answers,
-      createLab: claim === null ? null : (listener) => createLab(claim, listener),
-      introduce: (wanted) => {
+      createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
+      setSignalingEnabled: (wanted) => {
         if (wanted) this.#signaling.resume();
         else this.#signaling.pause();
       },
@@ -380,11 +380,11 @@ export class LiveApp extends RoomSignals implements App {
         if (watching) return done(null);
         // A slow save shows a notice until it completes. It has not failed, so the caller keeps waiting.
         const slowTimer = setTimeout(() => {
-          this.#isUnkept.value = true;
+          this.#isUnsaved.value = true;
         }, slowSaveMs);
         const settle: typeof done = (error) => {
           clearTimeout(slowTimer);
-          this.#isUnkept.value = error !== null;
+          this.#isUnsaved.value = error !== null;
           done(error);
         };
         this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
@@ -393,23 +393,23 @@ export class LiveApp extends RoomSignals implements App {
         );
       },
       onOver: (why, changedAtMs) => {
-        this.#over(why, changedAtMs).catch((cause: unknown) =>
+        this.#onRoomOver(why, changedAtMs).catch((cause: unknown) =>
           console.error('Could not leave the room on the server:', cause),
         );
       },
     });
     this.#room = room;
-    await this.#opened(room, claim?.origin === 'returning');
+    await this.#waitForDisk(room, claim?.origin === 'returning');
     this.quorate.attach(room);
     this.#connect(room);
     // Members may have joined or left while the disk was being opened.
     const { members } = this.#signaling;
     room.setMembers(members);
-    const isAlone = isSeated && members.every((member) => member.nodeId === self);
+    const isAlone = hasJoinedServer && members.every((member) => member.nodeId === self);
     if (kept.savedAtMs !== null && kept.version !== null && isAlone) this.reopened.value = kept.savedAtMs;
-    const search = searchOf(
+    const search = formatRoomQuery(
       { page: watching ? 'watch' : 'join', room: code, name, key: hostKey },
-      fullMeshMax,
+      maxFullMeshSize,
     );
     history.replaceState(null, '', `${search}${window.location.hash}`);
   }
@@ -418,18 +418,18 @@ export class LiveApp extends RoomSignals implements App {
    * Waits until the node's disk is open, and aborts a first join if that fails. A node that others have seen
    * must be able to return with its state.
    */
-  async #opened(room: Room, isReturning: boolean): Promise<void> {
-    const { lab } = room;
-    if (lab === null) return;
-    await new Promise<void>((done) => lab.opened(done));
-    const { failure } = lab;
+  async #waitForDisk(room: Room, isReturning: boolean): Promise<void> {
+    const { nodeHandle } = room;
+    if (nodeHandle === null) return;
+    await new Promise<void>((done) => nodeHandle.whenOpened(done));
+    const { failure } = nodeHandle;
     // A returning tab enters with its node crashed: it can still run the room, restart the node or join as a new one.
     if (failure === null || isReturning) return;
     room.halt();
     this.#room = null;
     await this.#signaling.leave();
     if (isWorkerMissing.value) throw new QuorateError('load-failed', strings.value.errors['load-failed']);
-    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.why);
+    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.reason);
   }
 
   #connect(room: Room): void {
@@ -438,29 +438,29 @@ export class LiveApp extends RoomSignals implements App {
       room.setServer(state);
       if (state !== 'online') return;
       this.#isIncompatible.value = false;
-      if (room.lab !== null) keepWorker();
+      if (room.nodeHandle !== null) cacheWorkerScripts();
     });
     this.#signaling.onError((error) => {
-      if (error.code === 'replaced') return this.#end(error.message);
+      if (error.code === 'replaced') return this.#stopAsSuperseded(error.message);
       if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
       if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
       console.warn(`Signaling server error: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
     const showFailure = (): void => {
-      this.nodeFailure.value = room.lab?.failure ?? null;
+      this.nodeFailure.value = room.nodeHandle?.failure ?? null;
     };
     room.onChange(showFailure);
     showFailure();
     this.follow(room);
     // Cache the worker's scripts, because the server may become unavailable at any time.
-    if (room.lab !== null) keepWorker();
+    if (room.nodeHandle !== null) cacheWorkerScripts();
   }
 }
 
 /** Returns the room code and host key from this page's URL, or null if it is not an invitation. */
 function invitation(): App['invitedTo'] {
-  const address = parseAddress(window.location.search);
+  const address = parseRoute(window.location.search);
   if (address.page === 'host' || address.room === null) return null;
   return { room: address.room, key: address.key };
 }

@@ -1,6 +1,6 @@
 import { browserScheduler } from '../mesh/index.js';
 import type { PagePort } from '../room/index.js';
-import { verifyLater } from './signatures.js';
+import { verifyWithCallback } from './signatures.js';
 
 /**
  * The `PagePort` for a real browser page: its timers, clock, randomness, visibility and signature
@@ -12,5 +12,5 @@ export const browserPage: PagePort = {
   random: () => (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) / 2 ** 32,
   isHidden: () => document.visibilityState === 'hidden',
   onVisibility: (listener) => document.addEventListener('visibilitychange', listener),
-  verify: verifyLater,
+  verify: verifyWithCallback,
 };

@@ -1,16 +1,16 @@
-import { recall, remember } from '../choices.js';
-import { nameOf } from '../exercises/index.js';
+import { loadPreference, savePreference } from '../choices.js';
+import { normaliseStudentName } from '../exercises/index.js';
 
 /** The local storage key for the student's name in challenges. */
 const nameKey = 'quorate.alone.name';
 
-export function playerName(): string {
-  return recall(nameKey) ?? '';
+export function loadPlayerName(): string {
+  return loadPreference(nameKey) ?? '';
 }
 
 /** Normalises and stores the student's name, and returns it. An empty name clears the stored value. */
-export function rememberPlayer(typed: string): string {
-  const name = nameOf(typed);
-  remember(nameKey, name === '' ? null : name);
+export function savePlayerName(typed: string): string {
+  const name = normaliseStudentName(typed);
+  savePreference(nameKey, name === '' ? null : name);
   return name;
 }

@@ -1,24 +1,24 @@
 import { signal } from '@preact/signals';
-import { isTold, type RecordedRun } from '../recordings/index.js';
+import { isTraceEvent, type RecordedRun } from '../recordings/index.js';
 import { Quorate, RecordedQuorate } from '../room/index.js';
 import type { App } from '../views/index.js';
 
 /** Rejects an operation that needs a live room. */
-async function noRoom(): Promise<void> {
+async function rejectFinished(): Promise<void> {
   throw new Error('This run has finished.');
 }
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /** Creates a read-only `App` that displays a recorded run, or an empty one if `recorded` is null. */
-export function appOf(recorded: RecordedRun | null): App {
+export function createRecordedApp(recorded: RecordedRun | null): App {
   const quorate =
     recorded === null
       ? new Quorate()
       : new RecordedQuorate({
           ...recorded,
           id: recorded.run,
-          salvaged: null,
-          events: recorded.heard.filter(isTold),
+          recoveredFrom: null,
+          events: recorded.heard.filter(isTraceEvent),
         });
   const status = signal(quorate.status());
   return {
@@ -38,18 +38,18 @@ export function appOf(recorded: RecordedRun | null): App {
     evidence: signal([]),
     addresses: signal([]),
     flashed: signal(null),
-    lab: null,
-    look: nothing,
-    onTrace: () => nothing,
-    kept: async () => [],
-    host: noRoom,
-    join: noRoom,
-    watch: noRoom,
-    continueRoom: nothing,
-    openNew: noRoom,
-    leave: noRoom,
-    flash: nothing,
-    replay: nothing,
-    enlarge: nothing,
+    playground: null,
+    setObserved: noop,
+    onTrace: () => noop,
+    storedIdentities: async () => [],
+    host: rejectFinished,
+    join: rejectFinished,
+    watch: rejectFinished,
+    continueRoom: noop,
+    openNew: rejectFinished,
+    leave: rejectFinished,
+    flash: noop,
+    replay: noop,
+    enlarge: noop,
   };
 }

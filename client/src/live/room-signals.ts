@@ -1,7 +1,7 @@
 import { batch, type Signal, signal } from '@preact/signals';
-import { Coalesced } from '@quorate/shared/core';
+import { Throttle } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Enlarged, Evidence, GroupInfo, Replayed, RoomInfo, Shown, Status } from '../api/types.js';
+import type { ProjectorOverlay, Evidence, GroupInfo, ProjectorReplay, RoomInfo, TraceScope, Status } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
 import type { ActiveFault } from '../views/index.js';
@@ -36,7 +36,7 @@ export class RoomSignals {
   readonly quorate: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
   #room: Room | null = null;
-  #shown: Shown = 'own';
+  #shown: TraceScope = 'own';
   #flashSerial = 0;
 
   constructor(quorate: Quorate) {
@@ -48,9 +48,9 @@ export class RoomSignals {
     return this.#traced.add(listener);
   }
 
-  look(shown: Shown): void {
+  setObserved(shown: TraceScope): void {
     this.#shown = shown;
-    this.#room?.trace.look(shown);
+    this.#room?.trace.setScope(shown);
   }
 
   flash(): void {
@@ -58,34 +58,34 @@ export class RoomSignals {
     this.#room?.flash(this.#flashSerial);
   }
 
-  replay(replayed: Replayed | null): void {
-    this.#room?.walls.replay(replayed);
+  replay(replayed: ProjectorReplay | null): void {
+    this.#room?.projector.setProjectorReplay(replayed);
   }
 
-  enlarge(enlarged: Enlarged | null): void {
-    this.#room?.walls.enlarge(enlarged);
+  enlarge(enlarged: ProjectorOverlay | null): void {
+    this.#room?.projector.setProjectorOverlay(enlarged);
   }
 
   /** Starts updating the signals from `room`. `quorate` must already be attached to the same room. */
   follow(room: Room): void {
     const { scheduler } = room.page;
-    const refreshing = new Coalesced(() => this.#refresh(room), refreshEveryMs, scheduler);
+    const refreshing = new Throttle(() => this.#refresh(room), refreshEveryMs, scheduler);
     const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
     // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
     // crash in that run.
     const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
-    const reading = new Coalesced(read, statusEveryMs, scheduler);
+    const reading = new Throttle(read, statusEveryMs, scheduler);
     const { telemetry, summaries } = room.trace;
     // Skip updates while the page is hidden. It refreshes when it becomes visible again.
-    const ifSeen = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
-    room.onChange(ifSeen(() => refreshing.ask()));
-    summaries.on(ifSeen(() => reading.ask()));
-    room.page.onVisibility(ifSeen(() => refreshing.ask()));
+    const ifVisible = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
+    room.onChange(ifVisible(() => refreshing.request()));
+    summaries.on(ifVisible(() => reading.request()));
+    room.page.onVisibility(ifVisible(() => refreshing.request()));
     // No trace events arrive while the page is hidden.
     telemetry.on((events) => {
       // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
-      else reading.ask();
+      else reading.request();
       this.#traced.emit(events);
     });
     room.onFlash((node, serial) => {
@@ -97,13 +97,13 @@ export class RoomSignals {
       });
     });
     this.#room = room;
-    room.trace.look(this.#shown);
+    room.trace.setScope(this.#shown);
     this.#refresh(room);
   }
 
   #refresh(room: Room): void {
     this.room.value = room.info();
-    this.isMixed.value = room.isMixed;
+    this.isMixed.value = room.hasMixedVersions;
     this.#readStatus(room);
   }
 
@@ -119,7 +119,7 @@ export class RoomSignals {
         this.faults.value = faults.map(({ id, fault }) => ({
           id,
           fault,
-          touched: room.trace.faultCounts.of(id),
+          touched: room.trace.faultCounts.total(id),
         }));
     });
   }

@@ -4,26 +4,26 @@ import * as v from 'valibot';
 import { Database } from '../browser/index.js';
 import {
   compareVersions,
-  ForgedError,
-  KeptAnswersSchema,
-  KeptLiesSchema,
+  InvalidVersionError,
+  StoredAnswersSchema,
+  ByzantineRecordsSchema,
   noAnswers,
-  noLies,
+  noByzantineRecords,
   type RoomVersion,
   readVersion,
   SignedDocumentSchema,
   TabRecordSchema,
-  type ToKeep,
+  type PersistedRoomState,
   verifyVersion,
 } from '../room/index.js';
-import { verifyLater } from './signatures.js';
+import { verifyWithCallback } from './signatures.js';
 
-type Kept = {
+type StoredRecord = {
   readonly room: string;
   readonly node: NodeId;
   readonly document: unknown;
   readonly tabs: unknown;
-  readonly lies: unknown;
+  readonly byzantine: unknown;
   readonly answers: unknown;
   /** Whether the host's identity was pinned by the key in an invitation link. */
   readonly byLink: boolean;
@@ -32,26 +32,26 @@ type Kept = {
 };
 
 interface Schema extends DBSchema {
-  rooms: { key: [string, string]; value: Kept };
+  rooms: { key: [string, string]; value: StoredRecord };
 }
 
-export type KeptRoom = Omit<ToKeep, 'version'> & {
+export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
   /** The stored room document, or null if there is none or its signature is invalid. */
   readonly version: RoomVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
 };
 
-export const nothingKept: KeptRoom = {
+export const emptyStoredRoom: StoredRoom = {
   version: null,
   tabs: [],
-  lies: noLies,
+  byzantine: noByzantineRecords,
   answers: noAnswers,
   byLink: false,
   savedAtMs: null,
 };
 
-export type RoomToKeep = ToKeep & Pick<KeptRoom, 'byLink'> & { readonly node: NodeId };
+export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
 
 /**
  * Stores each node's room document and tab records in IndexedDB, so that a room survives all of its tabs
@@ -62,28 +62,28 @@ export class RoomStorage {
     database.createObjectStore('rooms', { keyPath: ['room', 'node'] });
   });
   #saving: Promise<void> | null = null;
-  #waiting: RoomToKeep | null = null;
+  #waiting: RoomToStore | null = null;
 
   /**
    * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
    * and peers send them again.
    */
-  async load(room: string, node: NodeId): Promise<KeptRoom> {
-    const kept = await this.#database.use((database) => database.get('rooms', [room, node]));
-    if (kept === undefined) return nothingKept;
-    const version = readKept(kept, room);
-    const tabs = v.safeParse(v.array(TabRecordSchema), kept.tabs);
-    const lies = v.safeParse(KeptLiesSchema, kept.lies);
-    const answers = v.safeParse(KeptAnswersSchema, kept.answers);
+  async load(room: string, node: NodeId): Promise<StoredRoom> {
+    const stored = await this.#database.use((database) => database.get('rooms', [room, node]));
+    if (stored === undefined) return emptyStoredRoom;
+    const version = parseStoredVersion(stored, room);
+    const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
+    const lies = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
+    const answers = v.safeParse(StoredAnswersSchema, stored.answers);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
       // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
       // again.
-      lies: lies.success ? lies.output : noLies,
+      byzantine: lies.success ? lies.output : noByzantineRecords,
       answers: answers.success ? answers.output : noAnswers,
-      byLink: kept.byLink,
-      savedAtMs: kept.savedAtMs,
+      byLink: stored.byLink,
+      savedAtMs: stored.savedAtMs,
     };
   }
 
@@ -91,7 +91,7 @@ export class RoomStorage {
    * Saves the room state. Calls made during a write are coalesced, so that only the latest one is written
    * next. A document older than the stored one is ignored, because another tab may have taken over this node.
    */
-  save(room: RoomToKeep): Promise<void> {
+  save(room: RoomToStore): Promise<void> {
     this.#waiting = room;
     this.#saving ??= this.#saveWaiting().finally(() => {
       this.#saving = null;
@@ -117,11 +117,11 @@ export class RoomStorage {
 
 async function write(
   store: IDBPObjectStore<Schema, ['rooms'], 'rooms', 'readwrite'>,
-  { node, version, ...rest }: RoomToKeep,
+  { node, version, ...rest }: RoomToStore,
 ): Promise<void> {
   const room = version.document.code;
-  const kept = await store.get([room, node]);
-  const before = kept === undefined ? null : readKept(kept, room);
+  const stored = await store.get([room, node]);
+  const before = stored === undefined ? null : parseStoredVersion(stored, room);
   const isOlder =
     before !== null && before.document.host === version.document.host && compareVersions(before, version) > 0;
   if (isOlder) return;
@@ -129,16 +129,16 @@ async function write(
 }
 
 function isSigned(version: RoomVersion): Promise<boolean> {
-  return new Promise((resolve) => verifyVersion(version, verifyLater, resolve));
+  return new Promise((resolve) => verifyVersion(version, verifyWithCallback, resolve));
 }
 
-function readKept(kept: Kept, room: string): RoomVersion | null {
-  const signed = v.safeParse(SignedDocumentSchema, kept.document);
+function parseStoredVersion(stored: StoredRecord, room: string): RoomVersion | null {
+  const signed = v.safeParse(SignedDocumentSchema, stored.document);
   if (!signed.success) return null;
   try {
     return readVersion(signed.output, room);
   } catch (error) {
-    if (error instanceof ForgedError) return null;
+    if (error instanceof InvalidVersionError) return null;
     throw error;
   }
 }

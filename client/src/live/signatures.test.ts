@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { generateKeys, nodeIdOf, signWith } from '../node/keys/index.js';
-import { linkIdentity, signerOf } from './signatures.js';
+import { createLinkIdentity, createSigner } from './signatures.js';
 
 const room = 'maple-otter-42';
 const bytes = new TextEncoder().encode('what is signed');
@@ -8,8 +8,8 @@ const bytes = new TextEncoder().encode('what is signed');
 async function identity() {
   const keys = await generateKeys();
   const { publicKey } = keys;
-  const sign = (said: Uint8Array) => signWith(keys, said);
-  return linkIdentity(room, signerOf({ nodeId: nodeIdOf(publicKey), publicKey, sign }));
+  const sign = (message: Uint8Array) => signWith(keys, message);
+  return createLinkIdentity(room, createSigner({ nodeId: nodeIdOf(publicKey), publicKey, sign }));
 }
 
 describe('createLinkIdentity', () => {
@@ -18,8 +18,8 @@ describe('createLinkIdentity', () => {
     const signature = await new Promise<Uint8Array>((resolve, reject) =>
       a.sign(bytes, (signed) => (signed === null ? reject(new Error('not signed')) : resolve(signed))),
     );
-    const holds = (key: Uint8Array, said: Uint8Array) =>
-      new Promise((resolve) => b.verify(key, said, signature, resolve));
+    const holds = (key: Uint8Array, message: Uint8Array) =>
+      new Promise((resolve) => b.verify(key, message, signature, resolve));
     expect(await holds(a.publicKey, bytes)).toBe(true);
     expect(await holds(b.publicKey, bytes)).toBe(false);
     expect(await holds(a.publicKey, bytes.subarray(1))).toBe(false);

@@ -1,14 +1,14 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type SeatProof, seatStatement } from '@quorate/shared/wire';
+import { type MembershipProof, membershipStatement } from '@quorate/shared/wire';
 import type { IdentityPort } from '../mesh/index.js';
-import { type FreshIdentity, nodeIdOf, verify } from '../node/index.js';
+import { type UnclaimedIdentity, nodeIdOf, verify } from '../node/index.js';
 import type { Signer, Verify } from '../room/index.js';
 
 /**
  * Adapts the browser's signature verification to the room's callback interface. An error counts as an invalid
  * signature.
  */
-export const verifyLater: Verify = (publicKey, bytes, signature, done) => {
+export const verifyWithCallback: Verify = (publicKey, bytes, signature, done) => {
   verify(publicKey, bytes, signature).then(done, (cause: unknown) => {
     console.error('Signature verification failed:', cause);
     done(false);
@@ -19,7 +19,7 @@ export const verifyLater: Verify = (publicKey, bytes, signature, done) => {
  * Adapts a tab's identity to the room's callback-based `Signer` interface. The callback receives null if
  * signing fails.
  */
-export function signerOf({ nodeId, publicKey, sign }: Omit<FreshIdentity, 'keys'>): Signer {
+export function createSigner({ nodeId, publicKey, sign }: Omit<UnclaimedIdentity, 'keys'>): Signer {
   return {
     node: nodeId,
     publicKey,
@@ -33,18 +33,18 @@ export function signerOf({ nodeId, publicKey, sign }: Omit<FreshIdentity, 'keys'
 }
 
 /** Adapts a signer to the `IdentityPort` that the mesh uses to authenticate links in one room. */
-export function linkIdentity(room: string, { publicKey, sign }: Signer): IdentityPort {
+export function createLinkIdentity(room: string, { publicKey, sign }: Signer): IdentityPort {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
-  return { room, publicKey, nodeIdOf, randomBytes, sign, verify: verifyLater };
+  return { room, publicKey, nodeIdOf, randomBytes, sign, verify: verifyWithCallback };
 }
 
 /**
  * Returns a function that signs a connection id, to prove to the signaling server that this tab owns its node
  * id.
  */
-export function seatProver({ publicKey, sign }: FreshIdentity): (connection: string) => Promise<SeatProof> {
+export function createMembershipProver({ publicKey, sign }: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),
-    signature: bytesToHex(await sign(seatStatement(connection))),
+    signature: bytesToHex(await sign(membershipStatement(connection))),
   });
 }

@@ -1,9 +1,9 @@
-import { runSeed, seedOptions, seedQuery } from '@quorate/shared/sim';
+import { runSeed, seedOptions, formatSeedQuery } from '@quorate/shared/sim';
 import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from '../recordings/index.js';
 import { RecordedQuorate } from '../room/index.js';
 import { finishedRunOf } from '../views/recorded/finished-run.js';
-import { playScenario, playSeed } from './simulated-run.js';
+import { simulateScenario, simulateSeed } from './simulated-run.js';
 
 const task = {
   protocol: 'raft',
@@ -11,14 +11,14 @@ const task = {
   steps: 600,
   until: 60_000,
   faults: new Set(['crashes'] as const),
-  liars: 'drawn' as const,
+  byzantineNodes: 'drawn' as const,
   actions: null,
-  images: false,
+  checkpoints: false,
 };
 
-function told(recorded: RecordedRun) {
+function inspect(recorded: RecordedRun) {
   const events = recorded.heard.flatMap((each) => ('seq' in each ? [each] : []));
-  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
+  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
   return { quorate, finished: finishedRunOf(recorded) };
 }
 
@@ -26,59 +26,59 @@ describe('simulateSeed', () => {
   const report = runSeed(seedOptions(task, 4));
 
   it('reproduces the command-line simulator’s run for the same seed', () => {
-    const { isOther, recorded } = playSeed(new URLSearchParams(seedQuery(task, report)));
-    expect(isOther).toBe(false);
+    const { hashDiffers, recorded } = simulateSeed(new URLSearchParams(formatSeedQuery(task, report)));
+    expect(hashDiffers).toBe(false);
     expect(recorded.heard.length).toBeGreaterThan(1_000);
-    expect(told(recorded).finished.view.nodes.size).toBe(3);
+    expect(inspect(recorded).finished.view.nodes.size).toBe(3);
   });
 
   it('reports when the run’s hash differs from the one in the URL', () => {
-    const query = seedQuery(task, { ...report, hash: '0123456789abcdef' });
-    expect(playSeed(new URLSearchParams(query)).isOther).toBe(true);
+    const query = formatSeedQuery(task, { ...report, hash: '0123456789abcdef' });
+    expect(simulateSeed(new URLSearchParams(query)).hashDiffers).toBe(true);
   });
 });
 
 describe('simulateScenario', () => {
   it('records crashes and restarts as timeline events', async () => {
-    const recorded = await playScenario(`cluster 3 raft
+    const recorded = await simulateScenario(`cluster 3 raft
 run until leader
 crash leader
 run 2s
 restart down
 run 1s`);
-    const { finished } = told(recorded);
+    const { finished } = inspect(recorded);
     expect(recorded.broken).toBeNull();
-    expect(finished.view.story.moments.map(({ kind }) => kind)).toEqual([
+    expect(finished.view.narration.events.map(({ kind }) => kind)).toEqual([
       'leads',
       'crashed',
       'leads',
       'back',
     ]);
     const up = (localMs: number): number =>
-      [...finished.of.viewAt(finished.view.clock, localMs).nodes.values()].filter(
-        ({ lab }) => lab === 'running',
+      [...finished.recording.viewAt(finished.view.clock, localMs).nodes.values()].filter(
+        ({ nodeState }) => nodeState === 'running',
       ).length;
     expect([up(1_500), up(3_000)]).toEqual([2, 3]);
   });
 
   it('records a failed expectation with its text and reason', async () => {
-    const recorded = await playScenario('cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all');
+    const recorded = await simulateScenario('cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all');
     expect(recorded.broken?.rule).toBeNull();
     expect(recorded.broken?.sentence).toBe('expect /lunch = "pizza" at all');
     expect(recorded.broken?.why).toContain('but');
   });
 
   it('rejects a scenario with an unknown protocol', async () => {
-    await expect(playScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow('no protocol viewstamped');
+    await expect(simulateScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow('no protocol viewstamped');
   });
 
   it('reports the line number of a syntax error', async () => {
-    await expect(playScenario('cluster 3 raft\nexplode')).rejects.toThrow('line 2');
+    await expect(simulateScenario('cluster 3 raft\nexplode')).rejects.toThrow('line 2');
   });
 });
 
 it('exposes a recorded scenario’s status and invariant results through the API', async () => {
-  const { quorate } = told(await playScenario('cluster 3 raft\nrun until leader'));
+  const { quorate } = inspect(await simulateScenario('cluster 3 raft\nrun until leader'));
   expect(quorate.safety()?.rules.every(({ verdict }) => verdict !== 'broken')).toBe(true);
-  expect(quorate.status()).toMatchObject({ protocol: 'raft', voters: ['n1', 'n2', 'n3'], reign: 1 });
+  expect(quorate.status()).toMatchObject({ protocol: 'raft', voters: ['n1', 'n2', 'n3'], epoch: 1 });
 });

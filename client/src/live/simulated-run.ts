@@ -1,60 +1,60 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import {
   type ClusterSpec,
   formatStep,
   parseScript,
-  play,
+  runScenario,
   ScenarioError,
-  type Seen,
+  type TimedEvent,
 } from '@quorate/shared/scenario';
 import {
-  readSeedQuery,
+  parseSeedQuery,
   runSeed,
   type SeedOptions,
   seedOptions,
-  sentenceOf,
+  describeInvariant,
   simulatedRun,
-  VirtualStage,
+  VirtualDriver,
 } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { type Broken, isTold, type Presence, type RecordedRun } from '../recordings/index.js';
+import { type RecordedFailure, isTraceEvent, type PresenceEvent, type RecordedRun } from '../recordings/index.js';
 
 /**
  * The result of simulating a seed in the browser. `hashDiffers` means that the run does not match the hash in
  * the URL, which indicates a different version of the code.
  */
-export type Played = { readonly recorded: RecordedRun; readonly isOther: boolean };
+export type SimulatedSeedResult = { readonly recorded: RecordedRun; readonly hashDiffers: boolean };
 
 type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
 
 /** Collects the nodes' trace events and adds presence events for crashes and restarts. */
-class Hearing {
-  readonly #heard: (TraceEvent | Presence)[] = [];
+class TraceRecorder {
+  readonly #sortedEvents: (TraceEvent | PresenceEvent)[] = [];
   #down: readonly NodeId[] = [];
 
   /** Records a batch of events. `down` lists the nodes that are currently down. */
-  take(events: readonly TraceEvent[], down: readonly NodeId[], nowMs: number): void {
-    const tell = (type: Presence['type'], nodes: readonly NodeId[], wallMs: number): void => {
-      for (const node of nodes) this.#heard.push({ type, node, wallMs });
+  record(events: readonly TraceEvent[], down: readonly NodeId[], nowMs: number): void {
+    const addPresence = (type: PresenceEvent['type'], nodes: readonly NodeId[], wallMs: number): void => {
+      for (const node of nodes) this.#sortedEvents.push({ type, node, wallMs });
     };
     // A crash is timestamped after the node's events in this batch, and a restart before them.
     const gone = down.filter((node) => !this.#down.includes(node));
     const back = this.#down.filter((node) => !down.includes(node));
-    tell('gone', gone, nowMs);
-    tell('back', back, events[0]?.wallMs ?? nowMs);
+    addPresence('gone', gone, nowMs);
+    addPresence('back', back, events[0]?.wallMs ?? nowMs);
     this.#down = down;
-    for (const event of events) this.#heard.push(event);
+    for (const event of events) this.#sortedEvents.push(event);
   }
 
   /** The id of the recorded run. */
   get run(): RunId {
-    return this.#heard.find(isTold)?.run ?? '';
+    return this.#sortedEvents.find(isTraceEvent)?.run ?? '';
   }
 
   /** Returns the events sorted by time, since nodes report them with a small delay. */
-  heard(): RecordedRun['heard'] {
-    return this.#heard.toSorted((a, b) => a.wallMs - b.wallMs);
+  sortedEvents(): RecordedRun['heard'] {
+    return this.#sortedEvents.toSorted((a, b) => a.wallMs - b.wallMs);
   }
 }
 
@@ -62,26 +62,26 @@ class Hearing {
  * Runs the simulator with the seed and options in a URL's parameters, and returns the recording. Throws a
  * `RangeError` if the parameters are invalid.
  */
-export function playSeed(params: URLSearchParams): Played {
-  const { task, seed, hash } = readSeedQuery((name) => params.get(name));
+export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
+  const { task, seed, hash } = parseSeedQuery((name) => params.get(name));
   const options = seedOptions(task, seed);
-  const hearing = new Hearing();
+  const recorder = new TraceRecorder();
   const worlds = new Set<World>();
   const onTrace = (events: readonly TraceEvent[], of: World): void => {
     worlds.add(of);
     const down = of.nodes.filter(({ up }) => !up).map(({ id }) => id);
-    hearing.take(events, down, of.scheduler.nowMs);
+    recorder.record(events, down, of.scheduler.nowMs);
   };
   const report = runSeed({ ...options, onTrace });
   const [world] = worlds;
   if (world === undefined)
     throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
-  const { voters, protocolOptions } = world.begun;
-  const { rules } = options.protocol.rules.createChecker(voters, protocolOptions);
-  const { fall, rule } = report;
-  const why = fall === null ? report.why : whyOf(fall);
+  const { voters, protocolOptions } = world.initialConfig;
+  const { invariants } = options.protocol.invariants.createChecker(voters, protocolOptions);
+  const { violation, rule } = report;
+  const why = violation === null ? report.why : describeViolation(violation);
   return {
-    isOther: hash !== null && hash !== report.hash,
+    hashDiffers: hash !== null && hash !== report.hash,
     recorded: {
       version: quorateVersion,
       run: simulatedRun,
@@ -89,57 +89,57 @@ export function playSeed(params: URLSearchParams): Played {
       options: protocolOptions,
       voters,
       names: namesOf(world.nodes.map(({ id }) => id)),
-      liars: Object.keys(report.liars),
+      byzantineNodes: Object.keys(report.byzantineNodes),
       hiddenWords: [],
       broken:
-        rule === null ? null : { rule, sentence: sentenceOf(rules, rule), why, atMs: fall?.atMs ?? null },
-      heard: hearing.heard(),
+        rule === null ? null : { rule, sentence: describeInvariant(invariants, rule), why, atMs: violation?.atMs ?? null },
+      heard: recorder.sortedEvents(),
     },
   };
 }
 
 /** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
-export async function playScenario(source: string): Promise<RecordedRun> {
+export async function simulateScenario(source: string): Promise<RecordedRun> {
   const script = parseScript(source);
-  const hearing = new Hearing();
-  const stage = new HeardStage(hearing);
+  const recorder = new TraceRecorder();
+  const driver = new RecordingDriver(recorder);
   const steps = script.map(({ step }) => step);
-  const { failure } = await play(steps, stage);
-  const { spec, nodes: voters, fall } = stage;
-  const protocol = findFacts(spec.protocol);
+  const { failure } = await runScenario(steps, driver);
+  const { spec, nodes: voters, violation } = driver;
+  const protocol = findManifest(spec.protocol);
   const [first] = script;
   if (protocol === null || voters.length === 0)
     throw new ScenarioError(first?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
   const failed = failure === null ? null : (steps[failure.step] ?? null);
-  const broken: Broken | null =
-    fall !== null
-      ? { rule: fall.rule, sentence: fall.sentence, why: whyOf(fall), atMs: fall.atMs }
+  const broken: RecordedFailure | null =
+    violation !== null
+      ? { rule: violation.rule, sentence: violation.sentence, why: describeViolation(violation), atMs: violation.atMs }
       : failure !== null && failed !== null
-        ? { rule: null, sentence: formatStep(failed), why: failure.why, atMs: stage.nowMs }
+        ? { rule: null, sentence: formatStep(failed), why: failure.why, atMs: driver.nowMs }
         : null;
   return {
     version: quorateVersion,
-    run: hearing.run,
+    run: recorder.run,
     protocol: protocol.name,
     options: protocol.parseOptions(spec.options),
     voters,
     names: namesOf(voters),
-    liars: [],
+    byzantineNodes: [],
     hiddenWords: [],
     broken,
-    heard: hearing.heard(),
+    heard: recorder.sortedEvents(),
   };
 }
 
 /** A scenario driver that passes all trace events to a recorder. */
-class HeardStage extends VirtualStage {
-  readonly #hearing: Hearing;
+class RecordingDriver extends VirtualDriver {
+  readonly #recorder: TraceRecorder;
   nodes: readonly NodeId[] = [];
   spec: ClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
 
-  constructor(hearing: Hearing) {
+  constructor(recorder: TraceRecorder) {
     super();
-    this.#hearing = hearing;
+    this.#recorder = recorder;
   }
 
   override async open(spec: ClusterSpec): Promise<readonly NodeId[]> {
@@ -148,10 +148,10 @@ class HeardStage extends VirtualStage {
     return this.nodes;
   }
 
-  override takeSeen(): readonly Seen[] {
-    const seen = super.takeSeen();
-    const down = this.nodes.filter((node) => !this.look(node).up);
-    this.#hearing.take(
+  override takeEvents(): readonly TimedEvent[] {
+    const seen = super.takeEvents();
+    const down = this.nodes.filter((node) => !this.inspect(node).up);
+    this.#recorder.record(
       seen.map(({ event }) => event),
       down,
       this.nowMs,
@@ -160,7 +160,7 @@ class HeardStage extends VirtualStage {
   }
 }
 
-function whyOf({ node, why }: Violation): string {
+function describeViolation({ node, why }: Violation): string {
   return why.startsWith(node) ? why : `${node}: ${why}`;
 }
 

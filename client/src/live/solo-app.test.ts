@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { classCode } from '../solo/virtual-class.js';
-import { SoloApp } from './solo-app.js';
+import { simulatedRoomCode } from '../solo/virtual-class.js';
+import { SimulatedApp } from './solo-app.js';
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -10,9 +10,9 @@ afterEach(() => {
 });
 
 test('gives the joining tab its chosen name and removes that name from the example tabs', async () => {
-  const app = new SoloApp(4);
-  const [kept] = await app.kept();
-  await app.join(classCode, kept?.name ?? '');
+  const app = new SimulatedApp(4);
+  const [kept] = await app.storedIdentities();
+  await app.join(simulatedRoomCode, kept?.name ?? '');
   const tabs = app.room.value?.tabs ?? [];
   expect(tabs.map(({ name, self, host }) => [name, self, host])).toEqual([
     ['Jun', false, true],
@@ -23,18 +23,18 @@ test('gives the joining tab its chosen name and removes that name from the examp
 });
 
 test('shifts trace timestamps to the page’s clock, and shows an error page when the room ends', async () => {
-  const app = new SoloApp(3);
+  const app = new SimulatedApp(3);
   const late: number[] = [];
   app.onTrace((events) => {
     for (const { wallMs } of events) late.push(performance.timeOrigin + performance.now() - wallMs);
   });
   await app.host('Ada');
-  await app.lesson.answer(app.quorate.start({ protocol: 'raft' }));
+  await app.sim.waitFor(app.quorate.start({ protocol: 'raft' }));
   vi.advanceTimersByTime(5_000);
   expect(late.length).toBeGreaterThan(100);
   expect(Math.min(...late)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...late)).toBeLessThan(1_000);
-  await app.lesson.answer(app.quorate.endRoom());
+  await app.sim.waitFor(app.quorate.endRoom());
   vi.advanceTimersByTime(100);
   expect(app.page.value).toBe('error');
   expect(app.problem.value).toMatchObject({ code: 'ended', atMs: expect.any(Number) });

@@ -2,11 +2,11 @@ import { type Signal, signal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../api/error.js';
 import { checkName, Quorate } from '../room/index.js';
-import { classCode, type VirtualClass, virtualClass } from '../solo/virtual-class.js';
+import { simulatedRoomCode, type SimulatedRoom, createSimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import type { App, KeptName, Problem, SoloLab } from '../views/index.js';
-import { checkCode } from './checks.js';
-import { inRealTime } from './in-real-time.js';
+import type { App, StoredIdentity, AppError, PlaygroundControls } from '../views/index.js';
+import { parseRoomCode } from './checks.js';
+import { runInRealTime } from './in-real-time.js';
 import { browserPage } from './page.js';
 import { RoomSignals } from './room-signals.js';
 
@@ -24,46 +24,46 @@ const names = [
   'Kofi',
   '서연 Seoyeon',
 ];
-const hostSeat = 0;
+const hostIndex = 0;
 const seed = 1;
 
 /**
  * Creates a simulated room in which the tab at `tabIndex` has the given name. If `tabIndex` is null, all tabs
  * get example names.
  */
-export function classWith(name: string, seat: number | null, tabs: number, isFast = false): VirtualClass {
-  const called = names.filter((other) => other !== name);
-  if (seat !== null) called.splice(seat, 0, name);
-  return virtualClass(tabs, seed, { names: called, isFast });
+export function createNamedRoom(name: string, tabIndex: number | null, tabs: number, isFast = false): SimulatedRoom {
+  const tabNames = names.filter((other) => other !== name);
+  if (tabIndex !== null) tabNames.splice(tabIndex, 0, name);
+  return createSimulatedRoom(tabs, seed, { names: tabNames, isFast });
 }
 
 /**
  * An application that runs a whole simulated room in this page and displays one of its tabs. It uses the
  * production room and node code, with virtual time that follows real time.
  */
-export class SoloApp extends RoomSignals implements App {
+export class SimulatedApp extends RoomSignals implements App {
   readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
-  readonly problem: Signal<Problem | null> = signal(null);
+  readonly problem: Signal<AppError | null> = signal(null);
   readonly progress: Signal<string | null> = signal(null);
   readonly notice = signal(null);
   readonly addresses = signal(['http://192.168.1.20:3000']);
   readonly invitedTo = null;
-  readonly lab: SoloLab | null = null;
+  readonly playground: PlaygroundControls | null = null;
   readonly reopened = signal(null);
   readonly #tabs: number;
-  readonly #studentSeat: number;
-  #lesson: VirtualClass | null = null;
+  readonly #studentIndex: number;
+  #sim: SimulatedRoom | null = null;
   #tab: VirtualTab | null = null;
-  #untold: ((behindMs: number) => void)[] | null = null;
+  #deferred: ((behindMs: number) => void)[] | null = null;
 
   /**
    * `tabs` is the size of the room, including this tab. `studentIndex` is this tab's position if it joins as
    * a student.
    */
-  constructor(tabs: number, studentSeat = 2, quorate = new Quorate()) {
+  constructor(tabs: number, studentIndex = 2, quorate = new Quorate()) {
     super(quorate);
     this.#tabs = tabs;
-    this.#studentSeat = studentSeat;
+    this.#studentIndex = studentIndex;
   }
 
   get watching(): boolean {
@@ -71,9 +71,9 @@ export class SoloApp extends RoomSignals implements App {
   }
 
   /** The simulated room. Throws if this tab has not entered it yet. */
-  get lesson(): VirtualClass {
-    if (this.#lesson === null) throw new QuorateError('not-in-room', 'This tab is not in a room.');
-    return this.#lesson;
+  get sim(): SimulatedRoom {
+    if (this.#sim === null) throw new QuorateError('not-in-room', 'This tab is not in a room.');
+    return this.#sim;
   }
 
   /**
@@ -81,11 +81,11 @@ export class SoloApp extends RoomSignals implements App {
    * behind on a slow machine.
    */
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
-    const tell = (events: readonly TraceEvent[], behindMs: number): void =>
+    const emit = (events: readonly TraceEvent[], behindMs: number): void =>
       listener(events.map((event) => ({ ...event, wallMs: event.wallMs + behindMs })));
     return super.onTrace((events) => {
-      if (this.#untold === null) tell(events, this.behindMs());
-      else this.#untold.push((behindMs) => tell(events, behindMs));
+      if (this.#deferred === null) emit(events, this.behindMs());
+      else this.#deferred.push((behindMs) => emit(events, behindMs));
     });
   }
 
@@ -93,29 +93,29 @@ export class SoloApp extends RoomSignals implements App {
    * Runs a fast-forward and emits its trace events only at the end, with one time offset. Otherwise their
    * spacing would depend on this machine's speed.
    */
-  protected async inAHurry(hurry: () => Promise<unknown>): Promise<void> {
-    const untold: ((behindMs: number) => void)[] = [];
-    this.#untold = untold;
+  protected async fastForward(run: () => Promise<unknown>): Promise<void> {
+    const deferred: ((behindMs: number) => void)[] = [];
+    this.#deferred = deferred;
     try {
-      await hurry();
+      await run();
     } finally {
-      this.#untold = null;
+      this.#deferred = null;
     }
     const behindMs = this.behindMs();
-    for (const tell of untold) tell(behindMs);
+    for (const emit of deferred) emit(behindMs);
   }
 
-  async kept(): Promise<readonly KeptName[]> {
-    return names.slice(0, 2).map((name, i) => ({ room: classCode, name, lastUsedMs: 2 - i, held: i === 1 }));
+  async storedIdentities(): Promise<readonly StoredIdentity[]> {
+    return names.slice(0, 2).map((name, i) => ({ room: simulatedRoomCode, name, lastUsedMs: 2 - i, held: i === 1 }));
   }
 
   async host(name: string): Promise<void> {
-    this.#enter(hostSeat, checkName(name));
+    this.#enter(hostIndex, checkName(name));
   }
 
   async join(code: string, name: string): Promise<void> {
     this.#find(code);
-    this.#enter(Math.min(this.#studentSeat, this.#tabs - 1), checkName(name));
+    this.#enter(Math.min(this.#studentIndex, this.#tabs - 1), checkName(name));
   }
 
   async watch(code: string): Promise<void> {
@@ -127,13 +127,13 @@ export class SoloApp extends RoomSignals implements App {
    * Simulates a late joiner: closes this tab, runs `play`, and reopens the tab as a new node with empty
    * storage.
    */
-  async comeAfter(play: (lesson: VirtualClass) => Promise<void>): Promise<void> {
-    const { lesson } = this;
+  async rejoinAfter(play: (sim: SimulatedRoom) => Promise<void>): Promise<void> {
+    const { sim } = this;
     const tab = this.#tab;
     if (tab === null) return;
     tab.close();
     this.room.value = null;
-    await play(lesson);
+    await play(sim);
     tab.clearStorage();
     tab.open();
     this.quorate.attach(tab.room);
@@ -153,8 +153,8 @@ export class SoloApp extends RoomSignals implements App {
   }
 
   #find(typed: string): void {
-    const code = checkCode(typed);
-    if (code === classCode) return;
+    const code = parseRoomCode(typed);
+    if (code === simulatedRoomCode) return;
     const error = new QuorateError('unknown-room', `There is no room with the code ${code}.`);
     this.problem.value = { code: error.code, message: error.message };
     this.page.value = 'error';
@@ -162,36 +162,36 @@ export class SoloApp extends RoomSignals implements App {
   }
 
   /** Creates the simulated room and enters it as the tab at `tabIndex`, or as a watcher if that is null. */
-  #enter(seat: number | null, name = ''): void {
-    const lesson = classWith(name, seat, this.#tabs);
-    this.sit(lesson, seat === null ? lesson.watch() : lesson.tab(seat));
-    this.#passTime(lesson);
+  #enter(tabIndex: number | null, name = ''): void {
+    const sim = createNamedRoom(name, tabIndex, this.#tabs);
+    this.attachTab(sim, tabIndex === null ? sim.openWatcher() : sim.tab(tabIndex));
+    this.#passTime(sim);
   }
 
   /** Attaches this page's API to a simulated tab and displays that tab. */
-  protected sit(lesson: VirtualClass, tab: VirtualTab): void {
+  protected attachTab(sim: SimulatedRoom, tab: VirtualTab): void {
     this.quorate.attach(tab.room);
-    this.see(lesson, tab);
+    this.displayTab(sim, tab);
   }
 
   /** Makes the UI display a simulated tab. */
-  protected see(lesson: VirtualClass, tab: VirtualTab): void {
-    this.#lesson = lesson;
+  protected displayTab(sim: SimulatedRoom, tab: VirtualTab): void {
+    this.#sim = sim;
     this.#tab = tab;
     this.follow(tab.room);
     this.page.value = 'room';
   }
 
-  #passTime(lesson: VirtualClass): void {
-    const stop = inRealTime(browserPage.scheduler, (ms) => {
-      lesson.advance(ms);
+  #passTime(sim: SimulatedRoom): void {
+    const stop = runInRealTime(browserPage.scheduler, (ms) => {
+      sim.advance(ms);
       if (this.hasEnded()) stop();
     });
   }
 
   /** Returns whether the room has ended or removed this tab, and if so switches to the error page. */
   protected hasEnded(): boolean {
-    const over = this.#tab?.over ?? null;
+    const over = this.#tab?.endReason ?? null;
     if (over === null) return false;
     const atMs = over === 'ended' ? browserPage.scheduler.dateMs() : null;
     this.problem.value = { code: over, message: '', atMs };

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { virtualClass } from '../solo/virtual-class.js';
-import { cases } from './solo-cases.js';
+import { createSimulatedRoom } from '../solo/virtual-class.js';
+import { uiFixtures } from './solo-cases.js';
 
-test.each(Object.keys(cases))('sets up the UI fixture %s without errors', async (name) => {
-  const lesson = virtualClass(9, 1);
-  await cases[name]?.(lesson);
-  const { protocol } = lesson.host.quorate.status();
+test.each(Object.keys(uiFixtures))('sets up the UI fixture %s without errors', async (name) => {
+  const sim = createSimulatedRoom(9, 1);
+  await uiFixtures[name]?.(sim);
+  const { protocol } = sim.host.quorate.status();
   expect(protocol === null).toBe(name === 'nothing');
 });

@@ -1,7 +1,7 @@
-import { leaderOf } from '../solo/testing/lesson.js';
-import type { VirtualClass } from '../solo/virtual-class.js';
+import { waitForLeader } from '../solo/testing/lesson.js';
+import type { SimulatedRoom } from '../solo/virtual-class.js';
 import type { VirtualTab } from '../solo/virtual-tab.js';
-import { cutsBetween, partition } from '../story/index.js';
+import { cutsBetween, partitionFaults } from '../story/index.js';
 
 /*
  * Named cluster states for developing and testing the UI. Each runs in a simulated room of nine tabs, with
@@ -10,267 +10,267 @@ import { cutsBetween, partition } from '../story/index.js';
 
 /** A speed slow enough to hold a transient state for inspection. */
 const slow = 1 / 20;
-const voting = 5;
+const voterCount = 5;
 
-export const cases: { readonly [name: string]: (lesson: VirtualClass) => Promise<void> } = {
+export const uiFixtures: { readonly [name: string]: (sim: SimulatedRoom) => Promise<void> } = {
   nothing: async () => {
     // The lobby, with the invitation in the projector view.
   },
-  leads: async (lesson) => {
-    await begin(lesson, 'raft');
-    await say(lesson, 1, 'kimbap');
+  leads: async (sim) => {
+    await startProtocol(sim, 'raft');
+    await broadcast(sim, 1, 'kimbap');
   },
-  'leader-crashed': async (lesson) => {
-    const leader = await begin(lesson, 'raft');
-    await say(lesson, 1, 'kimbap');
-    await lesson.answer(lesson.host.quorate.pace.set(slow));
-    await lesson.answer(lesson.host.quorate.crash(leader.id));
-    lesson.advance(2_000);
+  'leader-crashed': async (sim) => {
+    const leader = await startProtocol(sim, 'raft');
+    await broadcast(sim, 1, 'kimbap');
+    await sim.waitFor(sim.host.quorate.pace.set(slow));
+    await sim.waitFor(sim.host.quorate.crash(leader.id));
+    sim.advance(2_000);
   },
-  'all-crashed': async (lesson) => {
-    await begin(lesson, 'raft');
-    for (const word of ['kimbap', 'tea', 'pizza']) await say(lesson, 2, word);
-    for (const { id } of lesson.tabs.slice(0, voting)) await lesson.answer(lesson.host.quorate.crash(id));
-    lesson.advance(1_000);
+  'all-crashed': async (sim) => {
+    await startProtocol(sim, 'raft');
+    for (const message of ['kimbap', 'tea', 'pizza']) await broadcast(sim, 2, message);
+    for (const { id } of sim.tabs.slice(0, voterCount)) await sim.waitFor(sim.host.quorate.crash(id));
+    sim.advance(1_000);
   },
-  'two-lead': async (lesson) => {
-    await leaveInMinority(lesson);
+  'two-lead': async (sim) => {
+    await leaveInMinority(sim);
   },
-  'met-again': async (lesson) => {
-    const stale = await leaveInMinority(lesson);
-    lesson.until(() => stale.quorate.status().role !== 'leader');
-    await lesson.answer(lesson.host.quorate.calm());
-    lesson.advance(3_000);
+  'met-again': async (sim) => {
+    const stale = await leaveInMinority(sim);
+    sim.advanceUntil(() => stale.quorate.status().role !== 'leader');
+    await sim.waitFor(sim.host.quorate.clearFaults());
+    sim.advance(3_000);
   },
-  'three-islands': async (lesson) => {
-    await begin(lesson, 'raft');
-    await say(lesson, 1, 'kimbap');
-    const [a = '', b = '', c = '', d = '', e = ''] = lesson.tabs.map(({ id }) => id);
+  'three-islands': async (sim) => {
+    await startProtocol(sim, 'raft');
+    await broadcast(sim, 1, 'kimbap');
+    const [a = '', b = '', c = '', d = '', e = ''] = sim.tabs.map(({ id }) => id);
     const cuts = [...cutsBetween([a, b], [c, d, e]), ...cutsBetween([c, d], [e])];
-    await lesson.answer(lesson.host.quorate.faults.set(cuts));
-    lesson.advance(8_000);
+    await sim.waitFor(sim.host.quorate.faults.set(cuts));
+    sim.advance(8_000);
   },
-  'one-way': async (lesson) => {
-    const leader = await begin(lesson, 'raft');
-    const to = others(lesson, leader)[0]?.id ?? '';
-    await lesson.answer(lesson.host.quorate.faults.set([{ kind: 'cut', from: leader.id, to }]));
-    await say(lesson, 8, 'kimbap');
+  'one-way': async (sim) => {
+    const leader = await startProtocol(sim, 'raft');
+    const to = others(sim, leader)[0]?.id ?? '';
+    await sim.waitFor(sim.host.quorate.faults.set([{ kind: 'cut', from: leader.id, to }]));
+    await broadcast(sim, 8, 'kimbap');
   },
-  'seven-voters': async (lesson) => {
-    const leader = await begin(lesson, 'raft', 7);
-    await say(lesson, 1, 'kimbap');
-    const away = others(lesson, leader)[0]?.id ?? '';
-    const rest = lesson.tabs.map(({ id }) => id).filter((id) => id !== away);
-    await lesson.answer(lesson.host.quorate.faults.set(cutsBetween([away], rest)));
-    for (const word of ['tea', 'pizza', 'bulgogi']) await say(lesson, 8, word);
+  'seven-voters': async (sim) => {
+    const leader = await startProtocol(sim, 'raft', 7);
+    await broadcast(sim, 1, 'kimbap');
+    const away = others(sim, leader)[0]?.id ?? '';
+    const rest = sim.tabs.map(({ id }) => id).filter((id) => id !== away);
+    await sim.waitFor(sim.host.quorate.faults.set(cutsBetween([away], rest)));
+    for (const message of ['tea', 'pizza', 'bulgogi']) await broadcast(sim, 8, message);
   },
-  'many-moments': async (lesson) => {
-    const { host } = lesson;
-    await begin(lesson, 'raft');
-    for (const word of ['kimbap', 'tea', 'pizza', 'bulgogi', 'soup', 'rice']) {
-      await say(lesson, 1, word);
-      const leader = leaderOf(lesson, running(lesson));
-      await lesson.answer(host.quorate.crash(leader.id));
-      leaderOf(lesson, running(lesson));
-      await lesson.answer(host.quorate.restart(leader.id));
+  'many-moments': async (sim) => {
+    const { host } = sim;
+    await startProtocol(sim, 'raft');
+    for (const message of ['kimbap', 'tea', 'pizza', 'bulgogi', 'soup', 'rice']) {
+      await broadcast(sim, 1, message);
+      const leader = waitForLeader(sim, running(sim));
+      await sim.waitFor(host.quorate.crash(leader.id));
+      waitForLeader(sim, running(sim));
+      await sim.waitFor(host.quorate.restart(leader.id));
     }
   },
-  'long-names': async (lesson) => {
-    const { members } = lesson.host.quorate;
+  'long-names': async (sim) => {
+    const { members } = sim.host.quorate;
     const names = [
       'Ms Kim-Hernández (room 204)',
       'Maximilian Alexander',
       'Maximilian Alexandrov',
       '김하늘빛나는별이름',
     ];
-    for (const [i, name] of names.entries()) await lesson.answer(members.rename(lesson.tab(i).id, name));
-    await begin(lesson, 'raft');
-    for (const word of ['spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion'])
-      await say(lesson, 1, word);
+    for (const [i, name] of names.entries()) await sim.waitFor(members.rename(sim.tab(i).id, name));
+    await startProtocol(sim, 'raft');
+    for (const message of ['spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion'])
+      await broadcast(sim, 1, message);
   },
-  pbft: async (lesson) => {
-    const leader = await begin(lesson, 'pbft', 4);
+  pbft: async (sim) => {
+    const leader = await startProtocol(sim, 'pbft', 4);
     // The first command opens the client's session.
-    await say(lesson, 3, 'kimbap');
-    await lesson.answer(lesson.host.quorate.pace.set(slow));
-    const [one, two] = others(lesson, leader).map(({ id }) => id);
+    await broadcast(sim, 3, 'kimbap');
+    await sim.waitFor(sim.host.quorate.pace.set(slow));
+    const [one, two] = others(sim, leader).map(({ id }) => id);
     if (one === undefined || two === undefined) throw new RangeError('expected four voters');
-    const rest = lesson.tabs.map(({ id }) => id).filter((id) => id !== one && id !== two);
-    await lesson.answer(lesson.host.quorate.faults.set(cutsBetween([one, two], rest)));
-    begun(lesson.tab(3).quorate.broadcast('tea'));
-    lesson.advance(7_000);
+    const rest = sim.tabs.map(({ id }) => id).filter((id) => id !== one && id !== two);
+    await sim.waitFor(sim.host.quorate.faults.set(cutsBetween([one, two], rest)));
+    fireAndForget(sim.tab(3).quorate.broadcast('tea'));
+    sim.advance(7_000);
   },
-  zab: async (lesson) => {
-    await begin(lesson, 'zab');
-    await say(lesson, 1, 'kimbap');
+  zab: async (sim) => {
+    await startProtocol(sim, 'zab');
+    await broadcast(sim, 1, 'kimbap');
   },
-  'multi-paxos': async (lesson) => {
-    await begin(lesson, 'multi-paxos');
-    await say(lesson, 1, 'kimbap');
+  'multi-paxos': async (sim) => {
+    await startProtocol(sim, 'multi-paxos');
+    await broadcast(sim, 1, 'kimbap');
   },
-  paxos: async (lesson) => {
-    await begin(lesson, 'paxos');
-    await lesson.answer(lesson.tab(1).quorate.propose('red'));
-    lesson.advance(1_000);
+  paxos: async (sim) => {
+    await startProtocol(sim, 'paxos');
+    await sim.waitFor(sim.tab(1).quorate.propose('red'));
+    sim.advance(1_000);
   },
   /**
    * The proposer and one acceptor that promised have crashed, so the next proposer learns of the value that
    * another acceptor accepted.
    */
-  'paxos-half-way': async (lesson) => {
-    await begin(lesson, 'paxos');
-    const { quorate } = lesson.host;
-    const [, proposer, acceptor, promising, ...rest] = lesson.tabs;
+  'paxos-half-way': async (sim) => {
+    await startProtocol(sim, 'paxos');
+    const { quorate } = sim.host;
+    const [, proposer, acceptor, promising, ...rest] = sim.tabs;
     if (proposer === undefined || acceptor === undefined || promising === undefined)
       throw new RangeError('expected five voters');
-    const apart = [lesson.host, ...rest].map(({ id }) => id);
-    await lesson.answer(quorate.pace.set(slow));
-    await lesson.answer(quorate.faults.set(apart.map((to) => ({ kind: 'cut', from: proposer.id, to }))));
-    begun(proposer.quorate.propose('red'));
-    lesson.until(() => proposer.quorate.status().role === 'proposing');
-    lesson.advance(300);
-    await lesson.answer(quorate.crash(promising.id));
-    lesson.advance(1_500);
-    await lesson.answer(quorate.crash(proposer.id));
-    await lesson.answer(quorate.faults.clear());
-    lesson.advance(1_500);
+    const apart = [sim.host, ...rest].map(({ id }) => id);
+    await sim.waitFor(quorate.pace.set(slow));
+    await sim.waitFor(quorate.faults.set(apart.map((to) => ({ kind: 'cut', from: proposer.id, to }))));
+    fireAndForget(proposer.quorate.propose('red'));
+    sim.advanceUntil(() => proposer.quorate.status().role === 'proposing');
+    sim.advance(300);
+    await sim.waitFor(quorate.crash(promising.id));
+    sim.advance(1_500);
+    await sim.waitFor(quorate.crash(proposer.id));
+    await sim.waitFor(quorate.faults.clear());
+    sim.advance(1_500);
   },
-  'half-way': async (lesson) => {
-    await begin(lesson, 'best-effort');
-    const { quorate } = lesson.host;
-    const [, sender, , ...rest] = lesson.tabs;
+  'half-way': async (sim) => {
+    await startProtocol(sim, 'best-effort');
+    const { quorate } = sim.host;
+    const [, sender, , ...rest] = sim.tabs;
     if (sender === undefined) throw new RangeError('expected five voters');
-    await lesson.answer(quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut', from: sender.id, to: id }))));
-    await say(lesson, 1, 'hello');
-    await lesson.answer(quorate.crash(sender.id));
-    await lesson.answer(quorate.faults.clear());
-    lesson.advance(5_000);
+    await sim.waitFor(quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut', from: sender.id, to: id }))));
+    await broadcast(sim, 1, 'hello');
+    await sim.waitFor(quorate.crash(sender.id));
+    await sim.waitFor(quorate.faults.clear());
+    sim.advance(5_000);
   },
-  'best-effort': async (lesson) => {
-    await begin(lesson, 'best-effort');
-    await say(lesson, 1, 'hello');
-    await say(lesson, 2, 'good morning');
+  'best-effort': async (sim) => {
+    await startProtocol(sim, 'best-effort');
+    await broadcast(sim, 1, 'hello');
+    await broadcast(sim, 2, 'good morning');
   },
   /** A partitioned leader with a slow clock is about to read a value that the other nodes have changed. */
-  'slow-clock': async (lesson) => {
-    const { quorate } = lesson.host;
-    const stale = await begin(lesson, 'multi-paxos');
-    const rest = others(lesson, stale);
+  'slow-clock': async (sim) => {
+    const { quorate } = sim.host;
+    const stale = await startProtocol(sim, 'multi-paxos');
+    const rest = others(sim, stale);
     const [writer = ''] = rest.map(({ id }) => id);
     const write = (value: string) =>
-      lesson.answer(quorate.submitAt(writer, { op: 'put', path: '/lunch', value }));
+      sim.waitFor(quorate.submitAt(writer, { op: 'put', path: '/lunch', value }));
     await write('pizza');
-    const cuts = partition(
+    const cuts = partitionFaults(
       [stale.id],
       rest.map(({ id }) => id),
-      lesson.tabs.slice(voting).map(({ id }) => id),
+      sim.tabs.slice(voterCount).map(({ id }) => id),
     );
-    await lesson.answer(quorate.faults.set([{ kind: 'clock', node: stale.id, rate: 0.001 }, ...cuts]));
-    leaderOf(lesson, rest);
+    await sim.waitFor(quorate.faults.set([{ kind: 'clock', node: stale.id, rate: 0.001 }, ...cuts]));
+    waitForLeader(sim, rest);
     await write('bulgogi');
-    await lesson.answer(
-      quorate.questions.ask({
+    await sim.waitFor(
+      quorate.polls.open({
         topic: 'what-is-read',
         about: [stale.id, 'lunch', 'bulgogi', '5'],
         choices: ['pizza', 'bulgogi', 'no-answer'],
-        facts: [stale, ...rest].map(({ id }) => ({
+        nodeStates: [stale, ...rest].map(({ id }) => ({
           node: id,
           isUp: true,
-          patience: null,
-          lacks: id === stale.id ? 'bulgogi' : null,
+          timeoutRemaining: null,
+          missingCommand: id === stale.id ? 'bulgogi' : null,
         })),
       }),
     );
-    lesson.advance(1_000);
+    sim.advance(1_000);
   },
-  question: async (lesson) => {
-    const { host, tabs } = lesson;
-    const leader = await begin(lesson, 'raft');
-    await say(lesson, 1, 'kimbap');
-    await lesson.answer(host.quorate.crash(leader.id));
-    const rest = others(lesson, leader).map(({ id }) => id);
-    await lesson.answer(
-      host.quorate.questions.ask({
+  question: async (sim) => {
+    const { host, tabs } = sim;
+    const leader = await startProtocol(sim, 'raft');
+    await broadcast(sim, 1, 'kimbap');
+    await sim.waitFor(host.quorate.crash(leader.id));
+    const rest = others(sim, leader).map(({ id }) => id);
+    await sim.waitFor(
+      host.quorate.polls.open({
         topic: 'who-leads',
         about: [leader.id, '1'],
         choices: [...rest, 'nobody'],
-        facts: [leader.id, ...rest].map((node, i) => ({
+        nodeStates: [leader.id, ...rest].map((node, i) => ({
           node,
           isUp: i > 0,
-          patience: [null, 0.62, 0.2, 0.4, 0.85][i] ?? null,
-          lacks: i === 2 ? 'tea' : null,
+          timeoutRemaining: [null, 0.62, 0.2, 0.4, 0.85][i] ?? null,
+          missingCommand: i === 2 ? 'tea' : null,
         })),
       }),
     );
-    lesson.advance(1_000);
-    for (const { quorate } of tabs.slice(6)) await lesson.answer(quorate.questions.answer(1));
-    lesson.advance(1_000);
+    sim.advance(1_000);
+    for (const { quorate } of tabs.slice(6)) await sim.waitFor(quorate.polls.answer(1));
+    sim.advance(1_000);
   },
 };
 
 /** Starts a protocol and returns the leader, or the host's tab if there is no leader. */
-async function begin(lesson: VirtualClass, protocol: string, of = voting): Promise<VirtualTab> {
-  const voters = lesson.tabs.slice(0, of);
-  await lesson.answer(lesson.host.quorate.start({ protocol, voters: voters.map(({ id }) => id) }));
-  lesson.advance(2_000);
-  return lesson.host.quorate.status().leader === null ? lesson.host : leaderOf(lesson, voters);
+async function startProtocol(sim: SimulatedRoom, protocol: string, of = voterCount): Promise<VirtualTab> {
+  const voters = sim.tabs.slice(0, of);
+  await sim.waitFor(sim.host.quorate.start({ protocol, voters: voters.map(({ id }) => id) }));
+  sim.advance(2_000);
+  return sim.host.quorate.status().leader === null ? sim.host : waitForLeader(sim, voters);
 }
 
-async function say(lesson: VirtualClass, tab: number, word: string): Promise<void> {
-  await lesson.answer(lesson.tab(tab).quorate.broadcast(word));
-  lesson.advance(300);
+async function broadcast(sim: SimulatedRoom, tab: number, message: string): Promise<void> {
+  await sim.waitFor(sim.tab(tab).quorate.broadcast(message));
+  sim.advance(300);
 }
 
 /**
  * Partitions the leader and one follower from the majority until there are two leaders, and submits a
  * different command at each. Returns the old leader.
  */
-async function leaveInMinority(lesson: VirtualClass): Promise<VirtualTab> {
-  const { host } = lesson;
-  await begin(lesson, 'raft');
-  const voters = lesson.tabs.slice(0, voting);
+async function leaveInMinority(sim: SimulatedRoom): Promise<VirtualTab> {
+  const { host } = sim;
+  await startProtocol(sim, 'raft');
+  const voters = sim.tabs.slice(0, voterCount);
   // Open every client's session now, because the minority could not commit one.
-  for (const { quorate } of voters) await lesson.answer(quorate.broadcast('kimbap'));
-  const clients = lesson.tabs.slice(voting).map(({ id }) => id);
+  for (const { quorate } of voters) await sim.waitFor(quorate.broadcast('kimbap'));
+  const clients = sim.tabs.slice(voterCount).map(({ id }) => id);
   const leads = ({ quorate }: VirtualTab): boolean => quorate.status().role === 'leader';
   for (;;) {
-    const stale = leaderOf(lesson, voters);
-    const [friend, ...rest] = others(lesson, stale);
+    const stale = waitForLeader(sim, voters);
+    const [friend, ...rest] = others(sim, stale);
     const away = [stale.id, friend?.id ?? ''];
-    const cuts = partition(
+    const cuts = partitionFaults(
       away,
       rest.map(({ id }) => id),
       clients,
     );
-    await lesson.answer(host.quorate.faults.set(cuts));
-    lesson.until(() => rest.some(leads));
+    await sim.waitFor(host.quorate.faults.set(cuts));
+    sim.advanceUntil(() => rest.some(leads));
     const next = rest.find(leads);
     // The old leader may already have stepped down, in which case the loop retries.
     if (next !== undefined && leads(stale)) {
-      begun(stale.quorate.broadcast('pizza'));
-      begun(next.quorate.broadcast('bulgogi'));
+      fireAndForget(stale.quorate.broadcast('pizza'));
+      fireAndForget(next.quorate.broadcast('bulgogi'));
       return stale;
     }
-    await lesson.answer(host.quorate.calm());
+    await sim.waitFor(host.quorate.clearFaults());
   }
 }
 
 /** Starts a call without waiting for it, and logs a failure. */
-function begun(call: Promise<unknown>): void {
+function fireAndForget(call: Promise<unknown>): void {
   call.catch((error: unknown) => console.warn(error));
 }
 
-function others(lesson: VirtualClass, than: VirtualTab): readonly VirtualTab[] {
-  const { voters } = lesson.host.quorate.status();
-  return lesson.tabs.filter((tab) => tab !== than && voters.includes(tab.id));
+function others(sim: SimulatedRoom, than: VirtualTab): readonly VirtualTab[] {
+  const { voters } = sim.host.quorate.status();
+  return sim.tabs.filter((tab) => tab !== than && voters.includes(tab.id));
 }
 
-function running(lesson: VirtualClass): readonly VirtualTab[] {
+function running(sim: SimulatedRoom): readonly VirtualTab[] {
   const up = new Set(
-    lesson.host.quorate
+    sim.host.quorate
       .room()
-      .tabs.filter(({ lab }) => lab !== 'crashed')
+      .tabs.filter(({ nodeState }) => nodeState !== 'crashed')
       .map(({ id }) => id),
   );
-  return lesson.tabs.slice(0, voting).filter(({ id }) => up.has(id));
+  return sim.tabs.slice(0, voterCount).filter(({ id }) => up.has(id));
 }

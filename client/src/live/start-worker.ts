@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import labWorker from 'node-worker-url';
+import nodeWorkerUrl from 'node-worker-url';
 import type { WorkerEvents, WorkerPort } from '../node/index.js';
-import { copyScript } from './worker-copy.js';
+import { copyScriptToBlobUrl } from './worker-copy.js';
 
 /** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
 let copy: string | null = null;
@@ -13,10 +13,10 @@ export const isWorkerMissing = signal(false);
  * Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does
  * nothing if they are already copied.
  */
-export function keepWorker(): void {
+export function cacheWorkerScripts(): void {
   // The development server serves unbundled modules, which cannot be copied.
   if (import.meta.env.DEV || copy !== null) return;
-  copyScript(labWorker).then(
+  copyScriptToBlobUrl(nodeWorkerUrl).then(
     (address) => {
       copy = address;
       isWorkerMissing.value = false;
@@ -31,7 +31,7 @@ export function keepWorker(): void {
 
 /** Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have this build. */
 export function startWorker({ onMessage, onError }: WorkerEvents): WorkerPort {
-  const script = copy ?? labWorker;
+  const script = copy ?? nodeWorkerUrl;
   const worker = create(script);
   if (worker === null) {
     setTimeout(() => onError('this browser could not start a worker'));

@@ -1,9 +1,9 @@
 import type { Link } from './link.js';
 import type { ConnectionSignal, MeshSignal } from './signals.js';
-import type { SignalWay } from './types.js';
+import type { SignalRoute } from './types.js';
 
 /** The state of one attempt to establish a link. It also represents the link while the link is up. */
-export type Attempt = {
+export type ConnectionAttempt = {
   readonly link: Link;
   readonly generation: number;
   readonly initiatorSession: string;
@@ -18,14 +18,14 @@ export type Attempt = {
   /**
    * The route by which the peer's session description arrived. That route determines who is at the other end.
    */
-  way: SignalWay;
+  route: SignalRoute;
   /** True if this attempt sends its signals through linked tabs when any are available. */
-  readonly byTabs: boolean;
+  readonly viaPeers: boolean;
   upAtMs: number | null;
 };
 
 /** Wraps a connection's signal in a `MeshSignal` that the page `session` sends to the peer. */
-export function meshSignal(signal: ConnectionSignal, session: string, initiatorSession: string): MeshSignal {
+export function toMeshSignal(signal: ConnectionSignal, session: string, initiatorSession: string): MeshSignal {
   switch (signal.type) {
     case 'candidate':
       return { kind: 'candidate', session, initiatorSession, candidate: signal.candidate };

@@ -57,7 +57,7 @@ export type Connection = {
    * Calls `done`, synchronously or later, with whether traffic goes through a TURN server, or with null if
    * that is not yet known.
    */
-  isByTurn(done: (isByTurn: boolean | null) => void): void;
+  usesTurn(done: (usesTurn: boolean | null) => void): void;
   /**
    * Opens an extra data channel with this id; both sides must call it. Absent on connections that do not
    * support extra channels.

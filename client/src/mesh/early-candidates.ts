@@ -3,21 +3,21 @@ import type { MeshSignal } from './signals.js';
 type Candidate = (MeshSignal & { readonly kind: 'candidate' })['candidate'];
 type Offer = { readonly session: string; readonly generation: number };
 
-const CANDIDATES_MAX = 32;
+const MAX_CANDIDATES = 32;
 
 /**
  * Buffers ICE candidates that arrive before their offer, which can happen when signals take different routes.
  */
-export class EarlyCandidates {
+export class EarlyCandidateBuffer {
   #offer: Offer | null = null;
   #candidates: Candidate[] = [];
 
-  keep({ session, generation }: Offer, candidate: Candidate): void {
+  add({ session, generation }: Offer, candidate: Candidate): void {
     if (this.#offer?.generation !== generation || this.#offer.session !== session) {
       this.#offer = { session, generation };
       this.#candidates = [];
     }
-    if (this.#candidates.length < CANDIDATES_MAX) this.#candidates.push(candidate);
+    if (this.#candidates.length < MAX_CANDIDATES) this.#candidates.push(candidate);
   }
 
   /** Returns the buffered candidates that belong to this offer and clears the buffer. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf } from './fingerprint.js';
+import { parseFingerprint } from './fingerprint.js';
 
 const hex = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => byte.toString(16).padStart(2, '0').toUpperCase()).join(':');
@@ -14,11 +14,11 @@ const sdp = (...lines: readonly string[]): string =>
 
 describe('parseFingerprint', () => {
   it('reads a single fingerprint in upper or lower case, at session or media level', () => {
-    expect(fingerprintOf(sdp(line()))).toEqual(bytes);
-    expect(fingerprintOf(sdp(line().toLowerCase()))).toEqual(bytes);
-    expect(fingerprintOf(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);
-    expect(fingerprintOf(`${sdp()}${line()}\n`)).toEqual(bytes);
-    expect(fingerprintOf(sdp(line(), line().toLowerCase()))).toEqual(bytes);
+    expect(parseFingerprint(sdp(line()))).toEqual(bytes);
+    expect(parseFingerprint(sdp(line().toLowerCase()))).toEqual(bytes);
+    expect(parseFingerprint(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);
+    expect(parseFingerprint(`${sdp()}${line()}\n`)).toEqual(bytes);
+    expect(parseFingerprint(sdp(line(), line().toLowerCase()))).toEqual(bytes);
   });
 
   it.each([
@@ -35,7 +35,7 @@ describe('parseFingerprint', () => {
     ['an unparsable second line', sdp(line(), 'a=fingerprint:')],
     ['a second line in different letter case', sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT'))],
   ])('returns null if the description has %s', (_, description) => {
-    expect(fingerprintOf(description)).toBeNull();
+    expect(parseFingerprint(description)).toBeNull();
   });
 
   it('never returns a value other than the one in the fingerprint line, whatever text surrounds it', () => {
@@ -45,7 +45,7 @@ describe('parseFingerprint', () => {
         fc.string(),
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
         (a, b, value) => {
-          const found = fingerprintOf(`${a}\n${line(value)}\n${b}`);
+          const found = parseFingerprint(`${a}\n${line(value)}\n${b}`);
           if (found !== null) expect(found).toEqual(value);
         },
       ),

@@ -19,7 +19,7 @@ const HASH_BYTES = 32;
  * that the certificate is checked against one value and the identity proof against another. No browser writes
  * more than one value, even across sections.
  */
-export function fingerprintOf(sdp: string): Uint8Array<ArrayBuffer> | null {
+export function parseFingerprint(sdp: string): Uint8Array<ArrayBuffer> | null {
   const values = new Set<string>();
   for (const [, line = ''] of sdp.matchAll(LINE)) {
     const [, hash, value] = VALUE.exec(line.trim()) ?? [];

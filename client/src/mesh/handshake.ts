@@ -3,7 +3,7 @@ import { MeshViolation } from '../framing/index.js';
 import type { Fingerprints } from './fingerprint.js';
 import type { IdentityPort } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
-import { encodeStatement, type LinkStatement, type Party, statementProblem } from './link-proof.js';
+import { encodeStatement, type LinkStatement, type LinkParty, checkStatement } from './link-proof.js';
 import type { ProofProblem } from './types.js';
 
 const NONCE_BYTES = 32;
@@ -23,10 +23,10 @@ export type HandshakeOptions = {
    * Called when authentication fails; no callback follows it. `notifyPeer` is true if the peer does not yet
    * know about the failure.
    */
-  readonly onFailed: (problem: ProofProblem, tell: boolean) => void;
+  readonly onFailed: (problem: ProofProblem, notifyPeer: boolean) => void;
 };
 
-type Stage =
+type HandshakeState =
   | { readonly kind: 'closed' }
   | { readonly kind: 'begun'; readonly fingerprints: Fingerprints }
   | { readonly kind: 'proven' }
@@ -41,7 +41,7 @@ type Stage =
 export class Handshake {
   readonly #options: HandshakeOptions;
   readonly #nonce: Uint8Array<ArrayBuffer>;
-  #stage: Stage = { kind: 'closed' };
+  #state: HandshakeState = { kind: 'closed' };
   #peerIdentity: Identity | null = null;
   #ownStatement: Uint8Array | null = null;
   #ownProofSent = false;
@@ -59,7 +59,7 @@ export class Handshake {
   }
 
   get isProven(): boolean {
-    return this.#stage.kind === 'proven';
+    return this.#state.kind === 'proven';
   }
 
   /**
@@ -67,31 +67,31 @@ export class Handshake {
    * contains exactly one.
    */
   begin(fingerprints: Fingerprints | null): void {
-    if (this.#stage.kind !== 'closed') return;
+    if (this.#state.kind !== 'closed') return;
     const { identity, send } = this.#options;
     send({ type: 'identity', publicKey: identity.publicKey, nonce: this.#nonce });
     // No browser writes such a description, so it must have been modified in transit.
     if (fingerprints === null) return this.#fail('fingerprint-swapped', true);
-    this.#stage = { kind: 'begun', fingerprints };
-    if (this.#peerIdentity !== null) this.#meet(this.#peerIdentity, fingerprints);
+    this.#state = { kind: 'begun', fingerprints };
+    if (this.#peerIdentity !== null) this.#sendProof(this.#peerIdentity, fingerprints);
   }
 
   /** Handles a handshake message from the peer. Returns a violation if the message is out of sequence. */
-  takeMessage(message: HandshakeMessage): MeshViolation | null {
+  handleMessage(message: HandshakeMessage): MeshViolation | null {
     switch (message.type) {
       case 'identity':
         return this.#onIdentity(message);
       case 'proof':
         return this.#onProof(message);
       case 'unproven':
-        this.#onUnproven();
+        this.#onAuthFailed();
         return null;
     }
   }
 
   /** Stops the handshake. No further messages are sent and no callbacks are called. */
   end(): void {
-    this.#stage = { kind: 'ended' };
+    this.#state = { kind: 'ended' };
   }
 
   #onIdentity(message: Identity): MeshViolation | null {
@@ -99,83 +99,83 @@ export class Handshake {
       return new MeshViolation('out-of-sequence', 'received a second identity message on the same link');
     this.#peerIdentity = message;
     // The peer's channels may open before the local ones do.
-    if (this.#stage.kind === 'begun') this.#meet(message, this.#stage.fingerprints);
+    if (this.#state.kind === 'begun') this.#sendProof(message, this.#state.fingerprints);
     return null;
   }
 
-  #meet(peerIdentity: Identity, fingerprints: Fingerprints): void {
+  #sendProof(peerIdentity: Identity, fingerprints: Fingerprints): void {
     const { identity, peer } = this.#options;
     if (identity.nodeIdOf(peerIdentity.publicKey) !== peer) return this.#fail('identity-mismatch', true);
     const statement = encodeStatement({
       room: identity.room,
-      signer: this.#ownEnd(fingerprints),
-      verifier: this.#peerEnd(peerIdentity, fingerprints),
+      signer: this.#localParty(fingerprints),
+      verifier: this.#remoteParty(peerIdentity, fingerprints),
     });
     this.#ownStatement = statement;
     identity.sign(statement, (signature) => {
-      if (this.#stage.kind !== 'begun' || signature === null) return;
+      if (this.#state.kind !== 'begun' || signature === null) return;
       this.#options.send({ type: 'proof', signature, statement });
       this.#ownProofSent = true;
-      this.#settle();
+      this.#finishIfReady();
     });
   }
 
   #onProof(proof: Proof): MeshViolation | null {
     const { identity } = this.#options;
     const peerIdentity = this.#peerIdentity;
-    if (this.#stage.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
+    if (this.#state.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
       return new MeshViolation('out-of-sequence', 'received a proof before the identity exchange, or a second proof');
     this.#peerProof = proof;
-    const { fingerprints } = this.#stage;
+    const { fingerprints } = this.#state;
     const expected: LinkStatement = {
       room: identity.room,
-      signer: this.#peerEnd(peerIdentity, fingerprints),
-      verifier: this.#ownEnd(fingerprints),
+      signer: this.#remoteParty(peerIdentity, fingerprints),
+      verifier: this.#localParty(fingerprints),
     };
     const { statement, signature } = proof;
     if (this.#ownStatement !== null && equalBytes(statement, this.#ownStatement)) {
       // The peer reflected this side's own statement, so reject it without verifying the signature.
-      this.#judge('proof-replayed');
+      this.#setVerdict('proof-replayed');
       return null;
     }
-    identity.verify(peerIdentity.publicKey, statement, signature, (holds) =>
-      this.#judge(holds ? statementProblem(expected, statement) : 'proof-invalid'),
+    identity.verify(peerIdentity.publicKey, statement, signature, (isValid) =>
+      this.#setVerdict(isValid ? checkStatement(expected, statement) : 'proof-invalid'),
     );
     return null;
   }
 
-  #onUnproven(): void {
+  #onAuthFailed(): void {
     this.isRefused = true;
     // The peer sends its proof before its rejection. If no proof has arrived, there is nothing to diagnose.
-    if (this.#peerProof === null || this.#stage.kind === 'proven') this.#fail('proof-refused', false);
-    else this.#settle();
+    if (this.#peerProof === null || this.#state.kind === 'proven') this.#fail('proof-refused', false);
+    else this.#finishIfReady();
   }
 
-  #judge(verdict: ProofProblem | null): void {
+  #setVerdict(verdict: ProofProblem | null): void {
     this.#verdict = verdict;
-    this.#settle();
+    this.#finishIfReady();
   }
 
-  #settle(): void {
-    if (this.#stage.kind !== 'begun' || this.#verdict === undefined || !this.#ownProofSent) return;
+  #finishIfReady(): void {
+    if (this.#state.kind !== 'begun' || this.#verdict === undefined || !this.#ownProofSent) return;
     if (this.#verdict !== null) return this.#fail(this.#verdict, !this.isRefused);
     if (this.isRefused) return this.#fail('proof-refused', false);
-    this.#stage = { kind: 'proven' };
+    this.#state = { kind: 'proven' };
     this.#options.onProven();
   }
 
-  #fail(problem: ProofProblem, tell: boolean): void {
-    if (this.#stage.kind === 'ended') return;
-    this.#stage = { kind: 'ended' };
-    this.#options.onFailed(problem, tell);
+  #fail(problem: ProofProblem, notifyPeer: boolean): void {
+    if (this.#state.kind === 'ended') return;
+    this.#state = { kind: 'ended' };
+    this.#options.onFailed(problem, notifyPeer);
   }
 
-  #ownEnd({ local }: Fingerprints): Party {
+  #localParty({ local }: Fingerprints): LinkParty {
     const { self, identity } = this.#options;
     return { id: self, key: identity.publicKey, nonce: this.#nonce, fingerprint: local };
   }
 
-  #peerEnd({ publicKey, nonce }: Identity, { remote }: Fingerprints): Party {
+  #remoteParty({ publicKey, nonce }: Identity, { remote }: Fingerprints): LinkParty {
     return { id: this.#options.peer, key: publicKey, nonce, fingerprint: remote };
   }
 }

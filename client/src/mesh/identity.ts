@@ -18,6 +18,6 @@ export type IdentityPort = {
     publicKey: Uint8Array,
     bytes: Uint8Array,
     signature: Uint8Array,
-    done: (holds: boolean) => void,
+    done: (isValid: boolean) => void,
   ): void;
 };

@@ -2,14 +2,14 @@ export type { Lane } from '../framing/index.js';
 export { createPageMesh } from './browser/page-mesh.js';
 export { browserPorts } from './browser/ports.js';
 export { browserScheduler } from './browser/scheduler.js';
-export { Signaling } from './browser/signaling.js';
-export { passing, SignalingError, type SignalingErrorCode } from './browser/signaling-error.js';
+export { SignalingClient } from './browser/signaling.js';
+export { transientErrorCodes, SignalingError, type SignalingErrorCode } from './browser/signaling-error.js';
 export { simplePeerConnections } from './browser/simple-peer-connection.js';
 export type { Connection, ConnectionEvents } from './connection.js';
 export type { IdentityPort } from './identity.js';
 export { Listeners } from './listeners.js';
 export { createMesh } from './mesh.js';
-export { PeerBudgets } from './peer-budgets.js';
+export { PeerRateLimiter } from './peer-budgets.js';
 export type { PacketPort } from './relay/ports.js';
 export { parseConnectionSignal } from './signals.js';
 export type {
@@ -21,6 +21,6 @@ export type {
   Scheduler,
   SendOutcome,
   SignalPort,
-  SignalWay,
+  SignalRoute,
   Tampering,
 } from './types.js';

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from './link-messages.js';
 import { virtualKeyOf } from './virtual-identity.js';
-import { interpose, LyingNeighbour } from './virtual-liars.js';
-import { createPuppet, createWorld, infoOf, stateOf } from './virtual-pages.js';
+import { interceptLink, MaliciousForwarder } from './virtual-liars.js';
+import { createScriptedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);
 
 describe('the mesh under a man-in-the-middle attack', () => {
   it('detects the attack on both pages and links them through a third tab, which is unaffected', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b, c] = [open('a'), open('b'), open('c')];
-    const liar = interpose(world, ['a', 'b']);
+    const attacker = interceptLink(world, ['a', 'b']);
     for (const page of [a, b, c]) for (const id of ['a', 'b', 'c']) page.mesh.want(id, 'test');
     clock.run();
-    expect(liar.passed).toBeGreaterThan(4);
+    expect(attacker.passed).toBeGreaterThan(4);
     expect(a.log).toEqual(['up c', 'unproven b fingerprint-swapped by server']);
     expect([...b.log].sort()).toEqual(['unproven a fingerprint-swapped by server', 'up c']);
     expect(c.log).toEqual(['up a', 'up b']);
@@ -28,14 +28,14 @@ describe('the mesh under a man-in-the-middle attack', () => {
     ['an identity of its own', 'identity', 'identity-mismatch'],
     ['a proof of its own', 'proof', 'proof-invalid'],
   ] as const)('rejects an attacker that substitutes %s', (_, type, problem) => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b] = [open('a'), open('b')];
-    interpose(world, ['a', 'b'], (said) => {
-      if (said.type !== type) return said;
-      return said.type === 'identity'
-        ? { ...said, publicKey: new Uint8Array(32).fill(0x7a) }
-        : { ...said, signature: new Uint8Array(64).fill(0x7a) };
+    interceptLink(world, ['a', 'b'], (message) => {
+      if (message.type !== type) return message;
+      return message.type === 'identity'
+        ? { ...message, publicKey: new Uint8Array(32).fill(0x7a) }
+        : { ...message, signature: new Uint8Array(64).fill(0x7a) };
     });
     a.mesh.want('b', 'test');
     clock.advance(1_000);
@@ -46,15 +46,15 @@ describe('the mesh under a man-in-the-middle attack', () => {
   });
 
   it('times out when the attacker drops the proofs, then links through another tab', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, open } = world;
     const [a, b] = [open('a'), open('b')];
     open('c');
     for (const page of [a, b]) page.mesh.want('c', 'test');
-    interpose(world, ['a', 'b'], (said) => (said.type === 'proof' ? null : said));
+    interceptLink(world, ['a', 'b'], (message) => (message.type === 'proof' ? null : message));
     a.mesh.want('b', 'test');
     clock.advance(10_100);
-    expect([infoOf(a, 'b')?.problem, infoOf(b, 'a')?.problem]).toContain('proof-timeout');
+    expect([linkInfoOf(a, 'b')?.problem, linkInfoOf(b, 'a')?.problem]).toContain('proof-timeout');
     expect([a.log, b.log]).toEqual([['up c'], ['up c']]);
     clock.advance(20_000);
     expect([a.log, b.log]).toEqual([
@@ -64,10 +64,10 @@ describe('the mesh under a man-in-the-middle attack', () => {
   });
 
   it('retries with increasing backoff while the attack continues', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, network, open } = world;
     const [a, b] = [open('a'), open('b')];
-    interpose(world, ['a', 'b']);
+    interceptLink(world, ['a', 'b']);
     for (const page of [a, b]) for (const id of ['a', 'b']) page.mesh.want(id, 'test');
     clock.advance(600_000);
     const found = a.log.filter((line) => line.startsWith('unproven')).length;
@@ -76,11 +76,11 @@ describe('the mesh under a man-in-the-middle attack', () => {
     expect(network.connections.length).toBeLessThan(400);
     world.relay.copies = () => 1;
     clock.advance(30_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it("creates at most about one connection per second for an attacker's offers", () => {
-    const { clock, network, relay, open } = createWorld();
+    const { clock, network, relay, open } = createMeshHarness();
     const b = open('b');
     const before = network.connections.length;
     // Each offer leads to a connection whose other end presents eve's key.
@@ -120,61 +120,61 @@ describe('the mesh under a man-in-the-middle attack', () => {
   });
 
   it('names the forwarding tab that impersonated the peer and signals through the server next', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, relay, open } = world;
     const a = open('a');
-    const liar = new LyingNeighbour(world, 'a');
+    const attacker = new MaliciousForwarder(world, 'a');
     a.mesh.want('c', 'test');
     clock.run();
-    liar.proveTo('a');
+    attacker.proveTo('a');
     clock.run();
-    liar.askAsB('a');
+    attacker.requestOfferAsB('a');
     clock.run();
     expect(a.log).toEqual(['up c', 'unproven b identity-mismatch by c']);
     const sent = relay.sent.length;
     a.mesh.want('b', 'test');
     clock.advance(6_000);
     expect(relay.sent.slice(sent)).toContainEqual(expect.objectContaining({ from: 'a', to: 'b' }));
-    expect(stateOf(a, 'c')).toBe('direct');
+    expect(linkStateOf(a, 'c')).toBe('direct');
   });
 
   it('avoids a malicious forwarding tab when another tab has a route', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, relay, open } = world;
     const [a, b, d] = [open('a'), open('b'), open('d')];
-    const liar = new LyingNeighbour(world, 'a');
+    const attacker = new MaliciousForwarder(world, 'a');
     for (const id of ['c', 'd']) a.mesh.want(id, 'test');
     b.mesh.want('d', 'test');
     clock.run();
-    liar.proveTo('a');
+    attacker.proveTo('a');
     clock.run();
-    relay.gone = true;
+    relay.isDown = true;
     a.mesh.want('b', 'test');
     clock.run();
     expect(a.log).toContain('unproven b identity-mismatch by c');
     clock.advance(10_000);
     expect(a.log.filter((line) => line.startsWith('unproven'))).toHaveLength(1);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
     expect(d.log).toHaveLength(2);
   });
 
   it('retries the server after a one-off attack, in case no tab has a route', () => {
-    const world = createWorld();
+    const world = createMeshHarness();
     const { clock, relay, open } = world;
     const [a, b] = [open('a'), open('b')];
     open('c');
-    interpose(world, ['a', 'b']);
+    interceptLink(world, ['a', 'b']);
     a.mesh.want('c', 'test');
     a.mesh.want('b', 'test');
     clock.run();
     expect(a.log).toContain('unproven b fingerprint-swapped by server');
     relay.copies = () => 1;
     clock.advance(40_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('does not let forged session ids bypass the backoff', () => {
-    const { clock, relay, a, puppet } = createPuppet((made) => made.sayIdentity(virtualKeyOf('eve')));
+    const { clock, relay, a, puppet } = createScriptedPair((made) => made.sendIdentity(virtualKeyOf('eve')));
     expect(a.log).toEqual(['unproven b identity-mismatch by server']);
     const sent = relay.sent.length;
     clock.advance(1_900);
@@ -182,7 +182,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
     for (let count = 0; count < 100; count += 1) {
       // Each request comes from a new session, which answers once and is then replaced.
       puppet.session = `page ${count}`;
-      const data = { kind: 'please', session: `page ${count}`, initiatorSession: null };
+      const data = { kind: 'request-offer', session: `page ${count}`, initiatorSession: null };
       relay.deliver({ from: 'b', to: 'a', generation: 0, data });
       clock.advance(100);
     }
@@ -192,7 +192,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
   });
 
   it('rejects a session description that contains a second certificate fingerprint', () => {
-    const { clock, network, open } = createWorld();
+    const { clock, network, open } = createMeshHarness();
     network.ambiguous = true;
     const [a, b] = [open('a'), open('b')];
     a.mesh.want('b', 'test');

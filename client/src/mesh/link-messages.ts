@@ -10,7 +10,7 @@ export const LINK_VERSION = 4;
  * Maximum size of a handshake statement. Two 26-character ids, a room code and six 32-byte fields take about
  * 350 bytes.
  */
-export const STATEMENT_BYTES_MAX = 512;
+export const MAX_STATEMENT_BYTES = 512;
 const bytes: v.GenericSchema<Uint8Array> = v.instance(Uint8Array);
 const bytesOf = (length: number) => v.pipe(bytes, v.length(length));
 const tokenSchema = v.pipe(v.number(), v.safeInteger());
@@ -26,7 +26,7 @@ const schema = v.variant('type', [
   v.object({
     type: v.literal('proof'),
     signature: bytesOf(64),
-    statement: v.pipe(bytes, v.maxLength(STATEMENT_BYTES_MAX)),
+    statement: v.pipe(bytes, v.maxLength(MAX_STATEMENT_BYTES)),
   }),
   /** Informs the receiver that its proof was rejected and the link is closing. */
   v.object({ type: v.literal('unproven'), problem: v.picklist(proofProblems) }),

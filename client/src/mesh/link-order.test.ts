@@ -4,7 +4,7 @@ import {
   type ChannelName,
   FrameReader,
   type Lane,
-  MESSAGE_BYTES_MAX,
+  MAX_MESSAGE_BYTES,
   MeshViolation,
   MessageWriter,
 } from '../framing/index.js';
@@ -16,12 +16,12 @@ import { virtualIdentity } from './virtual-identity.js';
 import { VirtualClock } from './virtual-network.js';
 
 /** The main channel's high-water mark plus the one message that may exceed it. */
-const mainBufferedMax = 256 * 1024 + MESSAGE_BYTES_MAX;
+const maxMainBuffered = 256 * 1024 + MAX_MESSAGE_BYTES;
 
 const ownFingerprint = new Uint8Array(32).fill(1);
 const peerFingerprint = new Uint8Array(32).fill(2);
 
-type Handed = { readonly channel: ChannelName; readonly bytes: number; readonly lanes: readonly string[] };
+type SentMessage = { readonly channel: ChannelName; readonly bytes: number; readonly lanes: readonly string[] };
 
 /** Creates an established link whose channel buffers drain only when the test calls `drain`. */
 function setUp() {
@@ -32,27 +32,27 @@ function setUp() {
    * The messages passed to the browser, in order. `lanes` lists the lanes of the caller frames that each
    * message completed.
    */
-  const handed: Handed[] = [];
+  const sentMessages: SentMessage[] = [];
   const arrived: string[] = [];
-  const onHanded: ((handed: Handed) => void)[] = [];
+  const onSent: ((sentMessages: SentMessage) => void)[] = [];
   let events: ConnectionEvents | null = null;
   const connection: Connection = {
     signal: () => undefined,
     send: (channel, message) => {
       const lanes: string[] = [];
       readers[channel].read(message.slice(), (lane, frame) => {
-        if (lane === 'link') return heardByPeer(frame);
+        if (lane === 'link') return deliverToPeer(frame);
         lanes.push(lane);
         arrived.push(`${lane} ${new DataView(frame.buffer).getUint32(0)}`);
       });
       const given = { channel, bytes: message.length, lanes };
-      handed.push(given);
-      for (const look of onHanded) look(given);
+      sentMessages.push(given);
+      for (const look of onSent) look(given);
       buffers[channel].push(message.length);
     },
     bufferedBytes: (channel) => buffers[channel].reduce((sum, bytes) => sum + bytes, 0),
     fingerprints: () => ({ local: ownFingerprint, remote: peerFingerprint }),
-    isByTurn: (done) => done(false),
+    usesTurn: (done) => done(false),
     destroy: () => undefined,
   };
   /** The remote end of the handshake. */
@@ -60,19 +60,19 @@ function setUp() {
     self: 'b',
     peer: 'a',
     identity: virtualIdentity('b', (run) => clock.soon(run)),
-    send: (message) => say(message),
-    onProven: () => say({ type: 'hello', wanted: true }),
+    send: (message) => sendFromPeer(message),
+    onProven: () => sendFromPeer({ type: 'hello', wanted: true }),
     onFailed: (problem) => expect.fail(problem),
   });
-  const heardByPeer = (given: Uint8Array): void => {
+  const deliverToPeer = (given: Uint8Array): void => {
     const message = decodeLinkMessage(given);
     if (message instanceof MeshViolation) expect.fail(message.message);
-    if (message.type === 'identity' || message.type === 'proof') peer.takeMessage(message);
+    if (message.type === 'identity' || message.type === 'proof') peer.handleMessage(message);
   };
-  const say = (message: LinkMessage): void => {
+  const sendFromPeer = (message: LinkMessage): void => {
     const writer = new MessageWriter();
     writer.put('link', encodeLinkMessage(message), 0);
-    told().onMessage('main', writer.takeMessage().slice());
+    connectionEvents().onMessage('main', writer.takeMessage().slice());
   };
   const link = new Link(
     {
@@ -95,16 +95,16 @@ function setUp() {
       onChange: () => undefined,
       onPeerWants: () => undefined,
       onViolation: () => undefined,
-      onAccused: () => undefined,
+      onViolationReported: () => undefined,
       onTampered: () => undefined,
       onEnd: () => undefined,
     },
   );
-  const told = (): ConnectionEvents => {
+  const connectionEvents = (): ConnectionEvents => {
     if (events === null) throw new Error('the link has not created its connection');
     return events;
   };
-  told().onReady();
+  connectionEvents().onReady();
   peer.begin({ local: peerFingerprint, remote: ownFingerprint });
   clock.run();
   /**
@@ -115,11 +115,11 @@ function setUp() {
     const low = channel === 'main' ? 128 * 1024 : 0;
     const before = connection.bufferedBytes(channel);
     buffers[channel].splice(0, count);
-    if (before > low && connection.bufferedBytes(channel) <= low) told().onWritable(channel);
+    if (before > low && connection.bufferedBytes(channel) <= low) connectionEvents().onWritable(channel);
   };
   drain('main', Number.POSITIVE_INFINITY);
-  handed.length = 0;
-  return { clock, link, connection, handed, arrived, onHanded, drain };
+  sentMessages.length = 0;
+  return { clock, link, connection, sentMessages, arrived, onSent, drain };
 }
 
 function frame(serial: number, bytes: number): Uint8Array {
@@ -155,32 +155,32 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
 
 describe('Link send order', () => {
   it('sends a protocol frame ahead of telemetry that was queued earlier in the same turn', () => {
-    const { clock, link, handed } = setUp();
+    const { clock, link, sentMessages } = setUp();
     link.send('bulk', frame(1, 40_000));
     link.send('protocol', frame(2, 100));
     clock.run();
-    expect(handed.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
+    expect(sentMessages.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
   });
 
   it('buffers at most one telemetry message, so a protocol frame waits behind at most 16 KiB', () => {
-    const { clock, link, connection, handed, drain } = setUp();
+    const { clock, link, connection, sentMessages, drain } = setUp();
     link.send('bulk', frame(1, 1_000_000));
     clock.run();
-    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
     link.send('protocol', frame(2, 100));
     clock.run();
     drain('bulk', 1);
     clock.run();
-    expect(handed.map(({ channel }) => channel)).toEqual(['bulk', 'main', 'bulk']);
-    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+    expect(sentMessages.map(({ channel }) => channel)).toEqual(['bulk', 'main', 'bulk']);
+    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
   });
 
   it('holds back telemetry while protocol frames are queued and sends it afterwards', () => {
-    const { clock, link, handed, arrived, drain } = setUp();
+    const { clock, link, sentMessages, arrived, drain } = setUp();
     link.send('protocol', frame(1, 600_000));
     link.send('bulk', frame(2, 100));
     clock.run();
-    expect(handed.some(({ channel }) => channel === 'bulk')).toBe(false);
+    expect(sentMessages.some(({ channel }) => channel === 'bulk')).toBe(false);
     for (let i = 0; i < 10; i += 1) drain('main', 10);
     expect(arrived).toEqual(['protocol 1', 'bulk 2']);
   });
@@ -188,13 +188,13 @@ describe('Link send order', () => {
   it('keeps each lane in order, sends bulk last and buffers one bulk message at a time, for any sequence of sends and drains', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 80 }), (steps) => {
-        const { clock, link, connection, arrived, onHanded, drain } = setUp();
+        const { clock, link, connection, arrived, onSent, drain } = setUp();
         const sent: Record<Lane, string[]> = { control: [], protocol: [], bulk: [] };
         const urgentArrived = (): number => arrived.filter((name) => !name.startsWith('bulk')).length;
-        onHanded.push(({ channel, bytes }) => {
-          expect(bytes).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+        onSent.push(({ channel, bytes }) => {
+          expect(bytes).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
           if (channel === 'main')
-            return expect(connection.bufferedBytes('main')).toBeLessThan(mainBufferedMax);
+            return expect(connection.bufferedBytes('main')).toBeLessThan(maxMainBuffered);
           // Every higher-priority frame has been passed to the browser in full, whether it was sent before or
           // after this one.
           expect(urgentArrived()).toBe(sent.control.length + sent.protocol.length);

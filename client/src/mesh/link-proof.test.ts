@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { STATEMENT_BYTES_MAX } from './link-messages.js';
+import { MAX_STATEMENT_BYTES } from './link-messages.js';
 import {
   encodeStatement,
   type LinkStatement,
-  type Party,
-  readStatement,
-  statementProblem,
+  type LinkParty,
+  decodeStatement,
+  checkStatement,
 } from './link-proof.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
-const party = fc.record<Party>({
+const party = fc.record<LinkParty>({
   id: fc.string({ maxLength: 26 }),
   key: bytes32,
   nonce: bytes32,
@@ -26,10 +26,10 @@ const statement = fc.record<LinkStatement>({
  * confuse.
  */
 const text = fc.constantFrom('', 'a', 'aa', 'ab', 'b', 'a\u0000', '\u0000a');
-const close = fc.record<LinkStatement>({
+const similarStatements = fc.record<LinkStatement>({
   room: text,
-  signer: fc.record<Party>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
-  verifier: fc.record<Party>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  signer: fc.record<LinkParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  verifier: fc.record<LinkParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
 });
 
 function small(): fc.Arbitrary<Uint8Array> {
@@ -46,15 +46,15 @@ const expected: LinkStatement = {
 describe('encodeStatement', () => {
   it('round-trips a statement', () => {
     fc.assert(
-      fc.property(statement, (said) => {
-        expect(readStatement(encodeStatement(said))).toEqual(said);
+      fc.property(statement, (message) => {
+        expect(decodeStatement(encodeStatement(message))).toEqual(message);
       }),
     );
   });
 
   it('encodes different statements as different bytes', () => {
     fc.assert(
-      fc.property(close, close, (one, other) => {
+      fc.property(similarStatements, similarStatements, (one, other) => {
         const isSame = JSON.stringify(one) === JSON.stringify(other);
         expect(encodeStatement(one).join() === encodeStatement(other).join()).toBe(isSame);
       }),
@@ -64,21 +64,21 @@ describe('encodeStatement', () => {
 
   it('fits the size limit with ids and a room code of maximum length', () => {
     const longest = encodeStatement({ ...expected, room: 'x'.repeat(64) });
-    expect(longest.length).toBeLessThanOrEqual(STATEMENT_BYTES_MAX);
+    expect(longest.length).toBeLessThanOrEqual(MAX_STATEMENT_BYTES);
   });
 
   it('starts with a domain separation tag', () => {
     const encoded = encodeStatement(expected);
     expect(new TextDecoder().decode(encoded.subarray(0, 21))).toBe('quorate link proof 1\n');
-    expect(readStatement(encoded.subarray(21))).toBeNull();
+    expect(decodeStatement(encoded.subarray(21))).toBeNull();
   });
 
   it('decodes invalid bytes as null and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
         const tag = encodeStatement(expected).subarray(0, 21);
-        expect(readStatement(bytes)).toBeNull();
-        expect(readStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
+        expect(decodeStatement(bytes)).toBeNull();
+        expect(decodeStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
       }),
     );
   });
@@ -86,9 +86,9 @@ describe('encodeStatement', () => {
 
 describe('checkStatement', () => {
   const problem = (change: Partial<LinkStatement>) =>
-    statementProblem(expected, encodeStatement({ ...expected, ...change }));
-  const signer = (change: Partial<Party>) => problem({ signer: { ...expected.signer, ...change } });
-  const verifier = (change: Partial<Party>) => problem({ verifier: { ...expected.verifier, ...change } });
+    checkStatement(expected, encodeStatement({ ...expected, ...change }));
+  const signer = (change: Partial<LinkParty>) => problem({ signer: { ...expected.signer, ...change } });
+  const verifier = (change: Partial<LinkParty>) => problem({ verifier: { ...expected.verifier, ...change } });
 
   it('accepts the expected statement', () => {
     expect(problem({})).toBeNull();
@@ -118,8 +118,8 @@ describe('checkStatement', () => {
   });
 
   it('rejects a malformed statement or one with trailing bytes', () => {
-    expect(statementProblem(expected, new Uint8Array())).toBe('proof-invalid');
-    expect(statementProblem(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe(
+    expect(checkStatement(expected, new Uint8Array())).toBe('proof-invalid');
+    expect(checkStatement(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe(
       'proof-invalid',
     );
   });

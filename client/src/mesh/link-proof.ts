@@ -12,12 +12,12 @@ import type { ProofProblem } from './types.js';
  */
 export type LinkStatement = {
   readonly room: string;
-  readonly signer: Party;
-  readonly verifier: Party;
+  readonly signer: LinkParty;
+  readonly verifier: LinkParty;
 };
 
 /** The identity of one end of a link, as it appears in a signed handshake statement. */
-export type Party = {
+export type LinkParty = {
   readonly id: string;
   /** The Ed25519 public key, 32 bytes. */
   readonly key: Uint8Array;
@@ -47,9 +47,9 @@ export function encodeStatement({ room, signer, verifier }: LinkStatement): Uint
 }
 
 /** Decodes a signed statement. Returns null if the bytes are not a link statement. */
-export function readStatement(encoded: Uint8Array): LinkStatement | null {
+export function decodeStatement(encoded: Uint8Array): LinkStatement | null {
   if (!equalBytes(encoded.subarray(0, TAG.length), TAG)) return null;
-  const result = v.safeParse(StatementSchema, decoded(encoded.subarray(TAG.length)));
+  const result = v.safeParse(StatementSchema, tryDecode(encoded.subarray(TAG.length)));
   if (!result.success) return null;
   const [, room, signer, verifier] = result.output;
   return { room, signer: partyOf(signer), verifier: partyOf(verifier) };
@@ -59,14 +59,14 @@ export function readStatement(encoded: Uint8Array): LinkStatement | null {
  * Compares a statement that the peer has validly signed with the `expected` one. Returns the problem, or null
  * if they match. A man in the middle is reported only if everything except the fingerprints matches.
  */
-export function statementProblem(expected: LinkStatement, encoded: Uint8Array): ProofProblem | null {
+export function checkStatement(expected: LinkStatement, encoded: Uint8Array): ProofProblem | null {
   if (equalBytes(encoded, encodeStatement(expected))) return null;
-  const given = readStatement(encoded);
+  const given = decodeStatement(encoded);
   if (given === null) return 'proof-invalid';
   const isForThisLink =
     given.room === expected.room &&
-    isSameEnd(given.signer, expected.signer) &&
-    isSameEnd(given.verifier, expected.verifier);
+    isSameParty(given.signer, expected.signer) &&
+    isSameParty(given.verifier, expected.verifier);
   if (!isForThisLink) return 'proof-replayed';
   const isSameConnection =
     equalBytes(given.signer.fingerprint, expected.signer.fingerprint) &&
@@ -75,19 +75,19 @@ export function statementProblem(expected: LinkStatement, encoded: Uint8Array): 
   return isSameConnection ? 'proof-invalid' : 'fingerprint-swapped';
 }
 
-function isSameEnd(a: Party, b: Party): boolean {
+function isSameParty(a: LinkParty, b: LinkParty): boolean {
   return a.id === b.id && equalBytes(a.key, b.key) && equalBytes(a.nonce, b.nonce);
 }
 
-function partyTuple({ id, key, nonce, fingerprint }: Party): readonly unknown[] {
+function partyTuple({ id, key, nonce, fingerprint }: LinkParty): readonly unknown[] {
   return [id, key, nonce, fingerprint];
 }
 
-function partyOf([id, key, nonce, fingerprint]: v.InferOutput<typeof PartySchema>): Party {
+function partyOf([id, key, nonce, fingerprint]: v.InferOutput<typeof PartySchema>): LinkParty {
   return { id, key, nonce, fingerprint };
 }
 
-function decoded(encoded: Uint8Array): unknown {
+function tryDecode(encoded: Uint8Array): unknown {
   try {
     return decodeValue(encoded);
   } catch (error) {

@@ -1,10 +1,10 @@
 import {
   type ChannelName,
   channelOf,
-  FRAME_BYTES_MAX,
+  MAX_FRAME_BYTES,
   FrameReader,
   type Lane,
-  MESSAGE_BYTES_MAX,
+  MAX_MESSAGE_BYTES,
   MeshViolation,
   type MessageWriter,
   SendQueue,
@@ -14,7 +14,7 @@ import {
 import type { Connection, ConnectionEnd } from './connection.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import type { PairContext } from './pair-context.js';
+import type { PeerContext } from './pair-context.js';
 import type { ConnectionSignal } from './signals.js';
 import type { DownReason, LinkProblem, ProofProblem, SendOutcome, Tampering } from './types.js';
 
@@ -32,14 +32,14 @@ const SILENT_AFTER_MS = 4_000;
  * alive.
  */
 const PING_AFTER_MS = 1_000;
-const SPEAKS_WITHIN_MS = 3_000;
+const RESPONSIVE_WITHIN_MS = 3_000;
 /** Maximum interval between round-trip time measurements. */
 const MEASURE_EVERY_MS = 10_000;
 /** How long to wait for a pong before sending another ping. */
 const PING_TIMEOUT_MS = 10_000;
 const STATS_EVERY_MS = 10_000;
-const VIOLATIONS_MAX = 10;
-const VIOLATIONS_WITHIN_MS = 10_000;
+const MAX_VIOLATIONS = 10;
+const VIOLATION_WINDOW_MS = 10_000;
 /**
  * The handshake timeout, measured from when the channels open. Without WebCrypto, signing and verifying can
  * take several seconds when forty tabs connect at once.
@@ -63,13 +63,13 @@ export type LinkEvents = {
   /** Called with whether an owner on the peer's side wants the link. */
   onPeerWants(wanted: boolean): void;
   onViolation(violation: MeshViolation): void;
-  onAccused(code: ViolationCode): void;
+  onViolationReported(code: ViolationCode): void;
   onTampered(tampering: Tampering): void;
   /** Called once when the link ends, unless this side ended it. */
   onEnd(end: LinkEnd): void;
 };
 
-export type LinkOptions = Pick<PairContext, 'self' | 'identity' | 'connect' | 'scheduler' | 'writer'> & {
+export type LinkOptions = Pick<PeerContext, 'self' | 'identity' | 'connect' | 'scheduler' | 'writer'> & {
   readonly peer: string;
   readonly initiator: boolean;
   /** Returns whether a local owner wants the link. Called when the handshake succeeds. */
@@ -99,9 +99,9 @@ export class Link {
   #isOtherVersion = false;
   /** The peer's `hello`, which may arrive before its proof has been verified. */
   #hello: { readonly wanted: boolean } | null = null;
-  #heardAtMs: number;
+  #lastReceivedAtMs: number;
   #silent = false;
-  #isByTurn = false;
+  #usesTurn = false;
   #statsAtMs = Number.NEGATIVE_INFINITY;
   #ping: { readonly token: number; readonly sentAtMs: number } | null = null;
   #pings = 0;
@@ -116,12 +116,12 @@ export class Link {
       main: channelState('main', options.writer),
       bulk: channelState('bulk', options.writer),
     };
-    this.#heardAtMs = options.scheduler.now();
+    this.#lastReceivedAtMs = options.scheduler.now();
     this.#handshake = new Handshake({
       ...options,
-      send: (message) => this.#tellPeer(message),
+      send: (message) => this.#queueLinkMessage(message),
       onProven: () => this.#onProven(),
-      onFailed: (problem, tell) => this.#onUnproven(problem, tell),
+      onFailed: (problem, notifyPeer) => this.#onAuthFailed(problem, notifyPeer),
     });
     this.#connection = options.connect(
       { peer: options.peer, initiator: options.initiator, lowWaterBytes: LOW_WATER_BYTES },
@@ -146,13 +146,13 @@ export class Link {
   get state(): 'connecting' | 'direct' | 'turn' | 'silent' {
     if (this.#phase !== 'up') return 'connecting';
     if (this.#silent) return 'silent';
-    return this.#isByTurn ? 'turn' : 'direct';
+    return this.#usesTurn ? 'turn' : 'direct';
   }
 
   /** True if the link is up and has received something from the peer recently. */
-  get speaks(): boolean {
-    const heardMs = this.#options.scheduler.now() - this.#heardAtMs;
-    return this.#phase === 'up' && !this.#silent && heardMs <= SPEAKS_WITHIN_MS;
+  get isResponsive(): boolean {
+    const idleMs = this.#options.scheduler.now() - this.#lastReceivedAtMs;
+    return this.#phase === 'up' && !this.#silent && idleMs <= RESPONSIVE_WITHIN_MS;
   }
 
   signal(signal: ConnectionSignal): void {
@@ -160,10 +160,10 @@ export class Link {
   }
 
   send(lane: Lane, frame: Uint8Array): SendOutcome {
-    if (frame.length > FRAME_BYTES_MAX) return 'too-large';
+    if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     if (this.#phase !== 'up') return 'no-link';
     if (!this.#push(lane, frame)) return 'overflow';
-    return this.#waits(channelOf(lane)) ? 'queued' : 'sent';
+    return this.#isBackedUp(channelOf(lane)) ? 'queued' : 'sent';
   }
 
   openChannel(id: number): RTCDataChannel | null {
@@ -171,30 +171,30 @@ export class Link {
   }
 
   /** Informs the peer whether a local owner wants the link. */
-  tellWanted(wanted: boolean): void {
+  sendWanted(wanted: boolean): void {
     // Before authentication, the upcoming `hello` carries this flag instead.
-    if (this.#handshake.isProven) this.#tellPeer({ type: 'wanted', wanted });
+    if (this.#handshake.isProven) this.#queueLinkMessage({ type: 'wanted', wanted });
   }
 
   /** Informs the peer of a protocol violation in something that it sent outside this link. */
-  accuse(code: ViolationCode): void {
-    this.#tellPeer({ type: 'violation', code });
+  reportViolation(code: ViolationCode): void {
+    this.#queueLinkMessage({ type: 'violation', code });
   }
 
   /**
    * Runs periodic maintenance, about once a second. `wasSuspended` means that this page was not running, so
    * the peer's silence is not counted.
    */
-  tick(slept: boolean): void {
+  tick(wasSuspended: boolean): void {
     if (this.#phase !== 'up') return;
     const now = this.#options.scheduler.now();
-    if (slept) this.#heardAtMs = now;
-    if (now - this.#heardAtMs > SILENT_AFTER_MS) this.#setSilent(true);
-    const isDue = now - this.#heardAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
+    if (wasSuspended) this.#lastReceivedAtMs = now;
+    if (now - this.#lastReceivedAtMs > SILENT_AFTER_MS) this.#setSilent(true);
+    const isDue = now - this.#lastReceivedAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
     if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
       this.#pings = (this.#pings + 1) >>> 0;
       this.#ping = { token: this.#pings, sentAtMs: now };
-      this.#tellPeer({ type: 'ping', token: this.#pings });
+      this.#queueLinkMessage({ type: 'ping', token: this.#pings });
     }
     if (now - this.#statsAtMs > STATS_EVERY_MS) this.#readStats(now);
     this.#flush();
@@ -207,18 +207,18 @@ export class Link {
   end(reason: DownReason, linger = true): void {
     if (this.#phase === 'ended') return;
     this.#close();
-    if (this.isOpen) this.#say({ type: 'goodbye', reason });
-    this.#hangUp(linger);
+    if (this.isOpen) this.#sendImmediately({ type: 'goodbye', reason });
+    this.#closeConnection(linger);
   }
 
   /** Sends a message directly, bypassing the queue, because the message that ends a link must not wait. */
-  #say(message: LinkMessage): void {
+  #sendImmediately(message: LinkMessage): void {
     const { writer } = this.#options;
     writer.put('link', encodeLinkMessage(message), 0);
     this.#connection.send('main', writer.takeMessage());
   }
 
-  #hangUp(linger: boolean): void {
+  #closeConnection(linger: boolean): void {
     const { scheduler } = this.#options;
     if (linger && this.isOpen) scheduler.after(GOODBYE_LINGER_MS, () => this.#connection.destroy());
     else this.#connection.destroy();
@@ -247,7 +247,7 @@ export class Link {
   }
 
   #onProven(): void {
-    this.#tellPeer({ type: 'hello', wanted: this.#options.wanted() });
+    this.#queueLinkMessage({ type: 'hello', wanted: this.#options.wanted() });
     if (this.#hello !== null) this.#onHello(this.#hello.wanted);
   }
 
@@ -255,27 +255,27 @@ export class Link {
     this.#hello = { wanted };
     if (!this.#handshake.isProven) return;
     this.#events.onPeerWants(wanted);
-    this.#goUp();
+    this.#markUp();
   }
 
-  #onUnproven(problem: ProofProblem, tell: boolean): void {
-    this.#abort(problem, tell ? { type: 'unproven', problem } : { type: 'goodbye', reason: 'lost' });
+  #onAuthFailed(problem: ProofProblem, notifyPeer: boolean): void {
+    this.#abort(problem, notifyPeer ? { type: 'unproven', problem } : { type: 'goodbye', reason: 'lost' });
   }
 
   /**
    * Aborts a link that is not up yet. Queued messages, in particular the local proof, are flushed before
    * `finalMessage` is sent.
    */
-  #abort(problem: LinkProblem, lastWord: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
+  #abort(problem: LinkProblem, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
     this.#flush();
     this.#close();
-    if (this.isOpen) this.#say(lastWord);
-    this.#hangUp(true);
+    if (this.isOpen) this.#sendImmediately(finalMessage);
+    this.#closeConnection(true);
     this.#events.onEnd({ reason: 'lost', problem });
   }
 
-  #goUp(): void {
+  #markUp(): void {
     if (this.#phase !== 'opening') return;
     this.#phase = 'up';
     this.#cancelDeadline();
@@ -285,28 +285,28 @@ export class Link {
 
   #onMessage(channel: ChannelName, message: unknown): void {
     if (this.#phase === 'ended') return;
-    this.#heardAtMs = this.#options.scheduler.now();
+    this.#lastReceivedAtMs = this.#options.scheduler.now();
     this.#setSilent(false);
     const violation = this.#channels[channel].reader.read(message, (lane, frame) =>
       this.#onFrame(lane, frame),
     );
-    if (violation !== null) this.violated(violation);
+    if (violation !== null) this.handleViolation(violation);
   }
 
   #onFrame(lane: WireLane, frame: Uint8Array<ArrayBuffer>): void {
     if (this.#phase === 'ended') return;
     if (lane === 'link') {
       const message = decodeLinkMessage(frame);
-      if (message instanceof MeshViolation) this.violated(message);
+      if (message instanceof MeshViolation) this.handleViolation(message);
       else this.#onLinkMessage(message);
       return;
     }
     if (!this.#handshake.isProven) {
-      this.violated(new MeshViolation('out-of-sequence', 'received a frame before sending hello'));
+      this.handleViolation(new MeshViolation('out-of-sequence', 'received a frame before sending hello'));
       return;
     }
     // A frame on the bulk channel can overtake `hello`, which the peer must already have sent.
-    this.#goUp();
+    this.#markUp();
     this.#events.onFrame(lane, frame);
   }
 
@@ -321,13 +321,13 @@ export class Link {
       case 'goodbye':
         return this.#onGoodbye(message.reason);
       case 'violation':
-        return this.#events.onAccused(message.code);
+        return this.#events.onViolationReported(message.code);
       default:
         if (this.#handshake.isProven) return this.#onProvenMessage(message);
         // The peer has authenticated this side and is updating its `hello` while its own proof is still being
         // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
-        this.violated(new MeshViolation('out-of-sequence', `received ${message.type} before the proof`));
+        this.handleViolation(new MeshViolation('out-of-sequence', `received ${message.type} before the proof`));
     }
   }
 
@@ -342,8 +342,8 @@ export class Link {
     const violation =
       this.#phase === 'up'
         ? new MeshViolation('out-of-sequence', `received ${message.type} on a link that is already up`)
-        : this.#handshake.takeMessage(message);
-    if (violation !== null) this.violated(violation);
+        : this.#handshake.handleMessage(message);
+    if (violation !== null) this.handleViolation(violation);
   }
 
   #onProvenMessage(message: Extract<LinkMessage, { type: 'wanted' | 'ping' | 'pong' }>): void {
@@ -352,7 +352,7 @@ export class Link {
         this.#events.onPeerWants(message.wanted);
         return;
       case 'ping':
-        this.#tellPeer({ type: 'pong', token: message.token });
+        this.#queueLinkMessage({ type: 'pong', token: message.token });
         return;
       case 'pong':
         this.#onPong(message.token);
@@ -384,16 +384,16 @@ export class Link {
    * Handles a protocol violation by the peer: notifies the peer, and ends the link if violations are too
    * frequent.
    */
-  violated(violation: MeshViolation): void {
+  handleViolation(violation: MeshViolation): void {
     if (this.#phase === 'ended') return;
     const now = this.#options.scheduler.now();
-    this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATIONS_WITHIN_MS);
-    this.#tellPeer({ type: 'violation', code: violation.code });
+    this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATION_WINDOW_MS);
+    this.#queueLinkMessage({ type: 'violation', code: violation.code });
     this.#events.onViolation(violation);
     // Pages with different link versions cannot verify each other's proofs, so they cannot be linked.
     if (violation.code === 'wrong-version' && !this.#handshake.isProven) this.#isOtherVersion = true;
     if (this.#isOtherVersion && this.isOpen) return this.#abort('other-version');
-    if (this.#violationsAtMs.length < VIOLATIONS_MAX) return;
+    if (this.#violationsAtMs.length < MAX_VIOLATIONS) return;
     this.end('lost');
     this.#events.onEnd({ reason: 'lost', problem: 'too-many-violations' });
   }
@@ -413,7 +413,7 @@ export class Link {
     if (!ended) this.#events.onEnd({ reason, problem: isRefused ? 'proof-refused' : problem });
   }
 
-  #tellPeer(message: LinkMessage): void {
+  #queueLinkMessage(message: LinkMessage): void {
     // If a peer triggers more replies than the lane can hold, the excess replies are dropped.
     this.#push('link', encodeLinkMessage(message));
   }
@@ -434,12 +434,12 @@ export class Link {
    * Returns true if the channel is so full that a newly queued frame will not be sent at the end of this
    * event loop turn.
    */
-  #waits(channel: ChannelName): boolean {
+  #isBackedUp(channel: ChannelName): boolean {
     const { main, bulk } = this.#channels;
     const mainBytes = main.queue.bytes + this.#connection.bufferedBytes('main');
     if (mainBytes > HIGH_WATER_BYTES.main) return true;
     return (
-      channel === 'bulk' && bulk.queue.bytes + this.#connection.bufferedBytes('bulk') > MESSAGE_BYTES_MAX
+      channel === 'bulk' && bulk.queue.bytes + this.#connection.bufferedBytes('bulk') > MAX_MESSAGE_BYTES
     );
   }
 
@@ -464,12 +464,12 @@ export class Link {
 
   #readStats(now: number): void {
     this.#statsAtMs = now;
-    const learn = (isByTurn: boolean | null): void => {
-      if (isByTurn === null || isByTurn === this.#isByTurn || this.#phase !== 'up') return;
-      this.#isByTurn = isByTurn;
+    const update = (usesTurn: boolean | null): void => {
+      if (usesTurn === null || usesTurn === this.#usesTurn || this.#phase !== 'up') return;
+      this.#usesTurn = usesTurn;
       this.#events.onChange();
     };
-    this.#connection.isByTurn(learn);
+    this.#connection.usesTurn(update);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { MeshListener, Scheduler } from './types.js';
 
 /** Returns a listener that forwards each event to all listeners that are in the set at that time. */
-export function toAll(
+export function combineListeners(
   listeners: ReadonlySet<MeshListener>,
   scheduler: Pick<Scheduler, 'soon'>,
 ): Required<MeshListener> {
@@ -25,7 +25,7 @@ export function toAll(
     onPath: (peer, isRelayed) => each((listener) => listener.onPath?.(peer, isRelayed)),
     onTampered: (peer, tampering) => each((listener) => listener.onTampered?.(peer, tampering)),
     onViolation: (peer, violation) => each((listener) => listener.onViolation?.(peer, violation)),
-    onUnproven: (peer, problem, way) => each((listener) => listener.onUnproven?.(peer, problem, way)),
-    onAccused: (peer, code) => each((listener) => listener.onAccused?.(peer, code)),
+    onAuthFailed: (peer, problem, route) => each((listener) => listener.onAuthFailed?.(peer, problem, route)),
+    onViolationReported: (peer, code) => each((listener) => listener.onViolationReported?.(peer, code)),
   };
 }

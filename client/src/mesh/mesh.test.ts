@@ -2,22 +2,22 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SendOutcome } from './types.js';
 import type { RelayedSignal } from './virtual-network.js';
-import { createPair, createWorld, infoOf, stateOf } from './virtual-pages.js';
+import { createLinkedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
 
 describe('the mesh: connection requests', () => {
   it('creates a single link when two tabs request each other', () => {
-    const { a, b, network } = createPair();
+    const { a, b, network } = createLinkedPair();
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
     expect(network.connections.length).toBe(2);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
-    expect(infoOf(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(linkInfoOf(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
   });
 
   it.each([
     ['a', 'b'],
     ['b', 'a'],
   ])('links two tabs when only %s requests the link', (wanting, wanted) => {
-    const { clock, open } = createWorld();
+    const { clock, open } = createMeshHarness();
     const pages = { [wanting]: open(wanting), [wanted]: open(wanted) };
     pages[wanting]?.mesh.want(wanted, 'test');
     clock.run();
@@ -26,31 +26,31 @@ describe('the mesh: connection requests', () => {
   });
 
   it('keeps a link until the last owner on either side releases it', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     a.mesh.want('b', 'second');
     a.mesh.release('b', 'test');
     b.mesh.release('a', 'test');
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
     a.mesh.release('b', 'second');
     clock.run();
     expect([a.log.at(-1), b.log.at(-1)]).toEqual(['down b released', 'down a released']);
     clock.advance(60_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['none', 'none']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['none', 'none']);
   });
 
   it('ignores a release by a non-owner', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     b.mesh.release('a', 'test');
     a.mesh.release('b', 'stranger');
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
   });
 });
 
 describe('the mesh: generations and sessions', () => {
   it('ignores duplicated and replayed signals', () => {
-    const { clock, relay, network, open } = createWorld();
+    const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 3;
     const a = open('a');
     const b = open('b');
@@ -65,21 +65,21 @@ describe('the mesh: generations and sessions', () => {
     ]);
     for (const signal of relay.sent.filter(({ generation }) => generation === 1)) relay.deliver(signal);
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
   });
 
   it('replaces the link with a newer generation when only one side notices a failure', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     clock.advance(20_000);
     network.connections[1]?.fail('ice-failed');
     clock.advance(2_000);
     expect(b.log).toEqual(['up a', 'down a lost', 'up a']);
     expect(a.log).toEqual(['up b', 'down b replaced', 'up b']);
-    expect(infoOf(a, 'b')?.generation).toBe(2);
+    expect(linkInfoOf(a, 'b')?.generation).toBe(2);
   });
 
   it.each(['a', 'b'])('links to a reloaded page %s immediately and reports the old page as crashed', (id) => {
-    const { clock, relay, open, a, b } = createPair();
+    const { clock, relay, open, a, b } = createLinkedPair();
     clock.advance(20_000);
     const other = id === 'a' ? b : a;
     const otherId = id === 'a' ? 'b' : 'a';
@@ -91,7 +91,7 @@ describe('the mesh: generations and sessions', () => {
     expect(again.log).toEqual([`up ${otherId}`]);
     for (const signal of old) relay.deliver(signal);
     clock.run();
-    expect(stateOf(again, otherId)).toBe('direct');
+    expect(linkStateOf(again, otherId)).toBe('direct');
     expect(other.log.length).toBe(3);
   });
 
@@ -106,7 +106,7 @@ describe('the mesh: generations and sessions', () => {
       }),
     ],
   ])('ignores an answer %s', (_what, wrong) => {
-    const { clock, relay, open } = createWorld();
+    const { clock, relay, open } = createMeshHarness();
     const answers: RelayedSignal[] = [];
     relay.copies = (signal) => {
       const isAnswer = JSON.stringify(signal.data).includes('"answer"');
@@ -124,11 +124,11 @@ describe('the mesh: generations and sessions', () => {
     relay.deliver(wrong(old, last));
     relay.deliver(last);
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('buffers a bounded number of candidates that arrive before their offer, and only for that offer', () => {
-    const { clock, relay, network, open } = createWorld();
+    const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 0;
     const a = open('a');
     open('b');
@@ -153,90 +153,90 @@ describe('the mesh: generations and sessions', () => {
   });
 
   it('resends an offer to a page that was absent when it was first sent', () => {
-    const { clock, network, open } = createWorld();
+    const { clock, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
     clock.advance(5_000);
     const b = open('b');
     b.mesh.want('a', 'test');
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
     expect(network.connections.length).toBe(2);
   });
 });
 
 describe('the mesh: failures', () => {
   it('re-establishes a lost link', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     network.failAll('ice-failed');
     clock.run();
-    expect([stateOf(a, 'b'), infoOf(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
+    expect([linkStateOf(a, 'b'), linkInfoOf(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
     clock.advance(5_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('abandons a stuck connection setup after 15 seconds and retries', () => {
-    const { clock, network, open } = createWorld();
+    const { clock, network, open } = createMeshHarness();
     network.stuck = true;
     const a = open('a');
     const b = open('b');
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.advance(14_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['connecting', 'connecting']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['connecting', 'connecting']);
     clock.advance(1_100);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
     network.stuck = false;
     clock.advance(30_000);
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
   });
 
   it('probes an absent peer indefinitely without creating a connection for each probe', () => {
-    const { clock, relay, network, open } = createWorld();
+    const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
     clock.advance(3_600_000);
     expect(network.connections.length).toBe(1);
-    const knocks = relay.sent.length - 1;
-    expect(knocks).toBeGreaterThan(240);
-    expect(knocks).toBeLessThan(400);
+    const probes = relay.sent.length - 1;
+    expect(probes).toBeGreaterThan(240);
+    expect(probes).toBeLessThan(400);
     const b = open('b');
     clock.advance(16_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('creates at most one connection per second for offer requests after failures', () => {
-    const { clock, relay, network, open } = createWorld();
+    const { clock, relay, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
-    const please = { kind: 'please', session: 's', initiatorSession: null };
+    const offerRequest = { kind: 'request-offer', session: 's', initiatorSession: null };
     for (let count = 0; count < 100; count += 1) {
-      relay.deliver({ from: 'b', to: 'a', generation: 0, data: please });
+      relay.deliver({ from: 'b', to: 'a', generation: 0, data: offerRequest });
       clock.advance(100);
     }
     expect(network.connections.length).toBeGreaterThan(5);
     expect(network.connections.length).toBeLessThanOrEqual(11);
-    expect(stateOf(a, 'b')).not.toBe('direct');
+    expect(linkStateOf(a, 'b')).not.toBe('direct');
   });
 
   it("reports too-many-connections and backs off when the browser's connection limit is reached", () => {
-    const { clock, network, open } = createWorld();
+    const { clock, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
     const b = open('b');
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.run();
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
     clock.advance(60_000);
     expect(network.connections.length).toBeLessThan(120);
     network.exhausted = false;
     clock.advance(30_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it("links to a reloaded page even if the old page's signals arrive after the new page's", () => {
-    const { clock, relay, network, open } = createWorld();
+    const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     const before = open('b');
     // The old page's signals are delayed, and the new page's are not.
@@ -250,7 +250,7 @@ describe('the mesh: failures', () => {
     b.mesh.want('a', 'test');
     network.stuck = false;
     clock.advance(60_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('reconnects after any sequence of lost or duplicated signals, failures, reloads, requests and goodbyes', () => {
@@ -266,11 +266,11 @@ describe('the mesh: failures', () => {
         fc.array(fc.nat(3), { minLength: 1 }),
         fc.array(fc.constantFrom(0, 0, 5, 700, 3_000), { minLength: 1 }),
         (steps, copies, delaysMs) => {
-          const { clock, relay, network, open } = createWorld();
+          const { clock, relay, network, open } = createMeshHarness();
           const pages = new Map(['a', 'b', 'c'].map((id) => [id, open(id)]));
           relay.copies = () => copies[relay.sent.length % copies.length] ?? 1;
-          let drawn = 0;
-          relay.delayMs = () => delaysMs[drawn++ % delaysMs.length] ?? 0;
+          let delayIndex = 0;
+          relay.delayMs = () => delaysMs[delayIndex++ % delaysMs.length] ?? 0;
           for (const [what, id, peer, ms] of steps) {
             const page = pages.get(id);
             if (what === 'want') page?.mesh.want(peer, 'test');
@@ -278,7 +278,7 @@ describe('the mesh: failures', () => {
             if (what === 'fail') network.live[ms % 7]?.fail('ice-failed');
             if (what === 'leave') page?.mesh.goodbye('leave');
             if (what === 'stuck') network.stuck = !network.stuck;
-            if (what === 'gone') relay.gone = !relay.gone;
+            if (what === 'gone') relay.isDown = !relay.isDown;
             if (what === 'close' || what === 'reload') {
               if (what === 'close') page?.mesh.close();
               else page?.events.dispatchEvent(new Event('pagehide'));
@@ -288,21 +288,21 @@ describe('the mesh: failures', () => {
           }
           relay.copies = () => 1;
           relay.delayMs = () => 0;
-          relay.gone = false;
+          relay.isDown = false;
           network.stuck = false;
           for (const page of pages.values()) for (const id of pages.keys()) page.mesh.want(id, 'test');
           clock.advance(120_000);
           for (const [id, page] of pages) {
             for (const peer of [...pages.keys()].filter((other) => other !== id)) {
-              expect(`${id} ${peer} ${stateOf(page, peer)}`).toBe(`${id} ${peer} direct`);
+              expect(`${id} ${peer} ${linkStateOf(page, peer)}`).toBe(`${id} ${peer} direct`);
               expect(page.mesh.send(peer, 'control', new TextEncoder().encode(id))).toBe('sent');
             }
           }
           clock.run();
           for (const page of pages.values()) {
-            const heard = page.frames.map(({ peer, frame }) => [peer, new TextDecoder().decode(frame)]);
-            expect(heard.length).toBe(2);
-            expect(heard.every(([peer, text]) => peer === text)).toBe(true);
+            const received = page.frames.map(({ peer, frame }) => [peer, new TextDecoder().decode(frame)]);
+            expect(received.length).toBe(2);
+            expect(received.every(([peer, text]) => peer === text)).toBe(true);
           }
         },
       ),
@@ -313,7 +313,7 @@ describe('the mesh: failures', () => {
 
 describe('the mesh: goodbyes', () => {
   it('notifies peers when the tab leaves and stays disconnected until it requests a link again', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     b.mesh.goodbye('leave');
     clock.advance(120_000);
     expect([a.log, b.log]).toEqual([
@@ -322,24 +322,24 @@ describe('the mesh: goodbyes', () => {
     ]);
     b.mesh.want('a', 'test');
     clock.advance(2_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
   });
 
   it('reports a page as crashed on pagehide and relinks it when it returns from the back/forward cache', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
     expect(a.log).toEqual(['up b', 'down b crashed']);
     b.events.dispatchEvent(new Event('pageshow'));
     clock.advance(16_000);
-    expect(stateOf(a, 'b')).toBe('backoff');
+    expect(linkStateOf(a, 'b')).toBe('backoff');
     b.events.dispatchEvent(Object.assign(new Event('pageshow'), { persisted: true }));
     clock.advance(2_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it('does not reconnect an unloading page when a listener requests a link that just went down', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     b.mesh.on({ onDown: (peer) => b.mesh.want(peer, 'again') });
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
@@ -351,18 +351,18 @@ describe('the mesh: goodbyes', () => {
     clock.advance(2_000);
     b.mesh.release('a', 'test');
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
   });
 
   it('reports a page as crashed when it closes its connection without a goodbye', () => {
-    const { a, network, clock } = createPair();
+    const { a, network, clock } = createLinkedPair();
     network.connections[1]?.destroy();
     clock.run();
     expect(a.log).toEqual(['up b', 'down b crashed']);
   });
 
   it('emits no events and creates no links after close', () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     b.mesh.close();
     clock.advance(60_000);
     expect(b.log).toEqual(['up a']);
@@ -375,53 +375,53 @@ describe('the mesh: goodbyes', () => {
 
 describe('the mesh: silence and round trips', () => {
   it('measures the round-trip time with pings and marks a link silent when nothing arrives', () => {
-    const { a, b, clock, network } = createPair();
-    expect(infoOf(a, 'b')?.roundTripMs).toBe(0);
+    const { a, b, clock, network } = createLinkedPair();
+    expect(linkInfoOf(a, 'b')?.roundTripMs).toBe(0);
     clock.advance(30_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
     network.held = true;
     clock.advance(4_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
     clock.advance(2_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['silent', 'silent']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['silent', 'silent']);
     network.release();
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
-    expect(infoOf(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect(linkInfoOf(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
     expect(a.log).toEqual(['up b']);
   });
 
   it('marks a link silent as soon as ICE disconnects, until a message arrives', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     clock.advance(10_000);
     network.connections[0]?.events.onIce(false);
-    expect(stateOf(a, 'b')).toBe('silent');
+    expect(linkStateOf(a, 'b')).toBe('silent');
     b.mesh.send('a', 'protocol', Uint8Array.of(1));
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
   });
 
   it('does not mark peers silent for the time that this page was suspended', () => {
-    const { a, clock } = createPair();
+    const { a, clock } = createLinkedPair();
     clock.advance(10_000);
     const states: string[] = [];
-    a.mesh.on({ onChange: (peer) => states.push(stateOf(a, peer)) });
+    a.mesh.on({ onChange: (peer) => states.push(linkStateOf(a, peer)) });
     clock.advance(60_000, true);
     expect(states).not.toContain('silent');
   });
 
   it('reports when a link goes through TURN', async () => {
-    const { a, clock, network } = createPair();
-    for (const connection of network.connections) connection.byTurn = true;
+    const { a, clock, network } = createLinkedPair();
+    for (const connection of network.connections) connection.viaTurn = true;
     clock.advance(12_000);
     await Promise.resolve();
-    expect(stateOf(a, 'b')).toBe('turn');
+    expect(linkStateOf(a, 'b')).toBe('turn');
   });
 });
 
 describe('the mesh: frames', () => {
   it('batches the frames of one event loop turn into one message', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     const before = network.connections[0]?.messagesSent ?? 0;
     for (let byte = 0; byte < 50; byte += 1) a.mesh.send('b', 'protocol', Uint8Array.of(byte));
     clock.run();
@@ -430,7 +430,7 @@ describe('the mesh: frames', () => {
   });
 
   it('queues frames behind a full channel, overflows at the limit, and delivers the accepted frames in order', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     network.held = true;
     const outcomes: SendOutcome[] = [];
     for (let name = 0; name < 12; name += 1) {
@@ -451,7 +451,7 @@ describe('the mesh: frames', () => {
   });
 
   it('does not fill a channel beyond its high-water mark', () => {
-    const { a, clock, network } = createPair();
+    const { a, clock, network } = createLinkedPair();
     network.held = true;
     a.mesh.send('b', 'protocol', new Uint8Array(4 * 1024 * 1024));
     clock.run();
@@ -459,13 +459,13 @@ describe('the mesh: frames', () => {
   });
 
   it('returns too-large for an oversized frame and no-link for an unlinked peer', () => {
-    const { a } = createPair();
+    const { a } = createLinkedPair();
     expect(a.mesh.send('b', 'bulk', new Uint8Array(4 * 1024 * 1024 + 1))).toBe('too-large');
     expect(a.mesh.send('c', 'bulk', Uint8Array.of(1))).toBe('no-link');
   });
 
   it("rethrows a listener's error and still calls the other listeners", () => {
-    const { a, b, clock } = createPair();
+    const { a, b, clock } = createLinkedPair();
     const later: number[] = [];
     b.mesh.on({
       onFrame: (_peer, _lane, frame) => {
@@ -478,6 +478,6 @@ describe('the mesh: frames', () => {
     expect(() => clock.run()).toThrow('a bug of the listener');
     clock.run();
     expect(later).toEqual([1, 2]);
-    expect(stateOf(b, 'a')).toBe('direct');
+    expect(linkStateOf(b, 'a')).toBe('direct');
   });
 });

@@ -1,12 +1,12 @@
 import { type Lane, MeshViolation, MessageWriter } from '../framing/index.js';
 import type { ConnectionFactory } from './connection.js';
 import type { IdentityPort } from './identity.js';
-import { toAll } from './mesh-listeners.js';
-import { Pair } from './pair.js';
-import type { PairContext } from './pair-context.js';
-import { isPassingFrame } from './passing-messages.js';
-import { PeerBudgets } from './peer-budgets.js';
-import { SignalPassing } from './signal-passing.js';
+import { combineListeners } from './mesh-listeners.js';
+import { PeerConnector } from './pair.js';
+import type { PeerContext } from './pair-context.js';
+import { isForwardingFrame } from './passing-messages.js';
+import { PeerRateLimiter } from './peer-budgets.js';
+import { SignalForwarder } from './signal-passing.js';
 import { isSignalRefusal, type MeshSignal, parseSignal, signalRefusal } from './signals.js';
 import type {
   DownReason,
@@ -14,10 +14,10 @@ import type {
   LinkState,
   Mesh,
   MeshListener,
-  PathMesh,
+  SinglePathMesh,
   Scheduler,
   SignalPort,
-  SignalWay,
+  SignalRoute,
 } from './types.js';
 
 const TICK_MS = 1_000;
@@ -25,20 +25,20 @@ const TICK_MS = 1_000;
  * A gap between ticks longer than this means that the page was frozen or the machine was asleep. Timer
  * throttling in hidden tabs causes only shorter gaps.
  */
-const SLEPT_AFTER_MS = 3_000;
+const SUSPENDED_AFTER_MS = 3_000;
 /**
  * Incoming signals from new peers are rejected beyond this number of peers. Peers that this tab wants are
  * always allowed.
  */
-const PEERS_MAX = 256;
+const MAX_PEERS = 256;
 const SESSION_BYTES = 12;
 /**
  * Rate limits for replies to invalid signals. The server counts the replies as this tab's signals, so a flood
  * of garbage must not cause a flood of replies.
  */
-const REFUSALS_TO_ONE = { messagesMax: 1, messagesPerSecond: 1 } as const;
-const REFUSALS_TO_ALL = { messagesMax: 32, messagesPerSecond: 32 } as const;
-const callKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>(['offer', 'please', 'knock']);
+const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
+const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
+const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>(['offer', 'request-offer', 'probe']);
 
 /** The source of page lifecycle events; `window` in a browser. */
 export type PageEvents = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
@@ -62,19 +62,19 @@ export type MeshOptions = MeshPorts & {
  * Creates this tab's mesh. On `pagehide` it sends peers a crash `goodbye`, because a closed tab counts as
  * crashed. On `pageshow` from the back/forward cache it re-establishes its links.
  */
-export function createMesh(options: MeshOptions): PathMesh {
-  return new PairMesh(options);
+export function createMesh(options: MeshOptions): SinglePathMesh {
+  return new PeerMesh(options);
 }
 
-class PairMesh implements PathMesh {
-  readonly #pairs = new Map<string, Pair>();
+class PeerMesh implements SinglePathMesh {
+  readonly #pairs = new Map<string, PeerConnector>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
-  readonly #context: PairContext;
-  readonly #refusals = new PeerBudgets(REFUSALS_TO_ONE);
-  readonly #allRefusals = new PeerBudgets(REFUSALS_TO_ALL);
+  readonly #context: PeerContext;
+  readonly #refusals = new PeerRateLimiter(REFUSAL_LIMIT_PER_PEER);
+  readonly #allRefusals = new PeerRateLimiter(REFUSAL_LIMIT_TOTAL);
   readonly #refuse: (to: string) => void;
-  readonly #passing: SignalPassing;
+  readonly #forwarder: SignalForwarder;
   readonly #page: PageEvents;
   #generation = 0;
   #presence: 'awake' | 'crashed' | 'left' = 'awake';
@@ -85,7 +85,7 @@ class PairMesh implements PathMesh {
   constructor(options: MeshOptions) {
     const { signal, identity, page } = options;
     const session = newSession(identity);
-    this.#events = toAll(this.#listeners, options.scheduler);
+    this.#events = combineListeners(this.#listeners, options.scheduler);
     this.#context = {
       ...options,
       self: signal.self,
@@ -95,17 +95,17 @@ class PairMesh implements PathMesh {
         this.#generation += 1;
         return this.#generation;
       },
-      sendSignal: (to, generation, data: MeshSignal, byTabs) => {
-        if (byTabs && this.#neighbours().length > 0) this.#passing.send(to, generation, data, isCall(data));
+      sendSignal: (to, generation, data: MeshSignal, viaPeers) => {
+        if (viaPeers && this.#neighbours().length > 0) this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
       },
       writer: new MessageWriter(),
       events: {
         ...this.#events,
         onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
-        onUnproven: (peer, problem, way) => {
-          if (way.by === 'tab') this.#passing.avoid(peer, way.tab);
-          this.#events.onUnproven(peer, problem, way);
+        onAuthFailed: (peer, problem, route) => {
+          if (route.by === 'tab') this.#forwarder.avoid(peer, route.tab);
+          this.#events.onAuthFailed(peer, problem, route);
         },
       },
     };
@@ -113,10 +113,10 @@ class PairMesh implements PathMesh {
     this.#page = page;
     this.#page.addEventListener('pagehide', this.#onPageHide);
     this.#page.addEventListener('pageshow', this.#onPageShow);
-    this.#passing = this.#createPassing(signal.self, session);
+    this.#forwarder = this.#createForwarder(signal.self, session);
     signal.onSignal((from, generation, data) => this.#onSignal(from, generation, data, { by: 'server' }));
     signal.onUndelivered?.((to, generation, data) => {
-      if (this.#presence === 'awake') this.#passing.send(to, generation, data, isCall(data));
+      if (this.#presence === 'awake') this.#forwarder.send(to, generation, data, startsAttempt(data));
     });
     this.#tickedAtMs = this.#context.scheduler.now();
     this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
@@ -142,10 +142,10 @@ class PairMesh implements PathMesh {
     this.#pairs.get(peer)?.drop(reason);
   }
 
-  violated(peer: string, violation: MeshViolation): boolean {
+  handleViolation(peer: string, violation: MeshViolation): boolean {
     const pair = this.#pairs.get(peer);
     if (pair?.isUp !== true) return false;
-    pair.violated(violation);
+    pair.handleViolation(violation);
     return true;
   }
 
@@ -199,8 +199,8 @@ class PairMesh implements PathMesh {
     for (const pair of this.#pairs.values()) pair.start();
   }
 
-  #createPassing(self: string, session: string): SignalPassing {
-    return new SignalPassing({
+  #createForwarder(self: string, session: string): SignalForwarder {
+    return new SignalForwarder({
       self,
       session,
       now: () => this.#context.scheduler.now(),
@@ -209,30 +209,30 @@ class PairMesh implements PathMesh {
       onSignal: (from, generation, data, tab) => {
         // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
         // responsive.
-        if (this.#pairs.get(from)?.speaks !== true)
+        if (this.#pairs.get(from)?.isResponsive !== true)
           this.#onSignal(from, generation, data, { by: 'tab', tab });
       },
     });
   }
 
   #neighbours(): readonly string[] {
-    return [...this.#pairs].flatMap(([peer, pair]) => (pair.speaks ? [peer] : []));
+    return [...this.#pairs].flatMap(([peer, pair]) => (pair.isResponsive ? [peer] : []));
   }
 
   #onFrame(peer: string, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
-    if (lane !== 'control' || !isPassingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
-    const violation = this.#passing.receive(peer, frame);
+    if (lane !== 'control' || !isForwardingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
+    const violation = this.#forwarder.receive(peer, frame);
     if (violation === null) return;
     // A neighbour that forwards too many signals is throttled rather than disconnected.
     if (violation.code === 'too-often') this.#refuseSignal(peer, violation);
-    else this.violated(peer, violation);
+    else this.handleViolation(peer, violation);
   }
 
-  #pair(peer: string): Pair {
+  #pair(peer: string): PeerConnector {
     const known = this.#pairs.get(peer);
     if (known !== undefined) return known;
-    this.#forgetIdle();
-    const pair = new Pair(peer, this.#context);
+    this.#evictIdlePair();
+    const pair = new PeerConnector(peer, this.#context);
     this.#pairs.set(peer, pair);
     return pair;
   }
@@ -241,8 +241,8 @@ class PairMesh implements PathMesh {
    * Evicts one idle peer if the table is full. Idle peers are otherwise kept, because they remember which
    * sessions were superseded.
    */
-  #forgetIdle(): void {
-    if (this.#pairs.size < PEERS_MAX) return;
+  #evictIdlePair(): void {
+    if (this.#pairs.size < MAX_PEERS) return;
     for (const [peer, pair] of this.#pairs) {
       if (!pair.isIdle) continue;
       this.#pairs.delete(peer);
@@ -250,15 +250,15 @@ class PairMesh implements PathMesh {
     }
   }
 
-  #onSignal(from: string, generation: number, data: unknown, way: SignalWay): void {
+  #onSignal(from: string, generation: number, data: unknown, route: SignalRoute): void {
     if (this.#presence !== 'awake' || from === this.#context.self) return;
-    if (isSignalRefusal(data)) return this.#context.events.onAccused(from, signalRefusal.code);
+    if (isSignalRefusal(data)) return this.#context.events.onViolationReported(from, signalRefusal.code);
     const signal = parseSignal(generation, data);
     if (signal instanceof MeshViolation) return this.#refuseSignal(from, signal);
-    this.#forgetIdle();
-    if (!this.#pairs.has(from) && this.#pairs.size >= PEERS_MAX)
-      return this.#refuseSignal(from, new MeshViolation('bad-signal', `more than ${PEERS_MAX} peers`));
-    if (this.#pair(from).onSignal(generation, signal, way)) return;
+    this.#evictIdlePair();
+    if (!this.#pairs.has(from) && this.#pairs.size >= MAX_PEERS)
+      return this.#refuseSignal(from, new MeshViolation('bad-signal', `more than ${MAX_PEERS} peers`));
+    if (this.#pair(from).onSignal(generation, signal, route)) return;
     const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
     this.#refuseSignal(from, new MeshViolation('bad-signal', text));
   }
@@ -270,22 +270,22 @@ class PairMesh implements PathMesh {
   #refuseSignal(from: string, violation: MeshViolation): void {
     this.#context.events.onViolation(from, violation);
     const now = this.#context.scheduler.now();
-    if (!this.#refusals.spend(from, now) || !this.#allRefusals.spend('', now)) return;
-    if (this.#pairs.get(from)?.accuse(violation.code) !== true) this.#refuse(from);
+    if (!this.#refusals.tryConsume(from, now) || !this.#allRefusals.tryConsume('', now)) return;
+    if (this.#pairs.get(from)?.reportViolation(violation.code) !== true) this.#refuse(from);
   }
 
   #tick(): void {
     const now = this.#context.scheduler.now();
-    const slept = now - this.#tickedAtMs > SLEPT_AFTER_MS;
+    const wasSuspended = now - this.#tickedAtMs > SUSPENDED_AFTER_MS;
     this.#tickedAtMs = now;
     this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
-    for (const pair of this.#pairs.values()) pair.tick(slept);
+    for (const pair of this.#pairs.values()) pair.tick(wasSuspended);
   }
 }
 
 /** Returns true if the signal starts a new connection attempt rather than continuing one. */
-function isCall(data: unknown): boolean {
-  return typeof data === 'object' && data !== null && 'kind' in data && callKinds.has(data.kind);
+function startsAttempt(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'kind' in data && initiatingKinds.has(data.kind);
 }
 
 /** Generates a random session id that distinguishes this page load from all others of the same tab. */

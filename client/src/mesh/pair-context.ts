@@ -4,7 +4,7 @@ import type { MeshSignal } from './signals.js';
 import type { MeshListener } from './types.js';
 
 /** The state and ports that all `PeerConnector` instances of a mesh share. */
-export type PairContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
+export type PeerContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
   readonly self: string;
   /** The session id of this page load; see signals.ts. */
   readonly session: string;
@@ -17,7 +17,7 @@ export type PairContext = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler'
    * Sends a signal. If `viaPeers` is true, it goes through linked tabs when there are any, even if the server
    * is available.
    */
-  readonly sendSignal: (to: string, generation: number, signal: MeshSignal, byTabs: boolean) => void;
+  readonly sendSignal: (to: string, generation: number, signal: MeshSignal, viaPeers: boolean) => void;
   readonly writer: MessageWriter;
   readonly events: Required<MeshListener>;
 };

@@ -1,10 +1,10 @@
 import type { Lane, MeshViolation, ViolationCode } from '../framing/index.js';
-import { type Attempt, meshSignal } from './attempt.js';
-import { EarlyCandidates } from './early-candidates.js';
+import { type ConnectionAttempt, toMeshSignal } from './attempt.js';
+import { EarlyCandidateBuffer } from './early-candidates.js';
 import { Link, type LinkEnd } from './link.js';
-import type { PairContext } from './pair-context.js';
-import { PeerPages } from './peer-pages.js';
-import { SignalWays } from './signal-ways.js';
+import type { PeerContext } from './pair-context.js';
+import { PeerSessions } from './peer-pages.js';
+import { SignalRouteSelector } from './signal-ways.js';
 import type { ConnectionSignal, MeshSignal } from './signals.js';
 import {
   type DownReason,
@@ -13,35 +13,35 @@ import {
   type LinkProblem,
   type LinkState,
   type SendOutcome,
-  type SignalWay,
+  type SignalRoute,
 } from './types.js';
 
 export const SET_UP_TIMEOUT_MS = 15_000;
 const BACKOFF_BASE_MS = 500;
-const BACKOFF_MAX_MS = 15_000;
+const MAX_BACKOFF_MS = 15_000;
 /** A link that stays up this long counts as a success, so the backoff resets when it ends. */
 const STABLE_AFTER_MS = 10_000;
 /**
  * The minimum backoff exponent after the browser runs out of peer connections. Closed connections must be
  * garbage-collected first.
  */
-const NO_CONNECTION_LEFT_FAILURES = 4;
+const CONNECTION_LIMIT_PENALTY = 4;
 /**
  * The minimum backoff exponent after an authentication failure, because an attacker is likely to interfere
  * again.
  */
-const UNPROVEN_FAILURES = 3;
+const AUTH_FAILURE_PENALTY = 3;
 /** The minimum interval between connection attempts for a peer that keeps requesting them. */
-const CONNECT_EVERY_MS = 1_000;
+const MIN_CONNECT_INTERVAL_MS = 1_000;
 /** Maximum number of signals (an offer and its candidates) kept for resending. */
-const SENT_SIGNALS_MAX = 64;
+const MAX_SENT_SIGNALS = 64;
 
 type CandidateSignal = MeshSignal & { readonly kind: 'candidate' };
 
 type Phase =
   | { readonly kind: 'idle' }
   | { readonly kind: 'waiting'; readonly cancel: () => void }
-  | { readonly kind: 'linked'; readonly attempt: Attempt };
+  | { readonly kind: 'linked'; readonly attempt: ConnectionAttempt };
 
 const IDLE: Phase = { kind: 'idle' };
 
@@ -51,25 +51,25 @@ const IDLE: Phase = { kind: 'idle' };
  * failure the initiator sends `probe` and waits for a request, so that no connections are spent on an absent
  * peer.
  */
-export class Pair {
+export class PeerConnector {
   readonly peer: string;
-  readonly #context: PairContext;
+  readonly #context: PeerContext;
   readonly #initiator: boolean;
   readonly #owners = new Set<string>();
   #phase: Phase = IDLE;
   #peerWants = false;
-  readonly #pages = new PeerPages();
+  readonly #sessions = new PeerSessions();
   /** The session and generation of the last offer received. */
-  #seen: { readonly session: string; readonly generation: number } | null = null;
-  readonly #early = new EarlyCandidates();
-  readonly #ways = new SignalWays();
-  #unprovenAtMs = Number.NEGATIVE_INFINITY;
+  #lastOffer: { readonly session: string; readonly generation: number } | null = null;
+  readonly #early = new EarlyCandidateBuffer();
+  readonly #routeSelector = new SignalRouteSelector();
+  #authFailedAtMs = Number.NEGATIVE_INFINITY;
   #generation = 0;
   #failures = 0;
   #problem: LinkProblem | null = null;
   #connectedAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(peer: string, context: PairContext) {
+  constructor(peer: string, context: PeerContext) {
     this.peer = peer;
     this.#context = context;
     this.#initiator = context.self < peer;
@@ -84,8 +84,8 @@ export class Pair {
   }
 
   /** True if the link is up and has received something from the peer recently. */
-  get speaks(): boolean {
-    return this.#phase.kind === 'linked' && this.#phase.attempt.link.speaks;
+  get isResponsive(): boolean {
+    return this.#phase.kind === 'linked' && this.#phase.attempt.link.isResponsive;
   }
 
   get info(): LinkInfo {
@@ -102,14 +102,14 @@ export class Pair {
     this.#owners.add(owner);
     if (this.#phase.kind === 'idle') this.start();
     else if (this.#phase.kind === 'linked' && this.#owners.size === 1)
-      this.#phase.attempt.link.tellWanted(true);
+      this.#phase.attempt.link.sendWanted(true);
   }
 
   release(owner: string): void {
     if (!this.#owners.delete(owner) || this.#owners.size > 0) return;
-    if (this.#phase.kind === 'waiting') this.#rest();
+    if (this.#phase.kind === 'waiting') this.#goIdle();
     if (this.#phase.kind !== 'linked') return;
-    this.#phase.attempt.link.tellWanted(false);
+    this.#phase.attempt.link.sendWanted(false);
     // Let an attempt in progress finish, because the peer may want the link. The `hello` messages settle
     // that.
     if (this.isUp) this.#closeIfUnwanted();
@@ -123,13 +123,13 @@ export class Pair {
     if (this.#phase.kind === 'linked') {
       this.#endAttempt(this.#phase.attempt, reason, { reason: 'released', problem: null }, reason === 'left');
     }
-    this.#rest();
+    this.#goIdle();
   }
 
   start(): void {
     if (this.#phase.kind !== 'idle' || !this.#context.isAwake() || this.#owners.size === 0) return;
-    if (this.#initiator) this.#connect(this.#ways.next());
-    else this.#call();
+    if (this.#initiator) this.#connect(this.#routeSelector.nextViaPeers());
+    else this.#requestAttempt();
   }
 
   /** Stops without notifying the peer. */
@@ -138,7 +138,7 @@ export class Pair {
       this.#phase.attempt.cancelDeadline();
       this.#phase.attempt.link.destroy();
     }
-    this.#rest();
+    this.#goIdle();
   }
 
   drop(reason: DownReason): void {
@@ -155,43 +155,43 @@ export class Pair {
   }
 
   /** Informs the peer of a protocol violation over the link. Returns false if the link is not up. */
-  accuse(code: ViolationCode): boolean {
+  reportViolation(code: ViolationCode): boolean {
     if (this.#phase.kind !== 'linked' || !this.isUp) return false;
-    this.#phase.attempt.link.accuse(code);
+    this.#phase.attempt.link.reportViolation(code);
     return true;
   }
 
-  violated(violation: MeshViolation): void {
-    if (this.#phase.kind === 'linked') this.#phase.attempt.link.violated(violation);
+  handleViolation(violation: MeshViolation): void {
+    if (this.#phase.kind === 'linked') this.#phase.attempt.link.handleViolation(violation);
   }
 
-  tick(slept: boolean): void {
-    if (this.#phase.kind === 'linked') this.#phase.attempt.link.tick(slept);
+  tick(wasSuspended: boolean): void {
+    if (this.#phase.kind === 'linked') this.#phase.attempt.link.tick(wasSuspended);
   }
 
   /**
    * Handles a signal from the peer that arrived by `route`. Returns false if the peer's role does not allow
    * that kind of signal.
    */
-  onSignal(generation: number, signal: MeshSignal, way: SignalWay): boolean {
-    const forInitiator = signal.kind === 'please' || signal.kind === 'answer';
+  onSignal(generation: number, signal: MeshSignal, route: SignalRoute): boolean {
+    const forInitiator = signal.kind === 'request-offer' || signal.kind === 'answer';
     if (signal.kind !== 'candidate' && forInitiator !== this.#initiator) return false;
-    if (!this.#meet(signal.session)) return true;
+    if (!this.#observeSession(signal.session)) return true;
     switch (signal.kind) {
       case 'offer':
-        this.#onOffer(generation, signal.session, signal.sdp, way);
+        this.#onOffer(generation, signal.session, signal.sdp, route);
         break;
       case 'answer':
-        this.#onAnswer(generation, signal, way);
+        this.#onAnswer(generation, signal, route);
         break;
       case 'candidate':
         this.#onCandidate(generation, signal);
         break;
-      case 'please':
-        this.#onPlease(generation, signal.session, signal.initiatorSession, way);
+      case 'request-offer':
+        this.#onOfferRequest(generation, signal.session, signal.initiatorSession, route);
         break;
-      case 'knock':
-        this.#onKnock(generation, signal.session, way);
+      case 'probe':
+        this.#onProbe(generation, signal.session, route);
     }
     return true;
   }
@@ -212,8 +212,8 @@ export class Pair {
   /**
    * Records which of the peer's sessions sent a signal. Returns false if that session has been superseded.
    */
-  #meet(session: string): boolean {
-    const page = this.#pages.meet(session, this.#context.scheduler.now(), this.isUp);
+  #observeSession(session: string): boolean {
+    const page = this.#sessions.observe(session, this.#context.scheduler.now(), this.isUp);
     if (page !== 'next') return page === 'same';
     const attempt = this.#phase.kind === 'linked' ? this.#phase.attempt : null;
     // Keep an unanswered offer, because the peer's new page may still answer it.
@@ -222,17 +222,17 @@ export class Pair {
     }
     // A forwarder can forge a new session id, so do not reset the backoff soon after an authentication
     // failure.
-    if (this.#sinceUnprovenMs >= BACKOFF_MAX_MS) this.#failures = 0;
+    if (this.#sinceAuthFailureMs >= MAX_BACKOFF_MS) this.#failures = 0;
     return true;
   }
 
-  #onOffer(generation: number, session: string, sdp: string, way: SignalWay): void {
-    if (this.#seen?.session === session && generation <= this.#seen.generation) return;
-    if (this.#sinceUnprovenMs < CONNECT_EVERY_MS) return;
-    this.#seen = { session, generation };
+  #onOffer(generation: number, session: string, sdp: string, route: SignalRoute): void {
+    if (this.#lastOffer?.session === session && generation <= this.#lastOffer.generation) return;
+    if (this.#sinceAuthFailureMs < MIN_CONNECT_INTERVAL_MS) return;
+    this.#lastOffer = { session, generation };
     if (this.#phase.kind === 'linked') this.#endAttempt(this.#phase.attempt, 'replaced');
     this.#peerWants = true;
-    const { link } = this.#open(generation, session, way, way.by === 'tab');
+    const { link } = this.#open(generation, session, route, route.by === 'tab');
     link.signal({ type: 'offer', sdp });
     for (const candidate of this.#early.takeCandidates({ session, generation }))
       link.signal({ type: 'candidate', candidate });
@@ -249,26 +249,26 @@ export class Pair {
   }
 
   #keepEarly(generation: number, session: string, candidate: CandidateSignal['candidate']): void {
-    if (this.#seen?.session === session && generation <= this.#seen.generation) return;
-    this.#early.keep({ session, generation }, candidate);
+    if (this.#lastOffer?.session === session && generation <= this.#lastOffer.generation) return;
+    this.#early.add({ session, generation }, candidate);
   }
 
-  #onAnswer(generation: number, signal: MeshSignal & { readonly kind: 'answer' }, way: SignalWay): void {
+  #onAnswer(generation: number, signal: MeshSignal & { readonly kind: 'answer' }, route: SignalRoute): void {
     const { session, initiatorSession, sdp } = signal;
     const attempt = this.#attempt(generation, initiatorSession);
     if (attempt === null || attempt.peerSession !== null) return;
     attempt.peerSession = session;
-    attempt.way = way;
+    attempt.route = route;
     attempt.link.signal({ type: 'answer', sdp });
   }
 
-  #onPlease(generation: number, session: string, initiatorSession: string | null, way: SignalWay): void {
+  #onOfferRequest(generation: number, session: string, initiatorSession: string | null, route: SignalRoute): void {
     if (this.#phase.kind === 'linked') {
       const { attempt } = this.#phase;
       if (attempt.peerSession === null) {
         this.#peerWants = true;
-        const byTabs = attempt.byTabs || way.by === 'tab';
-        for (const signal of attempt.sent) this.#signal(attempt.generation, signal, byTabs);
+        const viaPeers = attempt.viaPeers || route.by === 'tab';
+        for (const signal of attempt.sent) this.#signal(attempt.generation, signal, viaPeers);
         return;
       }
       const dropped = initiatorSession === attempt.initiatorSession && generation === attempt.generation;
@@ -277,28 +277,28 @@ export class Pair {
       this.#endAttempt(attempt, 'replaced');
     }
     this.#peerWants = true;
-    const dueMs = this.#connectedAtMs + CONNECT_EVERY_MS - this.#context.scheduler.now();
+    const dueMs = this.#connectedAtMs + MIN_CONNECT_INTERVAL_MS - this.#context.scheduler.now();
     // The request just arrived by this route, so the peer is reachable that way.
-    const byTabs = way.by === 'tab';
-    if (this.#failures === 0 || dueMs <= 0) this.#connect(byTabs);
-    else this.#pause(dueMs, () => this.#connect(byTabs));
+    const viaPeers = route.by === 'tab';
+    if (this.#failures === 0 || dueMs <= 0) this.#connect(viaPeers);
+    else this.#pause(dueMs, () => this.#connect(viaPeers));
   }
 
-  #onKnock(generation: number, session: string, way: SignalWay): void {
+  #onProbe(generation: number, session: string, route: SignalRoute): void {
     if (this.#phase.kind === 'linked') {
       const { attempt } = this.#phase;
       // The probe is stale: a newer offer has overtaken it.
       if (attempt.initiatorSession === session && attempt.generation > generation) return;
       this.#endAttempt(attempt, 'lost');
     }
-    this.#askForOffer(way.by === 'tab');
+    this.#requestOffer(route.by === 'tab');
   }
 
-  get #sinceUnprovenMs(): number {
-    return this.#context.scheduler.now() - this.#unprovenAtMs;
+  get #sinceAuthFailureMs(): number {
+    return this.#context.scheduler.now() - this.#authFailedAtMs;
   }
 
-  #attempt(generation: number, initiatorSession: string): Attempt | null {
+  #attempt(generation: number, initiatorSession: string): ConnectionAttempt | null {
     if (this.#phase.kind !== 'linked') return null;
     const { attempt } = this.#phase;
     return attempt.generation === generation && attempt.initiatorSession === initiatorSession
@@ -306,19 +306,19 @@ export class Pair {
       : null;
   }
 
-  #signal(generation: number, signal: MeshSignal, byTabs: boolean): void {
-    this.#context.sendSignal(this.peer, generation, signal, byTabs);
+  #signal(generation: number, signal: MeshSignal, viaPeers: boolean): void {
+    this.#context.sendSignal(this.peer, generation, signal, viaPeers);
   }
 
   // Attempts
 
-  #connect(byTabs: boolean): void {
+  #connect(viaPeers: boolean): void {
     this.#connectedAtMs = this.#context.scheduler.now();
-    this.#open(this.#context.nextGeneration(), this.#context.session, { by: 'server' }, byTabs);
+    this.#open(this.#context.nextGeneration(), this.#context.session, { by: 'server' }, viaPeers);
   }
 
-  #open(generation: number, initiatorSession: string, way: SignalWay, byTabs: boolean): Attempt {
-    this.#rest();
+  #open(generation: number, initiatorSession: string, route: SignalRoute, viaPeers: boolean): ConnectionAttempt {
+    this.#goIdle();
     this.#generation = generation;
     const { scheduler, events } = this.#context;
     const fail = (): void => {
@@ -326,7 +326,7 @@ export class Pair {
       if (!attempt.link.isOpen)
         this.#endAttempt(attempt, 'lost', { reason: 'lost', problem: 'set-up-timeout' });
     };
-    const attempt: Attempt = {
+    const attempt: ConnectionAttempt = {
       link: new Link(
         {
           ...this.#context,
@@ -341,7 +341,7 @@ export class Pair {
           onChange: () => events.onChange(this.peer),
           onPeerWants: (wanted) => this.#onPeerWants(wanted),
           onViolation: (violation) => events.onViolation(this.peer, violation),
-          onAccused: (code) => events.onAccused(this.peer, code),
+          onViolationReported: (code) => events.onViolationReported(this.peer, code),
           onTampered: (tampering) => events.onTampered(this.peer, tampering),
           onEnd: (end) => this.#onAttemptEnd(attempt, end),
         },
@@ -351,8 +351,8 @@ export class Pair {
       cancelDeadline: scheduler.after(SET_UP_TIMEOUT_MS, fail),
       sent: [],
       peerSession: this.#initiator ? null : initiatorSession,
-      way,
-      byTabs,
+      route,
+      viaPeers,
       upAtMs: null,
     };
     this.#phase = { kind: 'linked', attempt };
@@ -360,19 +360,19 @@ export class Pair {
     return attempt;
   }
 
-  #onConnectionSignal(attempt: Attempt, signal: ConnectionSignal): void {
+  #onConnectionSignal(attempt: ConnectionAttempt, signal: ConnectionSignal): void {
     const session = this.#context.session;
-    const { generation, initiatorSession, sent, byTabs } = attempt;
-    const said = meshSignal(signal, session, initiatorSession);
-    if (this.#initiator && sent.length < SENT_SIGNALS_MAX) sent.push(said);
-    this.#signal(generation, said, byTabs);
+    const { generation, initiatorSession, sent, viaPeers } = attempt;
+    const message = toMeshSignal(signal, session, initiatorSession);
+    if (this.#initiator && sent.length < MAX_SENT_SIGNALS) sent.push(message);
+    this.#signal(generation, message, viaPeers);
   }
 
-  #onUp(attempt: Attempt): void {
+  #onUp(attempt: ConnectionAttempt): void {
     attempt.cancelDeadline();
     attempt.upAtMs = this.#context.scheduler.now();
     this.#problem = null;
-    this.#ways.worked(attempt.way);
+    this.#routeSelector.recordSuccess(attempt.route);
     this.#context.events.onUp(this.peer);
     this.#context.events.onChange(this.peer);
   }
@@ -392,7 +392,7 @@ export class Pair {
    * listeners receive.
    */
   #endAttempt(
-    attempt: Attempt,
+    attempt: ConnectionAttempt,
     goodbye: DownReason,
     end: LinkEnd = { reason: goodbye, problem: null },
     linger = true,
@@ -401,7 +401,7 @@ export class Pair {
     this.#onAttemptEnd(attempt, end);
   }
 
-  #onAttemptEnd(attempt: Attempt, { reason, problem }: LinkEnd): void {
+  #onAttemptEnd(attempt: ConnectionAttempt, { reason, problem }: LinkEnd): void {
     if (this.#phase.kind !== 'linked' || this.#phase.attempt !== attempt) return;
     attempt.cancelDeadline();
     this.#phase = IDLE;
@@ -412,62 +412,62 @@ export class Pair {
     // A link that was replaced or is no longer wanted does not count as a failure.
     if (reason !== 'replaced' && reason !== 'released') this.#failures += 1;
     if (problem === 'too-many-connections') {
-      this.#failures = Math.max(this.#failures, NO_CONNECTION_LEFT_FAILURES);
+      this.#failures = Math.max(this.#failures, CONNECTION_LIMIT_PENALTY);
     }
     if (isProofProblem(problem)) {
-      this.#failures = Math.max(this.#failures, UNPROVEN_FAILURES);
-      this.#unprovenAtMs = now;
+      this.#failures = Math.max(this.#failures, AUTH_FAILURE_PENALTY);
+      this.#authFailedAtMs = now;
     }
     // An attacker on this route may be withholding the proofs.
-    if (isProofProblem(problem) || problem === 'proof-timeout') this.#ways.failed(attempt.way);
-    if (this.#owners.size > 0) this.#wait();
+    if (isProofProblem(problem) || problem === 'proof-timeout') this.#routeSelector.recordFailure(attempt.route);
+    if (this.#owners.size > 0) this.#backOff();
     if (attempt.upAtMs !== null) this.#context.events.onDown(this.peer, reason);
-    if (isProofProblem(problem)) this.#context.events.onUnproven(this.peer, problem, attempt.way);
+    if (isProofProblem(problem)) this.#context.events.onAuthFailed(this.peer, problem, attempt.route);
     this.#context.events.onChange(this.peer);
   }
 
   // Backoff
 
-  #rest(): void {
+  #goIdle(): void {
     if (this.#phase.kind === 'waiting') this.#phase.cancel();
     this.#phase = IDLE;
   }
 
-  #wait(doublings = this.#failures): void {
-    const longestMs = Math.min(BACKOFF_MAX_MS, BACKOFF_BASE_MS * 2 ** doublings);
+  #backOff(doublings = this.#failures): void {
+    const longestMs = Math.min(MAX_BACKOFF_MS, BACKOFF_BASE_MS * 2 ** doublings);
     this.#pause(longestMs * (0.5 + 0.5 * this.#context.random()), () => this.#retry());
   }
 
   #pause(delayMs: number, next: () => void): void {
-    this.#rest();
+    this.#goIdle();
     this.#phase = { kind: 'waiting', cancel: this.#context.scheduler.after(delayMs, next) };
   }
 
   #retry(): void {
     this.#failures += 1;
-    this.#call();
+    this.#requestAttempt();
     this.#context.events.onChange(this.peer);
   }
 
   /** Asks the peer to take part in a new attempt, then backs off exponentially. */
-  #call(): void {
+  #requestAttempt(): void {
     const session = this.#context.session;
-    const byTabs = this.#ways.next();
+    const viaPeers = this.#routeSelector.nextViaPeers();
     if (this.#initiator) {
-      this.#signal(this.#generation, { kind: 'knock', session }, byTabs);
-      if (this.#owners.size > 0) this.#wait();
-      else this.#rest();
+      this.#signal(this.#generation, { kind: 'probe', session }, viaPeers);
+      if (this.#owners.size > 0) this.#backOff();
+      else this.#goIdle();
     } else {
-      this.#askForOffer(byTabs);
+      this.#requestOffer(viaPeers);
     }
   }
 
-  #askForOffer(byTabs: boolean): void {
+  #requestOffer(viaPeers: boolean): void {
     const session = this.#context.session;
-    const initiatorSession = this.#seen?.session ?? null;
-    const generation = this.#seen?.generation ?? 0;
-    this.#signal(generation, { kind: 'please', session, initiatorSession }, byTabs);
-    if (this.#owners.size > 0) this.#wait(this.#failures + 1);
-    else this.#rest();
+    const initiatorSession = this.#lastOffer?.session ?? null;
+    const generation = this.#lastOffer?.generation ?? 0;
+    this.#signal(generation, { kind: 'request-offer', session, initiatorSession }, viaPeers);
+    if (this.#owners.size > 0) this.#backOff(this.#failures + 1);
+    else this.#goIdle();
   }
 }

@@ -8,20 +8,20 @@ import { MeshViolation } from '../framing/index.js';
  * starts with this byte. No value of the wire codec starts with it, so other frames cannot be mistaken for
  * these.
  */
-export const OWN_TAG = 0xc1;
+export const MESH_FRAME_TAG = 0xc1;
 /** Larger forwarding frames are rejected without being decoded. A session description is at most 32 KiB. */
-export const PASSING_FRAME_BYTES_MAX = 40 * 1024;
+export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
 /**
  * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
  * a diameter of four or five.
  */
-export const HOPS_MAX = 8;
+export const MAX_HOPS = 8;
 
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 /** A message id: the originating page's session id plus a counter. */
 const id = v.pipe(v.string(), v.minLength(1), v.maxLength(96));
 /** The number of links that the message crossed before the current one. */
-const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(HOPS_MAX - 1));
+const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_HOPS - 1));
 const route = { id, from: node, to: node, hops };
 
 const schema = v.variant('kind', [
@@ -41,24 +41,24 @@ const schema = v.variant('kind', [
   v.object({ kind: v.literal('lost'), from: node, to: node }),
 ]);
 
-export type PassingMessage = v.InferOutput<typeof schema>;
+export type ForwardingMessage = v.InferOutput<typeof schema>;
 
-export function isPassingFrame(frame: Uint8Array): boolean {
+export function isForwardingFrame(frame: Uint8Array): boolean {
   // A frame that starts with this byte twice is a path marker (see paths/marks.ts).
-  return frame[0] === OWN_TAG && frame[1] !== OWN_TAG;
+  return frame[0] === MESH_FRAME_TAG && frame[1] !== MESH_FRAME_TAG;
 }
 
-export function encodePassing(message: PassingMessage): Uint8Array<ArrayBuffer> {
+export function encodeForwarding(message: ForwardingMessage): Uint8Array<ArrayBuffer> {
   const encoded = encodeValue(message);
   const frame = new Uint8Array(encoded.length + 1);
-  frame[0] = OWN_TAG;
+  frame[0] = MESH_FRAME_TAG;
   frame.set(encoded, 1);
   return frame;
 }
 
 /** Decodes and validates a frame for which `isForwardingFrame` is true. */
-export function decodePassing(frame: Uint8Array): PassingMessage | MeshViolation {
-  if (frame.length > PASSING_FRAME_BYTES_MAX) {
+export function decodeForwarding(frame: Uint8Array): ForwardingMessage | MeshViolation {
+  if (frame.length > MAX_FORWARDING_FRAME_BYTES) {
     return new MeshViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
   }
   let value: unknown;

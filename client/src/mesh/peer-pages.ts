@@ -1,14 +1,14 @@
-const RETIRED_SESSIONS_MAX = 8;
+const MAX_RETIRED_SESSIONS = 8;
 /**
  * No signal is delayed for longer than this. A session that still sends signals this long after being
  * superseded is therefore alive.
  */
-const LATE_MAX_MS = 10_000;
+const MAX_SIGNAL_DELAY_MS = 10_000;
 
 type Retired = { readonly session: string; readonly sinceMs: number };
 
 /** Tracks a peer's page loads: its current session and its most recently superseded ones. */
-export class PeerPages {
+export class PeerSessions {
   #session: string | null = null;
   #retired: readonly Retired[] = [];
 
@@ -18,16 +18,16 @@ export class PeerPages {
    * retires the successor. A retired session that keeps sending is therefore reinstated, unless a link to the
    * other session is up (`isUp`).
    */
-  meet(session: string, nowMs: number, isUp: boolean): 'same' | 'next' | 'retired' {
+  observe(session: string, nowMs: number, isUp: boolean): 'same' | 'next' | 'retired' {
     const retired = this.#retired.find((page) => page.session === session);
-    if (retired !== undefined && (isUp || nowMs - retired.sinceMs < LATE_MAX_MS)) return 'retired';
+    if (retired !== undefined && (isUp || nowMs - retired.sinceMs < MAX_SIGNAL_DELAY_MS)) return 'retired';
     const before = this.#session;
     this.#session = session;
     if (before === null || before === session) return 'same';
     this.#retired = [
       ...this.#retired.filter((page) => page !== retired),
       { session: before, sinceMs: nowMs },
-    ].slice(-RETIRED_SESSIONS_MAX);
+    ].slice(-MAX_RETIRED_SESSIONS);
     return 'next';
   }
 }

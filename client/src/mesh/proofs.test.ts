@@ -5,12 +5,12 @@ import { encodeLinkMessage, LINK_VERSION, type LinkMessage } from './link-messag
 import type { LinkStatement } from './link-proof.js';
 import { proofProblems } from './types.js';
 import { virtualIdentity, virtualKeyOf } from './virtual-identity.js';
-import { Puppet } from './virtual-liars.js';
-import { createPair, createPuppet, createWorld, infoOf, stateOf } from './virtual-pages.js';
+import { ScriptedPeer } from './virtual-liars.js';
+import { createLinkedPair, createScriptedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
 
 /** Creates a page and a scripted peer that have exchanged identities but not proofs. */
-function createMet() {
-  const met = createPuppet((puppet) => puppet.sayIdentity());
+function createAfterIdentities() {
+  const met = createScriptedPair((puppet) => puppet.sendIdentity());
   return { ...met, statement: met.puppet.statement('a') };
 }
 
@@ -18,42 +18,42 @@ const other32 = new Uint8Array(32).fill(0x55);
 
 describe('the link handshake', () => {
   it('brings the link up once both sides are authenticated and delivers no frames before that', () => {
-    const { clock, puppet, a, statement } = createMet();
-    expect(stateOf(a, 'b')).toBe('connecting');
+    const { clock, puppet, a, statement } = createAfterIdentities();
+    expect(linkStateOf(a, 'b')).toBe('connecting');
     expect(a.mesh.send('b', 'control', Uint8Array.of(1))).toBe('no-link');
     puppet.send('control', Uint8Array.of(7));
     puppet.send('protocol', Uint8Array.of(7));
     clock.run();
     expect(a.frames).toEqual([]);
-    puppet.sayProof(statement);
+    puppet.sendProof(statement);
     clock.run();
     // At this point a has accepted b's proof, but b has not yet accepted a's.
-    expect(puppet.heard.at(-1)).toEqual({ type: 'hello', wanted: true });
-    expect(stateOf(a, 'b')).toBe('connecting');
-    puppet.say({ type: 'hello', wanted: true });
+    expect(puppet.received.at(-1)).toEqual({ type: 'hello', wanted: true });
+    expect(linkStateOf(a, 'b')).toBe('connecting');
+    puppet.sendLinkMessages({ type: 'hello', wanted: true });
     puppet.send('control', Uint8Array.of(8));
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
     expect(a.frames).toEqual([{ peer: 'b', lane: 'control', frame: Uint8Array.of(8) }]);
   });
 
   it('does not bring the link up for a hello, frame, ping or wanted message without a proof', () => {
-    const { clock, puppet, a } = createMet();
-    puppet.say({ type: 'hello', wanted: true }, { type: 'ping', token: 1 }, { type: 'wanted', wanted: true });
+    const { clock, puppet, a } = createAfterIdentities();
+    puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'ping', token: 1 }, { type: 'wanted', wanted: true });
     puppet.send('bulk', Uint8Array.of(1));
     puppet.send('control', Uint8Array.of(1));
     clock.run();
     expect(a.log.filter((line) => line.startsWith('up'))).toEqual([]);
     expect(a.frames).toEqual([]);
-    expect(puppet.heard.filter(({ type }) => type === 'pong')).toEqual([]);
+    expect(puppet.received.filter(({ type }) => type === 'pong')).toEqual([]);
   });
 
   it("honours a wanted message that arrives while the peer's proof is still being verified", () => {
-    const { clock, puppet, a, statement } = createMet();
-    puppet.sayProof(statement);
-    puppet.say({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
+    const { clock, puppet, a, statement } = createAfterIdentities();
+    puppet.sendProof(statement);
+    puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'wanted', wanted: false });
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
     expect(a.log).toEqual(['up b']);
     a.mesh.release('b', 'test');
     clock.run();
@@ -64,12 +64,12 @@ describe('the link handshake', () => {
   it('links two pages regardless of signing and network delays', () => {
     fc.assert(
       fc.property(fc.array(fc.constantFrom(0, 1, 5, 40), { minLength: 1 }), (delaysMs) => {
-        const { clock, network, open } = createWorld();
-        let drawn = 0;
+        const { clock, network, open } = createMeshHarness();
+        let delayIndex = 0;
         const late = (run: () => void): void => {
-          clock.after(delaysMs[drawn++ % delaysMs.length] ?? 0, run);
+          clock.after(delaysMs[delayIndex++ % delaysMs.length] ?? 0, run);
         };
-        network.latencyMs = () => delaysMs[drawn++ % delaysMs.length] ?? 0;
+        network.latencyMs = () => delaysMs[delayIndex++ % delaysMs.length] ?? 0;
         const a = open('a', virtualIdentity('a', late));
         const b = open('b', virtualIdentity('b', late));
         a.mesh.want('b', 'test');
@@ -82,18 +82,18 @@ describe('the link handshake', () => {
 
 describe('identity proof verification', () => {
   const change = {
-    signer: (part: Partial<LinkStatement['signer']>) => (said: LinkStatement) => ({
-      ...said,
-      signer: { ...said.signer, ...part },
+    signer: (part: Partial<LinkStatement['signer']>) => (input: LinkStatement) => ({
+      ...input,
+      signer: { ...input.signer, ...part },
     }),
-    verifier: (part: Partial<LinkStatement['verifier']>) => (said: LinkStatement) => ({
-      ...said,
-      verifier: { ...said.verifier, ...part },
+    verifier: (part: Partial<LinkStatement['verifier']>) => (input: LinkStatement) => ({
+      ...input,
+      verifier: { ...input.verifier, ...part },
     }),
   };
 
   it.each([
-    ['made for another room', 'proof-replayed', (said: LinkStatement) => ({ ...said, room: 'another' })],
+    ['made for another room', 'proof-replayed', (input: LinkStatement) => ({ ...input, room: 'another' })],
     ['with another verifier nonce', 'proof-replayed', change.verifier({ nonce: other32 })],
     ['with another signer nonce', 'proof-replayed', change.signer({ nonce: other32 })],
     ['made for another tab', 'proof-replayed', change.verifier({ id: 'c', key: virtualKeyOf('c') })],
@@ -105,78 +105,78 @@ describe('identity proof verification', () => {
     ['with another signer certificate', 'fingerprint-swapped', change.signer({ fingerprint: other32 })],
     ['with another verifier certificate', 'fingerprint-swapped', change.verifier({ fingerprint: other32 })],
   ] as const)('rejects a proof %s as %s and does not link', (_, problem, changed) => {
-    const { clock, puppet, a, statement } = createMet();
-    puppet.sayProof(changed(statement));
-    puppet.say({ type: 'hello', wanted: true });
+    const { clock, puppet, a, statement } = createAfterIdentities();
+    puppet.sendProof(changed(statement));
+    puppet.sendLinkMessages({ type: 'hello', wanted: true });
     clock.run();
     expect(a.log).toEqual([`unproven b ${problem} by server`]);
     expect(a.frames).toEqual([]);
-    expect(puppet.heard.at(-1)).toEqual({ type: 'unproven', problem });
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem });
+    expect(puppet.received.at(-1)).toEqual({ type: 'unproven', problem });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem });
   });
 
   it('rejects a proof that is corrupt or signed with the wrong key', () => {
-    for (const spoil of [
-      (puppet: Puppet, said: LinkStatement) => puppet.sayProof(said, virtualKeyOf('eve')),
-      (puppet: Puppet) => puppet.sayProof(Uint8Array.of(1, 2, 3)),
-      (puppet: Puppet) =>
-        puppet.say({ type: 'proof', signature: new Uint8Array(64), statement: new Uint8Array(300) }),
+    for (const sendBadProof of [
+      (puppet: ScriptedPeer, input: LinkStatement) => puppet.sendProof(input, virtualKeyOf('eve')),
+      (puppet: ScriptedPeer) => puppet.sendProof(Uint8Array.of(1, 2, 3)),
+      (puppet: ScriptedPeer) =>
+        puppet.sendLinkMessages({ type: 'proof', signature: new Uint8Array(64), statement: new Uint8Array(300) }),
     ]) {
-      const { clock, puppet, a, statement } = createMet();
-      spoil(puppet, statement);
+      const { clock, puppet, a, statement } = createAfterIdentities();
+      sendBadProof(puppet, statement);
       clock.run();
       expect(a.log).toEqual(['unproven b proof-invalid by server']);
     }
   });
 
   it('rejects a proof replayed from an earlier link between the same two tabs', () => {
-    const { clock, puppet, a, statement } = createMet();
-    puppet.sayProof(statement);
+    const { clock, puppet, a, statement } = createAfterIdentities();
+    puppet.sendProof(statement);
     clock.run();
-    puppet.say({ type: 'hello', wanted: true });
+    puppet.sendLinkMessages({ type: 'hello', wanted: true });
     clock.run();
     expect(a.log).toEqual(['up b']);
-    puppet.say({ type: 'goodbye', reason: 'lost' });
+    puppet.sendLinkMessages({ type: 'goodbye', reason: 'lost' });
     clock.advance(5_000);
     expect(puppet.links).toBe(2);
-    puppet.sayProof(statement);
+    puppet.sendProof(statement);
     clock.run();
     expect(a.log).toEqual(['up b', 'down b lost', 'unproven b proof-replayed by server']);
   });
 
   it("rejects a page's own reflected proof without verifying the signature", () => {
-    const { clock, puppet, a, worked } = createMet();
-    const own = puppet.heard.find(({ type }) => type === 'proof');
+    const { clock, puppet, a, cryptoOps } = createAfterIdentities();
+    const own = puppet.received.find(({ type }) => type === 'proof');
     if (own === undefined) throw new Error('a has not sent its proof');
-    puppet.say(own);
+    puppet.sendLinkMessages(own);
     clock.run();
     expect(a.log).toEqual(['unproven b proof-replayed by server']);
-    expect(worked).toEqual({ checked: 0, signed: 1 });
+    expect(cryptoOps).toEqual({ verified: 0, signed: 1 });
   });
 
   it("rejects a key that does not match the peer's id before signing or verifying anything", () => {
     for (const key of [virtualKeyOf('a'), virtualKeyOf('eve')]) {
-      const { clock, puppet, a, worked } = createPuppet();
-      puppet.sayIdentity(key);
+      const { clock, puppet, a, cryptoOps } = createScriptedPair();
+      puppet.sendIdentity(key);
       clock.run();
       expect(a.log).toEqual(['unproven b identity-mismatch by server']);
-      expect(puppet.heard.map(({ type }) => type)).toEqual(['identity', 'unproven']);
-      expect(worked).toEqual({ checked: 0, signed: 0 });
+      expect(puppet.received.map(({ type }) => type)).toEqual(['identity', 'unproven']);
+      expect(cryptoOps).toEqual({ verified: 0, signed: 0 });
     }
   });
 
   it('times out if no proof arrives within ten seconds of the channels opening', () => {
-    const { clock, puppet, a } = createMet();
+    const { clock, puppet, a } = createAfterIdentities();
     clock.advance(9_900);
-    expect(stateOf(a, 'b')).toBe('connecting');
+    expect(linkStateOf(a, 'b')).toBe('connecting');
     clock.advance(200);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'proof-timeout' });
-    expect(puppet.heard.at(-1)).toEqual({ type: 'goodbye', reason: 'lost' });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'proof-timeout' });
+    expect(puppet.received.at(-1)).toEqual({ type: 'goodbye', reason: 'lost' });
     expect(a.log).toEqual([]);
   });
 
   it('allows the full ten seconds for the proof even after a slow connection setup', () => {
-    const { clock, network, relay, open } = createWorld();
+    const { clock, network, relay, open } = createMeshHarness();
     relay.delayMs = () => 7_000;
     const slow = (run: () => void): void => {
       clock.after(4_000, run);
@@ -190,45 +190,45 @@ describe('identity proof verification', () => {
   });
 
   it('does not sign or verify again for repeated identities and proofs', () => {
-    const { clock, puppet, a, statement, worked } = createMet();
-    puppet.sayProof(statement);
+    const { clock, puppet, a, statement, cryptoOps } = createAfterIdentities();
+    puppet.sendProof(statement);
     for (let count = 0; count < 1_000; count += 1) {
-      puppet.sayIdentity();
-      puppet.sayProof({ ...statement, room: `${count}` });
+      puppet.sendIdentity();
+      puppet.sendProof({ ...statement, room: `${count}` });
     }
     clock.run();
-    expect(worked).toEqual({ checked: 1, signed: 1 });
-    expect(infoOf(a, 'b')?.problem).toBe('too-many-violations');
+    expect(cryptoOps).toEqual({ verified: 1, signed: 1 });
+    expect(linkInfoOf(a, 'b')?.problem).toBe('too-many-violations');
     expect(a.log.filter((line) => line === 'violation b out-of-sequence')).toHaveLength(10);
   });
 
   it('reports proof-refused when the peer rejects the local proof, whatever reason it gives', () => {
     for (const problem of proofProblems) {
-      const { clock, puppet, a, statement } = createMet();
-      puppet.sayProof(statement);
-      puppet.say({ type: 'unproven', problem });
+      const { clock, puppet, a, statement } = createAfterIdentities();
+      puppet.sendProof(statement);
+      puppet.sendLinkMessages({ type: 'unproven', problem });
       clock.run();
       expect(a.log).toEqual(['unproven b proof-refused by server']);
     }
   });
 
   it('does not link if the peer rejects the local proof after its own was accepted', () => {
-    const { clock, puppet, a, statement } = createMet();
-    puppet.sayProof(statement);
+    const { clock, puppet, a, statement } = createAfterIdentities();
+    puppet.sendProof(statement);
     clock.run();
-    puppet.say({ type: 'unproven', problem: 'proof-invalid' });
+    puppet.sendLinkMessages({ type: 'unproven', problem: 'proof-invalid' });
     clock.run();
     expect(a.log).toEqual(['unproven b proof-refused by server']);
   });
 
   it('treats a proof rejection on an established link as a violation and stays up', () => {
-    const { a, clock, network } = createPair();
+    const { a, clock, network } = createLinkedPair();
     const [mine] = network.connections;
     const frame = encodeLinkMessage({ type: 'unproven', problem: 'proof-invalid' });
     mine?.receive('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
     clock.run();
     expect(a.log).toEqual(['up b', 'violation b out-of-sequence']);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(linkStateOf(a, 'b')).toBe('direct');
   });
 
   it('never authenticates a peer that lacks the private key, whatever it sends', () => {
@@ -249,13 +249,13 @@ describe('identity proof verification', () => {
       fc.record({ type: fc.constant('wanted'), wanted: fc.boolean() }),
       fc.record({ type: fc.constant('ping'), token: fc.nat() }),
     );
-    const said = fc.oneof(
+    const input = fc.oneof(
       message.map((each) => ({ lane: 'link' as const, frame: encodeLinkMessage(each) })),
       fc.record({ lane: fc.constantFrom('link', 'control', 'protocol'), frame: fc.uint8Array() }),
     );
     fc.assert(
-      fc.property(fc.array(said, { maxLength: 20 }), (all) => {
-        const { clock, puppet, a } = createPuppet();
+      fc.property(fc.array(input, { maxLength: 20 }), (all) => {
+        const { clock, puppet, a } = createScriptedPair();
         for (const { lane, frame } of all) puppet.send(lane, frame);
         clock.advance(1_000);
         expect(a.frames).toEqual([]);
@@ -269,18 +269,18 @@ describe('link version mismatch', () => {
   const hello = encodeValue([LINK_VERSION + 1, { type: 'hello' }]);
 
   it('reports wrong-version to the peer and does not link', () => {
-    const { clock, puppet, a } = createPuppet((made) => made.send('link', hello));
-    expect(puppet.heard).toContainEqual({ type: 'violation', code: 'wrong-version' });
+    const { clock, puppet, a } = createScriptedPair((made) => made.send('link', hello));
+    expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
     expect(a.log).toEqual(['violation b wrong-version']);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'other-version' });
+    expect(linkInfoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'other-version' });
     clock.advance(60_000);
     expect(puppet.links).toBeLessThan(12);
   });
 
   it("reports wrong-version even if the peer's message arrives before the local channels open", () => {
-    const { clock, network, open, relay } = createWorld();
+    const { clock, network, open, relay } = createMeshHarness();
     const a = open('a');
-    const puppet = new Puppet(network, 'b');
+    const puppet = new ScriptedPeer(network, 'b');
     puppet.join(relay);
     network.stuck = true;
     a.mesh.want('b', 'test');
@@ -290,7 +290,7 @@ describe('link version mismatch', () => {
     clock.run();
     mine?.events.onReady();
     clock.run();
-    expect(puppet.heard).toContainEqual({ type: 'violation', code: 'wrong-version' });
-    expect(infoOf(a, 'b')?.problem).toBe('other-version');
+    expect(puppet.received).toContainEqual({ type: 'violation', code: 'wrong-version' });
+    expect(linkInfoOf(a, 'b')?.problem).toBe('other-version');
   });
 });

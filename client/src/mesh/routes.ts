@@ -1,50 +1,50 @@
-import { forgetOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/shared/core';
 
 /** Maximum number of destinations in the routing table. */
-const TARGETS_MAX = 256;
+const MAX_TARGETS = 256;
 /** Maximum number of routes to one destination, each through a different neighbour. */
-const WAYS_MAX = 4;
+const MAX_ROUTES_PER_TARGET = 4;
 /** A route expires after being unused for this long. */
-const FRESH_MS = 30_000;
+const ROUTE_TTL_MS = 30_000;
 
-type Ways = { neighbours: string[]; usedAtMs: number };
+type RouteEntry = { neighbours: string[]; usedAtMs: number };
 
 /**
  * A bounded routing table. For each unlinked peer it lists the neighbours through which that peer can be
  * reached, best first.
  */
-export class Routes {
-  readonly #ways = new Map<string, Ways>();
+export class RoutingTable {
+  readonly #entries = new Map<string, RouteEntry>();
 
   /**
    * Returns the best currently linked neighbour for reaching `target`, or null if there is no valid route.
    */
-  next(target: string, nowMs: number, isLinked: (neighbour: string) => boolean): string | null {
-    const ways = this.#ways.get(target);
-    if (ways === undefined) return null;
-    ways.neighbours = ways.neighbours.filter(isLinked);
-    const [first] = ways.neighbours;
-    if (first !== undefined && nowMs - ways.usedAtMs < FRESH_MS) {
-      ways.usedAtMs = nowMs;
+  nextHop(target: string, nowMs: number, isLinked: (neighbour: string) => boolean): string | null {
+    const entry = this.#entries.get(target);
+    if (entry === undefined) return null;
+    entry.neighbours = entry.neighbours.filter(isLinked);
+    const [first] = entry.neighbours;
+    if (first !== undefined && nowMs - entry.usedAtMs < ROUTE_TTL_MS) {
+      entry.usedAtMs = nowMs;
       return first;
     }
-    this.#ways.delete(target);
+    this.#entries.delete(target);
     return null;
   }
 
   /** Adds a route. It becomes the best route if it is the only one, and a fallback otherwise. */
   add(target: string, neighbour: string, nowMs: number): void {
-    const ways = this.#fresh(target, nowMs);
-    if (!ways.neighbours.includes(neighbour)) ways.neighbours.push(neighbour);
-    if (ways.neighbours.length > WAYS_MAX) ways.neighbours.splice(1, 1);
+    const entry = this.#touch(target, nowMs);
+    if (!entry.neighbours.includes(neighbour)) entry.neighbours.push(neighbour);
+    if (entry.neighbours.length > MAX_ROUTES_PER_TARGET) entry.neighbours.splice(1, 1);
   }
 
   /** Makes `neighbour` the best route, because a message from the target has just arrived through it. */
   prefer(target: string, neighbour: string, nowMs: number): void {
-    const ways = this.#fresh(target, nowMs);
-    ways.neighbours = [neighbour, ...ways.neighbours.filter((other) => other !== neighbour)].slice(
+    const entry = this.#touch(target, nowMs);
+    entry.neighbours = [neighbour, ...entry.neighbours.filter((other) => other !== neighbour)].slice(
       0,
-      WAYS_MAX,
+      MAX_ROUTES_PER_TARGET,
     );
   }
 
@@ -52,26 +52,26 @@ export class Routes {
    * Removes the best route after a signal sent along it went unanswered, so that later signals use a
    * fallback.
    */
-  turn(target: string): void {
-    const [first] = this.#ways.get(target)?.neighbours ?? [];
+  dropBest(target: string): void {
+    const [first] = this.#entries.get(target)?.neighbours ?? [];
     if (first !== undefined) this.drop(target, first);
   }
 
   /** Removes the route to `target` through `neighbour`. */
   drop(target: string, neighbour: string): void {
-    const ways = this.#ways.get(target);
-    if (ways === undefined) return;
-    ways.neighbours = ways.neighbours.filter((other) => other !== neighbour);
-    if (ways.neighbours.length === 0) this.#ways.delete(target);
+    const entry = this.#entries.get(target);
+    if (entry === undefined) return;
+    entry.neighbours = entry.neighbours.filter((other) => other !== neighbour);
+    if (entry.neighbours.length === 0) this.#entries.delete(target);
   }
 
-  #fresh(target: string, nowMs: number): Ways {
-    let ways = this.#ways.get(target);
-    if (ways === undefined || nowMs - ways.usedAtMs >= FRESH_MS) ways = { neighbours: [], usedAtMs: nowMs };
-    ways.usedAtMs = nowMs;
-    this.#ways.delete(target);
-    this.#ways.set(target, ways);
-    forgetOldest(this.#ways, TARGETS_MAX);
-    return ways;
+  #touch(target: string, nowMs: number): RouteEntry {
+    let entry = this.#entries.get(target);
+    if (entry === undefined || nowMs - entry.usedAtMs >= ROUTE_TTL_MS) entry = { neighbours: [], usedAtMs: nowMs };
+    entry.usedAtMs = nowMs;
+    this.#entries.delete(target);
+    this.#entries.set(target, entry);
+    evictOldest(this.#entries, MAX_TARGETS);
+    return entry;
   }
 }

@@ -1,26 +1,26 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MeshViolation } from '../framing/index.js';
-import { decodePassing, encodePassing, HOPS_MAX, type PassingMessage } from './passing-messages.js';
-import { SignalPassing } from './signal-passing.js';
-import { createWorld, type Page, stateOf } from './virtual-pages.js';
+import { decodeForwarding, encodeForwarding, MAX_HOPS, type ForwardingMessage } from './passing-messages.js';
+import { SignalForwarder } from './signal-passing.js';
+import { createMeshHarness, type VirtualPage, linkStateOf } from './virtual-pages.js';
 
 /** Creates pages with the given links and then takes the signaling server down. */
 function createLinked(ids: readonly string[], pairs: readonly (readonly [string, string])[]) {
-  const world = createWorld();
+  const world = createMeshHarness();
   const pages = new Map(ids.map((id) => [id, world.open(id)]));
-  const page = (id: string): Page => {
+  const page = (id: string): VirtualPage => {
     const found = pages.get(id);
     if (found === undefined) throw new Error(`there is no ${id}`);
     return found;
   };
   for (const [a, b] of pairs) link(page, a, b);
   world.clock.run();
-  world.relay.gone = true;
+  world.relay.isDown = true;
   return { ...world, pages, page };
 }
 
-function link(page: (id: string) => Page, a: string, b: string): void {
+function link(page: (id: string) => VirtualPage, a: string, b: string): void {
   page(a).mesh.want(b, 'test');
   page(b).mesh.want(a, 'test');
 }
@@ -46,7 +46,7 @@ describe('signaling through peers', () => {
     network.connections[0]?.fail('ice-failed');
     clock.advance(8_000);
     expect(page('a').log).toEqual(['up b', 'up c', 'up d', 'down b lost', 'up b']);
-    expect(stateOf(page('b'), 'a')).toBe('direct');
+    expect(linkStateOf(page('b'), 'a')).toBe('direct');
   });
 
   it('opens a new link across two hops and across the maximum number of hops', () => {
@@ -56,8 +56,8 @@ describe('signaling through peers', () => {
     page('a').mesh.want('c', 'test');
     page('i').mesh.want('a', 'test');
     clock.advance(5_000);
-    expect([stateOf(page('a'), 'c'), stateOf(page('a'), 'i')]).toEqual(['direct', 'direct']);
-    expect(ids.length).toBe(HOPS_MAX + 1);
+    expect([linkStateOf(page('a'), 'c'), linkStateOf(page('a'), 'i')]).toEqual(['direct', 'direct']);
+    expect(ids.length).toBe(MAX_HOPS + 1);
   });
 
   it.each(['j', 'l'])('does not reach %s beyond the hop limit and reports no violation', (far) => {
@@ -65,7 +65,7 @@ describe('signaling through peers', () => {
     const { clock, page, pages } = createLinked(ids, chain(ids));
     page('a').mesh.want(far, 'test');
     clock.advance(60_000);
-    expect(stateOf(page('a'), far)).not.toBe('direct');
+    expect(linkStateOf(page('a'), far)).not.toBe('direct');
     for (const { log } of pages.values()) expect(log.filter((line) => !line.startsWith('up'))).toEqual([]);
   });
 
@@ -79,7 +79,7 @@ describe('signaling through peers', () => {
     for (const [a, b] of allPairs(ids)) link(page, a, b);
     clock.advance(30_000);
     for (const { mesh } of pages.values()) expect(mesh.links().size).toBe(5);
-    for (const [a, b] of allPairs(ids)) expect(stateOf(page(a), b)).toBe('direct');
+    for (const [a, b] of allPairs(ids)) expect(linkStateOf(page(a), b)).toBe('direct');
   });
 
   it('forwards through peers only when the server cannot reach the recipient', () => {
@@ -90,21 +90,21 @@ describe('signaling through peers', () => {
         ['b', 'c'],
       ],
     );
-    relay.gone = false;
-    relay.cutOff.add('c');
+    relay.isDown = false;
+    relay.disconnected.add('c');
     relay.sent.length = 0;
     page('a').mesh.want('c', 'test');
     clock.advance(1_000);
-    expect(stateOf(page('a'), 'c')).toBe('direct');
+    expect(linkStateOf(page('a'), 'c')).toBe('direct');
     expect(relay.sent).toEqual([]);
-    relay.cutOff.clear();
+    relay.disconnected.clear();
     page('a').mesh.release('c', 'test');
     clock.advance(1_000);
-    expect(stateOf(page('a'), 'c')).toBe('none');
+    expect(linkStateOf(page('a'), 'c')).toBe('none');
     relay.undelivered.length = 0;
     page('c').mesh.want('a', 'test');
     clock.advance(1_000);
-    expect(stateOf(page('a'), 'c')).toBe('direct');
+    expect(linkStateOf(page('a'), 'c')).toBe('direct');
     expect(relay.undelivered).toEqual([]);
   });
 
@@ -112,7 +112,7 @@ describe('signaling through peers', () => {
     const { clock, page } = createLinked(['a', 'b'], []);
     page('a').mesh.want('b', 'test');
     clock.advance(120_000);
-    expect(stateOf(page('a'), 'b')).toBe('backoff');
+    expect(linkStateOf(page('a'), 'b')).toBe('backoff');
   });
 
   it('finds another route when the previous one is gone', () => {
@@ -133,10 +133,10 @@ describe('signaling through peers', () => {
     ] as const)
       page(from).mesh.release(to, 'test');
     clock.advance(1_000);
-    expect(stateOf(page('a'), 'z')).toBe('none');
+    expect(linkStateOf(page('a'), 'z')).toBe('none');
     page('a').mesh.want('z', 'again');
     clock.advance(20_000);
-    expect(stateOf(page('a'), 'z')).toBe('direct');
+    expect(linkStateOf(page('a'), 'z')).toBe('direct');
   });
 
   it('restores all links after any sequence of failures, however signals are reordered', () => {
@@ -147,9 +147,9 @@ describe('signaling through peers', () => {
       fc.property(failing, delays, (failures, delaysMs) => {
         const { clock, network, page } = createLinked(ids, allPairs(ids));
         // Spare a's links so that the mesh stays connected.
-        const spared = network.connections.slice(0, 4).flatMap((end) => [end, end.far]);
-        let drawn = 0;
-        network.latencyMs = () => delaysMs[drawn++ % delaysMs.length] ?? 0;
+        const spared = network.connections.slice(0, 4).flatMap((end) => [end, end.remote]);
+        let delayIndex = 0;
+        network.latencyMs = () => delaysMs[delayIndex++ % delaysMs.length] ?? 0;
         for (const failure of failures) {
           const connection = network.live[failure % network.live.length];
           if (connection !== undefined && !spared.includes(connection)) connection.fail('ice-failed');
@@ -157,8 +157,8 @@ describe('signaling through peers', () => {
         }
         clock.advance(120_000);
         for (const [a, b] of allPairs(ids)) {
-          expect(`${a} ${b} ${stateOf(page(a), b)}`).toBe(`${a} ${b} direct`);
-          expect(`${b} ${a} ${stateOf(page(b), a)}`).toBe(`${b} ${a} direct`);
+          expect(`${a} ${b} ${linkStateOf(page(a), b)}`).toBe(`${a} ${b} direct`);
+          expect(`${b} ${a} ${linkStateOf(page(b), a)}`).toBe(`${b} ${a} direct`);
         }
       }),
       { numRuns: 60 },
@@ -167,12 +167,12 @@ describe('signaling through peers', () => {
 });
 
 /** Sends an arbitrary forwarding message from a page, bypassing its own forwarder. */
-function sendAs(page: Page, to: string, message: PassingMessage): void {
-  page.mesh.send(to, 'control', encodePassing(message));
+function sendAs(page: VirtualPage, to: string, message: ForwardingMessage): void {
+  page.mesh.send(to, 'control', encodeForwarding(message));
 }
 
 describe('SignalForwarder', () => {
-  const pass = (from: string, to: string, id: string, data: unknown, generation = 9): PassingMessage => ({
+  const pass = (from: string, to: string, id: string, data: unknown, generation = 9): ForwardingMessage => ({
     kind: 'pass',
     id,
     from,
@@ -218,7 +218,7 @@ describe('SignalForwarder', () => {
     clock.run();
     expect(carried).toBe(500);
     expect(page('a').log).toContain('accused b too-often');
-    expect(stateOf(page('a'), 'b')).toBe('direct');
+    expect(linkStateOf(page('a'), 'b')).toBe('direct');
     clock.advance(1_000);
     sendAs(page('a'), 'b', pass('x', 'c', 'one more', 'nonsense'));
     clock.run();
@@ -229,11 +229,11 @@ describe('SignalForwarder', () => {
     ['that cannot be decoded', Uint8Array.of(0xc1, 0xdc)],
     [
       'of an unknown kind',
-      encodePassing({ kind: 'lost', from: 'x', to: 'y' }).map((byte) => (byte === 0x6c ? 0x6d : byte)),
+      encodeForwarding({ kind: 'lost', from: 'x', to: 'y' }).map((byte) => (byte === 0x6c ? 0x6d : byte)),
     ],
-    ['with too many hops', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: HOPS_MAX })],
-    ['with a forged origin', encodePassing({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
-    ['with an invalid generation', encodePassing({ ...pass('x', 'c', '1', null), generation: -1 } as PassingMessage)],
+    ['with too many hops', encodeForwarding({ kind: 'find', id: '1', from: 'x', to: 'y', hops: MAX_HOPS })],
+    ['with a forged origin', encodeForwarding({ kind: 'find', id: '1', from: 'x', to: 'y', hops: 0 })],
+    ['with an invalid generation', encodeForwarding({ ...pass('x', 'c', '1', null), generation: -1 } as ForwardingMessage)],
   ])('reports a message %s to its sender and closes the link at the tenth', (_, frame) => {
     const { clock, page } = createLinked(['a', 'b'], [['a', 'b']]);
     page('a').mesh.send('b', 'control', new Uint8Array(frame));
@@ -254,7 +254,7 @@ describe('SignalForwarder', () => {
         ['b', 'c'],
       ],
     );
-    sendAs(page('a'), 'b', { ...pass('a', 'c', 'bad', { kind: 'offer' }), hops: 0 } as PassingMessage);
+    sendAs(page('a'), 'b', { ...pass('a', 'c', 'bad', { kind: 'offer' }), hops: 0 } as ForwardingMessage);
     clock.run();
     expect(page('c').log).toContain('violation a bad-signal');
     expect(page('a').log).toContain('accused c bad-signal');
@@ -264,73 +264,73 @@ describe('SignalForwarder', () => {
     const { clock, page } = createLinked(['a', 'b', 'e'], allPairs(['a', 'b', 'e']));
     clock.advance(20_000);
     sendAs(page('e'), 'b', pass('a', 'b', '1', { kind: 'offer', session: 'forged', sdp: 'v=0' }));
-    sendAs(page('e'), 'b', pass('a', 'b', '2', { kind: 'knock', session: 'forged' }, 99));
+    sendAs(page('e'), 'b', pass('a', 'b', '2', { kind: 'probe', session: 'forged' }, 99));
     clock.advance(1_000);
     expect(page('b').log).toEqual(['up a', 'up e']);
-    expect(stateOf(page('a'), 'b')).toBe('direct');
+    expect(linkStateOf(page('a'), 'b')).toBe('direct');
   });
 
   it('uses another route for the next attempt when a forwarder drops signals', () => {
-    const nodes = relays({ a: ['h', 'p'], p: ['a', 'z'], z: ['h', 'p'] });
+    const nodes = createForwarders({ a: ['h', 'p'], p: ['a', 'z'], z: ['h', 'p'] });
     // h replies to every route request and drops the signals sent to it.
     nodes.hostile.set('h', (from, message) => {
       if (message.kind === 'find') nodes.send('h', from, { kind: 'found', id: message.id, to: message.to });
     });
     nodes.call('a', 'z', 'first');
-    expect(nodes.heard).toEqual([]);
+    expect(nodes.received).toEqual([]);
     nodes.call('a', 'z', 'second');
-    expect(nodes.heard).toEqual(['z: second of a']);
+    expect(nodes.received).toEqual(['z: second of a']);
   });
 
   it('discovers a new route after a route error', () => {
-    const nodes = relays({ a: ['p'], p: ['a', 'z'], z: ['p', 'q'], q: ['z'] });
+    const nodes = createForwarders({ a: ['p'], p: ['a', 'z'], z: ['p', 'q'], q: ['z'] });
     nodes.call('a', 'z', 'first');
     nodes.links['p'] = ['a', 'q'];
     nodes.links['q'] = ['z', 'p'];
     nodes.call('a', 'z', 'lost', false);
     nodes.call('a', 'z', 'third', false);
-    expect(nodes.heard).toEqual(['z: first of a', 'z: third of a']);
+    expect(nodes.received).toEqual(['z: first of a', 'z: third of a']);
   });
 });
 
 /** Creates forwarders connected as in `links`. Messages arrive immediately and in order. */
-function relays(links: Record<string, string[]>) {
-  const heard: string[] = [];
+function createForwarders(links: Record<string, string[]>) {
+  const received: string[] = [];
   const queue: (() => void)[] = [];
-  const hostile = new Map<string, (from: string, message: PassingMessage) => void>();
-  const made = new Map<string, SignalPassing>();
-  const nodes = { links, heard, hostile, nowMs: 0, send, call };
+  const hostile = new Map<string, (from: string, message: ForwardingMessage) => void>();
+  const forwarders = new Map<string, SignalForwarder>();
+  const nodes = { links, received, hostile, nowMs: 0, send, call };
   function deliver(from: string, to: string, frame: Uint8Array): void {
     queue.push(() => {
-      const message = decodePassing(frame);
+      const message = decodeForwarding(frame);
       if (message instanceof MeshViolation) throw message;
-      const evil = hostile.get(to);
-      if (evil === undefined) made.get(to)?.receive(from, frame);
-      else evil(from, message);
+      const hostileHandler = hostile.get(to);
+      if (hostileHandler === undefined) forwarders.get(to)?.receive(from, frame);
+      else hostileHandler(from, message);
     });
   }
   function run(): void {
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) next();
   }
-  function send(from: string, to: string, message: PassingMessage): void {
+  function send(from: string, to: string, message: ForwardingMessage): void {
     const isRunning = queue.length > 0;
-    deliver(from, to, encodePassing(message));
+    deliver(from, to, encodeForwarding(message));
     if (!isRunning) run();
   }
   function call(from: string, to: string, data: string, calls = true): void {
-    made.get(from)?.send(to, 1, data, calls);
+    forwarders.get(from)?.send(to, 1, data, calls);
     run();
   }
   for (const self of Object.keys(links)) {
-    const relay = new SignalPassing({
+    const relay = new SignalForwarder({
       self,
       session: self,
       now: () => nodes.nowMs,
       neighbours: () => links[self] ?? [],
       send: (neighbour, frame) => deliver(self, neighbour, frame),
-      onSignal: (from, _generation, data) => heard.push(`${self}: ${String(data)} of ${from}`),
+      onSignal: (from, _generation, data) => received.push(`${self}: ${String(data)} of ${from}`),
     });
-    made.set(self, relay);
+    forwarders.set(self, relay);
   }
   return nodes;
 }

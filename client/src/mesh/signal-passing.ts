@@ -1,36 +1,36 @@
-import { forgetOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/shared/core';
 import { MeshViolation } from '../framing/index.js';
-import { decodePassing, encodePassing, HOPS_MAX, type PassingMessage } from './passing-messages.js';
-import { PeerBudgets } from './peer-budgets.js';
-import { Routes } from './routes.js';
+import { decodeForwarding, encodeForwarding, MAX_HOPS, type ForwardingMessage } from './passing-messages.js';
+import { PeerRateLimiter } from './peer-budgets.js';
+import { RoutingTable } from './routes.js';
 
 /**
  * Rate limits on what one neighbour can ask this tab to forward. They allow a few dozen links to be set up at
  * once.
  */
-const RELAY_LIMITS = {
-  messagesMax: 500,
-  bytesMax: 1024 * 1024,
+const FORWARDING_LIMITS = {
+  maxMessages: 500,
+  maxBytes: 1024 * 1024,
   messagesPerSecond: 100,
   bytesPerSecond: 128 * 1024,
 } as const;
 /** Maximum number of signals (an offer and its candidates) queued for one peer during route discovery. */
-const WAITING_MAX = 64;
-const WAITING_PEERS_MAX = 64;
+const MAX_PENDING_SIGNALS = 64;
+const MAX_PENDING_SEARCHES = 64;
 /** The route discovery timeout. After it, the caller has to send its signals again. */
 const FIND_TIMEOUT_MS = 4_000;
 /**
  * Limits on the message ids that are remembered to avoid forwarding duplicates. The oldest are evicted first.
  */
-const FINDS_MAX = 512;
-const PASSED_MAX = 4_096;
+const MAX_SEEN_FINDS = 512;
+const MAX_SEEN_SIGNALS = 4_096;
 
-type Find = PassingMessage & { readonly kind: 'find' };
-type Pass = PassingMessage & { readonly kind: 'pass' };
+type Find = ForwardingMessage & { readonly kind: 'find' };
+type Pass = ForwardingMessage & { readonly kind: 'pass' };
 type WaitingSignal = { readonly generation: number; readonly data: unknown };
 type Search = { readonly sinceMs: number; readonly signals: WaitingSignal[] };
 
-export type PassingContext = {
+export type ForwarderContext = {
   readonly self: string;
   /** This page's session id, which makes its message ids unique. */
   readonly session: string;
@@ -51,19 +51,19 @@ export type PassingContext = {
  * retries lost signals. Forwarders can drop and forge signals; this folder's README explains what is still
  * guaranteed.
  */
-export class SignalPassing {
-  readonly #context: PassingContext;
-  readonly #routes = new Routes();
-  readonly #budgets = new PeerBudgets(RELAY_LIMITS);
+export class SignalForwarder {
+  readonly #context: ForwarderContext;
+  readonly #routes = new RoutingTable();
+  readonly #budgets = new PeerRateLimiter(FORWARDING_LIMITS);
   /** Each route request seen, with the neighbour that it came from (null if it originated here). */
   readonly #finds = new Map<string, { readonly find: Find; readonly from: string | null }>();
-  readonly #passed = new Set<string>();
+  readonly #forwardedIds = new Set<string>();
   readonly #searches = new Map<string, Search>();
   /** Peers that have not replied since the last connection attempt started. */
   readonly #unanswered = new Set<string>();
-  #made = 0;
+  #messageCount = 0;
 
-  constructor(context: PassingContext) {
+  constructor(context: ForwarderContext) {
     this.#context = context;
   }
 
@@ -71,14 +71,14 @@ export class SignalPassing {
    * Sends a signal to a peer. If `isNewAttempt` is true and the previous attempt went unanswered, the route
    * that it used is dropped.
    */
-  send(to: string, generation: number, data: unknown, calls: boolean): void {
+  send(to: string, generation: number, data: unknown, isNewAttempt: boolean): void {
     const { now } = this.#context;
-    if (calls) this.#call(to);
-    const neighbour = this.#next(to);
+    if (isNewAttempt) this.#beginAttempt(to);
+    const neighbour = this.#nextHop(to);
     if (neighbour !== null) return this.#passSignal(neighbour, to, { generation, data });
     const search = this.#searches.get(to);
     if (search !== undefined && now() - search.sinceMs < FIND_TIMEOUT_MS) {
-      if (search.signals.length < WAITING_MAX) search.signals.push({ generation, data });
+      if (search.signals.length < MAX_PENDING_SIGNALS) search.signals.push({ generation, data });
     } else this.#find(to, { generation, data });
   }
 
@@ -95,12 +95,12 @@ export class SignalPassing {
    * rate limit.
    */
   receive(neighbour: string, frame: Uint8Array): MeshViolation | null {
-    if (!this.#budgets.spend(neighbour, this.#context.now(), frame.length))
+    if (!this.#budgets.tryConsume(neighbour, this.#context.now(), frame.length))
       return new MeshViolation(
         'too-often',
         'too many signals to forward for one neighbour; wait a few seconds',
       );
-    const message = decodePassing(frame);
+    const message = decodeForwarding(frame);
     if (message instanceof MeshViolation) return message;
     switch (message.kind) {
       case 'find':
@@ -116,35 +116,35 @@ export class SignalPassing {
     }
   }
 
-  #call(to: string): void {
-    if (this.#unanswered.has(to)) this.#routes.turn(to);
+  #beginAttempt(to: string): void {
+    if (this.#unanswered.has(to)) this.#routes.dropBest(to);
     this.#unanswered.add(to);
-    forgetOldest(this.#unanswered, FINDS_MAX);
+    evictOldest(this.#unanswered, MAX_SEEN_FINDS);
   }
 
   /** Returns the next hop towards `to`, which is `to` itself if it is linked. */
-  #next(to: string): string | null {
+  #nextHop(to: string): string | null {
     const neighbours = this.#context.neighbours();
     if (neighbours.includes(to)) return to;
-    return this.#routes.next(to, this.#context.now(), (neighbour) => neighbours.includes(neighbour));
+    return this.#routes.nextHop(to, this.#context.now(), (neighbour) => neighbours.includes(neighbour));
   }
 
   #id(): string {
-    this.#made += 1;
-    return `${this.#context.session}.${this.#made}`;
+    this.#messageCount += 1;
+    return `${this.#context.session}.${this.#messageCount}`;
   }
 
   #find(to: string, signal: WaitingSignal): void {
     const { self, neighbours, now } = this.#context;
-    this.#forgetSearches();
-    if (this.#searches.size >= WAITING_PEERS_MAX) return;
+    this.#expireSearches();
+    if (this.#searches.size >= MAX_PENDING_SEARCHES) return;
     this.#searches.set(to, { sinceMs: now(), signals: [signal] });
     const find: Find = { kind: 'find', id: this.#id(), from: self, to, hops: 0 };
     this.#remember(find, null);
     for (const neighbour of neighbours()) this.#send(neighbour, find);
   }
 
-  #forgetSearches(): void {
+  #expireSearches(): void {
     const nowMs = this.#context.now();
     for (const [to, { sinceMs }] of this.#searches)
       if (nowMs - sinceMs >= FIND_TIMEOUT_MS) this.#searches.delete(to);
@@ -152,23 +152,23 @@ export class SignalPassing {
 
   #remember(find: Find, from: string | null): void {
     this.#finds.set(find.id, { find, from });
-    forgetOldest(this.#finds, FINDS_MAX);
+    evictOldest(this.#finds, MAX_SEEN_FINDS);
   }
 
   #onFind(neighbour: string, find: Find): MeshViolation | null {
-    const wrong = this.#wrongSender(neighbour, find);
-    if (wrong !== null) return wrong;
+    const violation = this.#checkSender(neighbour, find);
+    if (violation !== null) return violation;
     const { self, neighbours, now } = this.#context;
     const { id, from, to, hops } = find;
     if (from === self) return null;
-    const isNews = !this.#finds.has(id);
-    if (isNews) {
+    const isNew = !this.#finds.has(id);
+    if (isNew) {
       this.#remember(find, neighbour);
       if (from !== neighbour) this.#routes.add(from, neighbour, now());
     }
     // Reply to every neighbour that asks, not just the first, so that the origin learns several routes.
     if (to === self || neighbours().includes(to)) this.#send(neighbour, { kind: 'found', id, to });
-    else if (isNews && hops + 1 < HOPS_MAX) {
+    else if (isNew && hops + 1 < MAX_HOPS) {
       const others = neighbours().filter((other) => other !== neighbour && other !== from);
       for (const other of others) this.#send(other, { ...find, hops: hops + 1 });
     }
@@ -176,17 +176,17 @@ export class SignalPassing {
   }
 
   #onFound(neighbour: string, id: string, to: string): void {
-    const asked = this.#finds.get(id);
-    if (asked === undefined || asked.find.to !== to) return;
+    const request = this.#finds.get(id);
+    if (request === undefined || request.find.to !== to) return;
     if (neighbour !== to) this.#routes.add(to, neighbour, this.#context.now());
-    if (asked.from !== null) this.#send(asked.from, { kind: 'found', id, to });
-    else this.#onWay(to);
+    if (request.from !== null) this.#send(request.from, { kind: 'found', id, to });
+    else this.#flushPending(to);
   }
 
   /** Sends the signals that were waiting for a route to `to`. */
-  #onWay(to: string): void {
+  #flushPending(to: string): void {
     const search = this.#searches.get(to);
-    const next = this.#next(to);
+    const next = this.#nextHop(to);
     if (search === undefined || next === null) return;
     this.#searches.delete(to);
     for (const signal of search.signals) this.#passSignal(next, to, signal);
@@ -198,20 +198,20 @@ export class SignalPassing {
   }
 
   #onPass(neighbour: string, pass: Pass): MeshViolation | null {
-    const wrong = this.#wrongSender(neighbour, pass);
-    if (wrong !== null) return wrong;
+    const violation = this.#checkSender(neighbour, pass);
+    if (violation !== null) return violation;
     const { id, from, to, hops, generation, data } = pass;
-    if (from === this.#context.self || this.#passed.has(id)) return null;
-    this.#passed.add(id);
-    forgetOldest(this.#passed, PASSED_MAX);
+    if (from === this.#context.self || this.#forwardedIds.has(id)) return null;
+    this.#forwardedIds.add(id);
+    evictOldest(this.#forwardedIds, MAX_SEEN_SIGNALS);
     if (neighbour !== from) this.#routes.prefer(from, neighbour, this.#context.now());
     if (to === this.#context.self) {
       this.#unanswered.delete(from);
       this.#context.onSignal(from, generation, data, neighbour);
       return null;
     }
-    const next = this.#next(to);
-    if (next === null || next === neighbour || hops + 1 >= HOPS_MAX)
+    const next = this.#nextHop(to);
+    if (next === null || next === neighbour || hops + 1 >= MAX_HOPS)
       this.#send(neighbour, { kind: 'lost', from, to });
     else this.#send(next, { ...pass, hops: hops + 1 });
     return null;
@@ -220,17 +220,17 @@ export class SignalPassing {
   #onLost(neighbour: string, from: string, to: string): void {
     this.#routes.drop(to, neighbour);
     if (from === this.#context.self) return;
-    const back = this.#next(from);
+    const back = this.#nextHop(from);
     if (back !== null && back !== neighbour) this.#send(back, { kind: 'lost', from, to });
   }
 
   /** Checks that a message on its first hop names the sending neighbour as its origin. */
-  #wrongSender(neighbour: string, { from, hops }: Find | Pass): MeshViolation | null {
+  #checkSender(neighbour: string, { from, hops }: Find | Pass): MeshViolation | null {
     if (hops > 0 || from === neighbour) return null;
     return new MeshViolation('malformed', 'a forwarded signal names another tab as its origin on its first hop');
   }
 
-  #send(neighbour: string, message: PassingMessage): void {
-    this.#context.send(neighbour, encodePassing(message));
+  #send(neighbour: string, message: ForwardingMessage): void {
+    this.#context.send(neighbour, encodeForwarding(message));
   }
 }

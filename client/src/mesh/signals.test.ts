@@ -12,8 +12,8 @@ const valid: readonly MeshSignal[] = [
     initiatorSession: 's',
     candidate: { candidate: 'candidate:1', sdpMLineIndex: 0, sdpMid: null },
   },
-  { kind: 'please', session: 's', initiatorSession: null },
-  { kind: 'knock', session: 's' },
+  { kind: 'request-offer', session: 's', initiatorSession: null },
+  { kind: 'probe', session: 's' },
 ];
 
 describe('signal parsing', () => {
@@ -24,11 +24,11 @@ describe('signal parsing', () => {
   it.each([
     ['no object', 1, 'offer'],
     ['an unknown kind', 1, { kind: 'hello', session: 's' }],
-    ['no session', 1, { kind: 'knock' }],
+    ['no session', 1, { kind: 'probe' }],
     ['a huge description', 1, { kind: 'offer', session: 's', sdp: 'v'.repeat(40_000) }],
-    ['a negative generation', -1, { kind: 'knock', session: 's' }],
-    ['a generation above the counter limit', 2 ** 48 + 1, { kind: 'knock', session: 's' }],
-    ['a non-numeric generation', '1', { kind: 'knock', session: 's' }],
+    ['a negative generation', -1, { kind: 'probe', session: 's' }],
+    ['a generation above the counter limit', 2 ** 48 + 1, { kind: 'probe', session: 's' }],
+    ['a non-numeric generation', '1', { kind: 'probe', session: 's' }],
   ])('returns a violation for a signal with %s', (_what, generation, data) => {
     expect(parseSignal(generation, data)).toMatchObject({ code: 'bad-signal' });
   });

@@ -7,16 +7,16 @@ import { MeshViolation } from '../framing/index.js';
  * page. It is random for each page load, so a tab that returns with the same node id is recognised as
  * restarted. A connection is identified by its initiator's session and the signal's generation.
  */
-const SESSION_LENGTH_MAX = 64;
-const SDP_LENGTH_MAX = 32 * 1024;
-const CANDIDATE_LENGTH_MAX = 1_024;
+const MAX_SESSION_LENGTH = 64;
+const MAX_SDP_LENGTH = 32 * 1024;
+const MAX_CANDIDATE_LENGTH = 1_024;
 
-const session = v.pipe(v.string(), v.minLength(1), v.maxLength(SESSION_LENGTH_MAX));
-const sdp = v.pipe(v.string(), v.maxLength(SDP_LENGTH_MAX));
+const session = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_SESSION_LENGTH));
+const sdp = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));
 const candidate = v.object({
-  candidate: v.pipe(v.string(), v.maxLength(CANDIDATE_LENGTH_MAX)),
+  candidate: v.pipe(v.string(), v.maxLength(MAX_CANDIDATE_LENGTH)),
   sdpMLineIndex: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(255)), null),
-  sdpMid: v.nullish(v.pipe(v.string(), v.maxLength(SESSION_LENGTH_MAX)), null),
+  sdpMid: v.nullish(v.pipe(v.string(), v.maxLength(MAX_SESSION_LENGTH)), null),
 });
 
 const schema = v.variant('kind', [
@@ -30,12 +30,12 @@ const schema = v.variant('kind', [
    * Sent by the responder to ask for an offer. The generation and `initiatorSession` identify the last offer
    * that it saw, or are zero and null if it has seen none.
    */
-  v.object({ kind: v.literal('please'), session, initiatorSession: v.nullable(session) }),
+  v.object({ kind: v.literal('request-offer'), session, initiatorSession: v.nullable(session) }),
   /**
    * Sent by the initiator after a failed attempt, to ask the peer to send `request-offer` if it is there.
    * This avoids creating a connection for an absent peer.
    */
-  v.object({ kind: v.literal('knock'), session }),
+  v.object({ kind: v.literal('probe'), session }),
 ]);
 
 /**

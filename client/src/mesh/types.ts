@@ -74,7 +74,7 @@ export type Tampering = 'changed' | 'late' | 'misdirected';
  * The route by which a peer's signals arrived: the signaling server, or the linked tab that forwarded them
  * last.
  */
-export type SignalWay = { readonly by: 'server' } | { readonly by: 'tab'; readonly tab: string };
+export type SignalRoute = { readonly by: 'server' } | { readonly by: 'tab'; readonly tab: string };
 
 /**
  * Why the last connection attempt or link failed. `proof-timeout` means that the channels opened but no
@@ -121,9 +121,9 @@ export type MeshListener = {
    * Called when the page claiming to be `peer` fails authentication, so that no link is established. `route`
    * is how its signals arrived.
    */
-  onUnproven?(peer: string, problem: ProofProblem, way: SignalWay): void;
+  onAuthFailed?(peer: string, problem: ProofProblem, route: SignalRoute): void;
   /** Called when the peer reports that this tab violated the link protocol. */
-  onAccused?(peer: string, code: ViolationCode): void;
+  onViolationReported?(peer: string, code: ViolationCode): void;
 };
 
 /**
@@ -164,7 +164,7 @@ export type Mesh = {
 };
 
 /** A mesh whose links all use the same transport, either WebRTC or the relay. */
-export type PathMesh = Mesh & {
+export type SinglePathMesh = Mesh & {
   stateOf(peer: string): LinkState;
   /** Ends the link to a peer and sends it the reason. If the link is still wanted, it is re-established. */
   drop(peer: string, reason: DownReason): void;
@@ -172,7 +172,7 @@ export type PathMesh = Mesh & {
    * Handles a violation that a higher layer found in the peer's frames as if the link had found it. Returns
    * false if there is no link.
    */
-  violated(peer: string, violation: MeshViolation): boolean;
+  handleViolation(peer: string, violation: MeshViolation): boolean;
 };
 
 /**

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createPair, createWorld, infoOf, stateOf } from './virtual-pages.js';
+import { createLinkedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
 
 describe('the mesh: violations', () => {
   it('drops a malformed message, reports it on both sides and keeps the link', () => {
-    const { a, b, clock, network } = createPair();
+    const { a, b, clock, network } = createLinkedPair();
     network.connections[1]?.receive('main', Uint8Array.of(77, 1, 2, 3, 4));
     clock.run();
     expect([a.log, b.log]).toEqual([
@@ -16,24 +16,24 @@ describe('the mesh: violations', () => {
   });
 
   it('closes the link after ten violations in ten seconds, but not after ten in a minute', () => {
-    const { b, clock, network } = createPair();
+    const { b, clock, network } = createLinkedPair();
     for (let count = 0; count < 10; count += 1) {
       network.connections[1]?.receive('main', 'text');
       clock.advance(6_000);
     }
-    expect(stateOf(b, 'a')).toBe('direct');
+    expect(linkStateOf(b, 'a')).toBe('direct');
     for (let count = 0; count < 10; count += 1) network.connections[1]?.receive('bulk', 'text');
     clock.run();
     expect(b.log.at(-1)).toBe('down a lost');
-    expect(infoOf(b, 'a')?.problem).toBe('too-many-violations');
+    expect(linkInfoOf(b, 'a')?.problem).toBe('too-many-violations');
   });
 
   it('reports invalid or wrong-role signals on both sides and keeps the link', () => {
-    const { a, b, clock, relay } = createPair();
+    const { a, b, clock, relay } = createLinkedPair();
     const bad = (from: string, to: string, data: unknown) => relay.deliver({ from, to, generation: 9, data });
     bad('a', 'b', 'nonsense');
     bad('b', 'a', { kind: 'offer', session: 's', sdp: 'v=0' });
-    bad('a', 'b', { kind: 'please', session: 's', initiatorSession: null });
+    bad('a', 'b', { kind: 'request-offer', session: 's', initiatorSession: null });
     clock.run();
     expect(a.log).toEqual(['up b', 'violation b bad-signal', 'accused b bad-signal']);
     expect(b.log).toEqual([
@@ -42,16 +42,16 @@ describe('the mesh: violations', () => {
       'violation a bad-signal',
       'accused a bad-signal',
     ]);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([linkStateOf(a, 'b'), linkStateOf(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
   it.each([
     ['malformed', 'nonsense', 1],
     ['oversized', { kind: 'offer', session: 's', sdp: 'v'.repeat(40_000) }, 1],
     ['from a future version', { kind: 'restart-ice', session: 's' }, 1],
-    ['of an invalid generation', { kind: 'knock', session: 's' }, -1],
+    ['of an invalid generation', { kind: 'probe', session: 's' }, -1],
   ])('refuses a signal that is %s through the server when there is no link', (_, data, generation) => {
-    const { clock, relay, open } = createWorld();
+    const { clock, relay, open } = createMeshHarness();
     const [a, b] = [open('a'), open('b')];
     relay.deliver({ from: 'a', to: 'b', generation, data });
     clock.run();
@@ -59,7 +59,7 @@ describe('the mesh: violations', () => {
   });
 
   it('sends at most one refusal per second and never refuses a refusal', () => {
-    const { clock, relay, open } = createWorld();
+    const { clock, relay, open } = createMeshHarness();
     const [a, b] = [open('a'), open('b')];
     for (let count = 0; count < 100; count += 1)
       relay.deliver({ from: 'a', to: 'b', generation: 1, data: 7 });
@@ -75,10 +75,10 @@ describe('the mesh: violations', () => {
   });
 
   it('rejects signals from unknown peers beyond the peer limit', () => {
-    const { a, clock, relay } = createPair();
+    const { a, clock, relay } = createLinkedPair();
     for (let count = 0; count < 400; count += 1) {
-      const please = { kind: 'please', session: `${count}`, initiatorSession: null };
-      relay.deliver({ from: `stranger ${count}`, to: 'a', generation: 0, data: please });
+      const offerRequest = { kind: 'request-offer', session: `${count}`, initiatorSession: null };
+      relay.deliver({ from: `stranger ${count}`, to: 'a', generation: 0, data: offerRequest });
     }
     clock.run();
     expect(a.mesh.links().size).toBe(256);

@@ -15,10 +15,10 @@ import type { LinkProblem, Scheduler, SignalPort } from './types.js';
  * seconds.
  */
 const unreachableAfterMs = 5_000;
-const givenUpAfterMs = 16_000;
+const iceFailedAfterMs = 16_000;
 
 /** The date at which virtual time starts: 1 September 2026, 09:00 UTC. */
-const firstDateMs = 1_788_253_200_000;
+const startDateMs = 1_788_253_200_000;
 
 export class VirtualClock implements Scheduler {
   readonly #timers = new TimerQueue();
@@ -30,7 +30,7 @@ export class VirtualClock implements Scheduler {
   }
 
   dateMs(): number {
-    return firstDateMs + Math.floor(this.#nowMs);
+    return startDateMs + Math.floor(this.#nowMs);
   }
 
   after(delayMs: number, run: () => void): () => void {
@@ -82,13 +82,13 @@ type Undelivered = Parameters<NonNullable<SignalPort['onUndelivered']>>[0];
  * A fake signaling server that delivers each signal to the page currently registered under the recipient's
  * id.
  */
-export class VirtualRelay {
+export class VirtualSignalingServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, Handler>();
   /** When true, the server is down and delivers nothing. */
-  gone = false;
+  isDown = false;
   /** Members that have lost their connection to the server. */
-  readonly cutOff = new Set<string>();
+  readonly disconnected = new Set<string>();
   /** Every signal sent so far. `undelivered` lists those that were returned to their sender. */
   readonly sent: RelayedSignal[] = [];
   readonly undelivered: RelayedSignal[] = [];
@@ -111,7 +111,7 @@ export class VirtualRelay {
       },
       send: (to, generation, data) => {
         const signal = { from: self, to, generation, data: structuredClone(data) };
-        if (this.gone || this.cutOff.has(self) || this.cutOff.has(to)) {
+        if (this.isDown || this.disconnected.has(self) || this.disconnected.has(to)) {
           this.undelivered.push(signal);
           this.#clock.soon(() => onUndelivered(to, generation, data));
           return;
@@ -195,9 +195,9 @@ export class VirtualConnection implements Connection {
   readonly events: ConnectionEvents;
   readonly owner: string;
   readonly #buffers: Record<ChannelName, Uint8Array<ArrayBuffer>[]> = { main: [], bulk: [] };
-  #far: VirtualConnection | null = null;
+  #remote: VirtualConnection | null = null;
   #phase: 'live' | 'ended' | 'destroyed' = 'live';
-  byTurn = false;
+  viaTurn = false;
   messagesSent = 0;
   /** The ICE candidates that were signaled to this end. */
   readonly candidates: unknown[] = [];
@@ -212,8 +212,8 @@ export class VirtualConnection implements Connection {
   }
 
   /** The other end, or null until the two ends have found each other. */
-  get far(): VirtualConnection | null {
-    return this.#far;
+  get remote(): VirtualConnection | null {
+    return this.#remote;
   }
 
   get isLive(): boolean {
@@ -226,17 +226,17 @@ export class VirtualConnection implements Connection {
 
   signal(signal: ConnectionSignal): void {
     if (signal.type === 'candidate') this.candidates.push(signal.candidate);
-    if (signal.type === 'candidate' || this.#far !== null) return;
-    const far = this.#network.connections[Number(signal.sdp)];
-    if (far === undefined) return;
-    this.#far = far;
+    if (signal.type === 'candidate' || this.#remote !== null) return;
+    const remote = this.#network.connections[Number(signal.sdp)];
+    if (remote === undefined) return;
+    this.#remote = remote;
     if (signal.type === 'offer') {
       this.#later(() => this.events.onSignal({ type: 'answer', sdp: `${this.#index}` }));
       return;
     }
-    if (this.#network.stuck || this.#network.isCut(this.owner, far.owner)) return;
+    if (this.#network.stuck || this.#network.isCut(this.owner, remote.owner)) return;
     this.#later(() => this.events.onReady());
-    far.#later(() => far.events.onReady());
+    remote.#later(() => remote.events.onReady());
   }
 
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void {
@@ -262,8 +262,8 @@ export class VirtualConnection implements Connection {
     const { clock, latencyMs } = this.#network;
     this.#lastDueMs = Math.max(this.#lastDueMs, clock.now() + latencyMs());
     const waitMs = this.#lastDueMs - clock.now();
-    if (waitMs <= 0) this.#far?.receive(channel, message);
-    else clock.after(waitMs, () => this.#far?.receive(channel, message));
+    if (waitMs <= 0) this.#remote?.receive(channel, message);
+    else clock.after(waitMs, () => this.#remote?.receive(channel, message));
   }
 
   /** Delivers a message as if the other end had sent it. */
@@ -276,27 +276,27 @@ export class VirtualConnection implements Connection {
    * description.
    */
   fingerprints(): Fingerprints | null {
-    if (this.#far === null || this.#network.ambiguous) return null;
-    return { local: this.#fingerprint(), remote: this.#far.#fingerprint() };
+    if (this.#remote === null || this.#network.ambiguous) return null;
+    return { local: this.#fingerprint(), remote: this.#remote.#fingerprint() };
   }
 
   #fingerprint(): Uint8Array {
     return new Uint8Array(32).fill(this.#index);
   }
 
-  isByTurn(done: (isByTurn: boolean | null) => void): void {
-    this.#network.clock.soon(() => done(this.byTurn));
+  usesTurn(done: (usesTurn: boolean | null) => void): void {
+    this.#network.clock.soon(() => done(this.viaTurn));
   }
 
   fail(problem: LinkProblem): void {
-    if (this.#phase === 'live') this.#leaveFar();
+    if (this.#phase === 'live') this.#timeOutRemote();
     this.#end(() => this.events.onEnd({ by: 'failure', problem }));
   }
 
   destroy(): void {
-    const far = this.#far;
-    if (this.#phase === 'live' && far !== null && !this.#network.isCut(this.owner, far.owner)) {
-      far.#later(() => far.#end(() => far.events.onEnd({ by: 'peer' })));
+    const remote = this.#remote;
+    if (this.#phase === 'live' && remote !== null && !this.#network.isCut(this.owner, remote.owner)) {
+      remote.#later(() => remote.#end(() => remote.events.onEnd({ by: 'peer' })));
     }
     this.#phase = 'destroyed';
   }
@@ -304,14 +304,14 @@ export class VirtualConnection implements Connection {
   /** Simulates this end's machine disappearing without notice. The other end eventually times out. */
   vanish(): void {
     this.#phase = 'destroyed';
-    this.#leaveFar();
+    this.#timeOutRemote();
   }
 
-  #leaveFar(): void {
-    const far = this.#far;
-    if (far === null) return;
-    this.#network.clock.after(unreachableAfterMs, () => far.#later(() => far.events.onIce(false)));
-    this.#network.clock.after(givenUpAfterMs, () => far.fail('ice-failed'));
+  #timeOutRemote(): void {
+    const remote = this.#remote;
+    if (remote === null) return;
+    this.#network.clock.after(unreachableAfterMs, () => remote.#later(() => remote.events.onIce(false)));
+    this.#network.clock.after(iceFailedAfterMs, () => remote.fail('ice-failed'));
   }
 
   #end(report: () => void): void {

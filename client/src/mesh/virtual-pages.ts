@@ -3,11 +3,11 @@ import type { IdentityPort } from './identity.js';
 import { createMesh } from './mesh.js';
 import type { DownReason, Mesh } from './types.js';
 import { virtualIdentity } from './virtual-identity.js';
-import { Puppet } from './virtual-liars.js';
-import { VirtualClock, VirtualNetwork, VirtualRelay } from './virtual-network.js';
+import { ScriptedPeer } from './virtual-liars.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /** A simulated page: its mesh and a record of the events that the mesh emitted. */
-export type Page = {
+export type VirtualPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
@@ -15,11 +15,11 @@ export type Page = {
 };
 
 /** Creates a virtual clock, signaling server and network on which tests can open pages. */
-export function createWorld() {
+export function createMeshHarness() {
   const clock = new VirtualClock();
-  const relay = new VirtualRelay(clock);
+  const relay = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
-  const open = (id: string, identity = virtualIdentity(id, (run) => clock.soon(run))): Page => {
+  const open = (id: string, identity = virtualIdentity(id, (run) => clock.soon(run))): VirtualPage => {
     const events = new EventTarget();
     const mesh = createMesh({
       signal: relay.join(id),
@@ -29,14 +29,14 @@ export function createWorld() {
       random: () => 0.5,
       page: events,
     });
-    const page: Page = { mesh, events, log: [], frames: [] };
+    const page: VirtualPage = { mesh, events, log: [], frames: [] };
     mesh.on({
       onUp: (peer) => page.log.push(`up ${peer}`),
       onDown: (peer, reason: DownReason) => page.log.push(`down ${peer} ${reason}`),
       onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
-      onAccused: (peer, code: ViolationCode) => page.log.push(`accused ${peer} ${code}`),
-      onUnproven: (peer, problem, way) =>
-        page.log.push(`unproven ${peer} ${problem} by ${way.by === 'tab' ? way.tab : way.by}`),
+      onViolationReported: (peer, code: ViolationCode) => page.log.push(`accused ${peer} ${code}`),
+      onAuthFailed: (peer, problem, route) =>
+        page.log.push(`unproven ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
       onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
     });
     return page;
@@ -45,8 +45,8 @@ export function createWorld() {
 }
 
 /** Creates two linked pages, with `a` as the initiator. */
-export function createPair() {
-  const world = createWorld();
+export function createLinkedPair() {
+  const world = createMeshHarness();
   const a = world.open('a');
   const b = world.open('b');
   a.mesh.want('b', 'test');
@@ -59,28 +59,28 @@ export function createPair() {
  * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
  * creates and verifies.
  */
-export function createPuppet(onReady?: (puppet: Puppet) => void) {
-  const world = createWorld();
-  const honest = virtualIdentity('a', (run) => world.clock.soon(run));
-  const worked = { checked: 0, signed: 0 };
+export function createScriptedPair(onReady?: (puppet: ScriptedPeer) => void) {
+  const world = createMeshHarness();
+  const identity = virtualIdentity('a', (run) => world.clock.soon(run));
+  const cryptoOps = { verified: 0, signed: 0 };
   const counting: IdentityPort = {
-    ...honest,
+    ...identity,
     sign: (...given) => {
-      worked.signed += 1;
-      honest.sign(...given);
+      cryptoOps.signed += 1;
+      identity.sign(...given);
     },
     verify: (...given) => {
-      worked.checked += 1;
-      honest.verify(...given);
+      cryptoOps.verified += 1;
+      identity.verify(...given);
     },
   };
   const a = world.open('a', counting);
-  const puppet = new Puppet(world.network, 'b', onReady);
+  const puppet = new ScriptedPeer(world.network, 'b', onReady);
   puppet.join(world.relay);
   a.mesh.want('b', 'test');
   world.clock.run();
-  return { ...world, a, puppet, worked };
+  return { ...world, a, puppet, cryptoOps };
 }
 
-export const stateOf = ({ mesh }: Page, peer: string) => mesh.links().get(peer)?.state ?? 'none';
-export const infoOf = ({ mesh }: Page, peer: string) => mesh.links().get(peer);
+export const linkStateOf = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';
+export const linkInfoOf = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer);

@@ -1,17 +1,17 @@
 export {
-  type Claim,
+  type IdentityClaim,
   claimIdentity,
   createIdentity,
-  createVisitor,
-  type FreshIdentity,
+  createObserverIdentity,
+  type UnclaimedIdentity,
 } from './identity/claim.js';
-export { forgetIdentity, keptIdentities } from './identity/kept.js';
+export { forgetIdentity, listStoredIdentities } from './identity/kept.js';
 export { nodeIdOf, verify } from './keys/index.js';
 export {
   type InputsOutcome,
-  Lab,
-  type LabListener,
-  type LabOutcome,
+  NodeHandle,
+  type NodeListener,
+  type RequestOutcome,
   type WorkerEvents,
   type WorkerPort,
 } from './lab.js';

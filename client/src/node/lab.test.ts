@@ -1,42 +1,42 @@
 import type { ControlAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { type InputsOutcome, Lab, type LabOutcome, publicKeysMax, type WorkerEvents } from './lab.js';
+import { type InputsOutcome, NodeHandle, type RequestOutcome, maxPublicKeys, type WorkerEvents } from './lab.js';
 import { virtualKeys } from './virtual-ports.js';
-import type { FromLab, LabRequest, ToLab } from './worker/messages.js';
+import type { FromWorkerMessage, WorkerRequest, ToWorkerMessage } from './worker/messages.js';
 
 /** A fake worker that only records the messages posted to it. */
 type IdleWorker = {
-  readonly posted: ToLab[];
-  readonly say: (message: FromLab) => void;
+  readonly posted: ToWorkerMessage[];
+  readonly emit: (message: FromWorkerMessage) => void;
   isTerminated: boolean;
 };
 
 function idleWorker({ onMessage }: WorkerEvents): IdleWorker {
-  return { posted: [], say: onMessage, isTerminated: false };
+  return { posted: [], emit: onMessage, isTerminated: false };
 }
 
 /** Creates a `NodeHandle` with fake workers and records the links that they request. */
-function idleLab(onCrash: (lab: Lab) => void = () => undefined, generation = 1) {
+function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefined, generation = 1) {
   const workers: IdleWorker[] = [];
   const wanted = new Set<string>();
   const time = new VirtualClock();
-  const lab: Lab = new Lab({
+  const nodeHandle: NodeHandle = new NodeHandle({
     self: 'n1',
     room: 'room',
     keys: virtualKeys('n1'),
     fence: { generation },
-    returning: false,
+    isReturning: false,
     listener: {
       onFrames: () => undefined,
       onWantLink: (peer, owner, isWanted) => {
         if (isWanted) wanted.add(`${owner} ${peer}`);
         else wanted.delete(`${owner} ${peer}`);
       },
-      onReached: () => undefined,
+      onMilestoneReached: () => undefined,
       onTrace: () => undefined,
       onHeadlines: () => undefined,
-      onCrash: () => onCrash(lab),
+      onCrash: () => onCrash(nodeHandle),
       onViolation: () => undefined,
     },
     createWorker: (events) => {
@@ -57,134 +57,134 @@ function idleLab(onCrash: (lab: Lab) => void = () => undefined, generation = 1) 
     if (newest === undefined) throw new Error('there is no worker');
     return newest;
   };
-  return { lab, worker, wanted, time };
+  return { nodeHandle, worker, wanted, time };
 }
 
 describe('NodeHandle requests', () => {
   const operation = new Uint8Array(1);
-  const ask = (lab: Lab): LabOutcome[] => {
-    const outcomes: LabOutcome[] = [];
-    lab.request('r', 'read', operation, (outcome) => outcomes.push(outcome));
+  const request = (nodeHandle: NodeHandle): RequestOutcome[] => {
+    const outcomes: RequestOutcome[] = [];
+    nodeHandle.request('r', 'read', operation, (outcome) => outcomes.push(outcome));
     return outcomes;
   };
-  const asked = ({ posted }: IdleWorker): readonly LabRequest[] =>
+  const requests = ({ posted }: IdleWorker): readonly WorkerRequest[] =>
     posted.flatMap((message) => (message.type === 'requests' ? message.requests : []));
 
   test('rejects requests beyond the limit with busy and does not send them to the worker', () => {
-    const { lab, worker, time } = idleLab();
-    const answers = Array.from({ length: 4_096 }, () => ask(lab));
+    const { nodeHandle, worker, time } = createIdleNode();
+    const answers = Array.from({ length: 4_096 }, () => request(nodeHandle));
     const busy = { ok: false, error: 'busy' };
-    expect(ask(lab)).toEqual([busy]);
+    expect(request(nodeHandle)).toEqual([busy]);
     const action: ControlAction = { kind: 'transferLeadership', to: 'n2' };
-    const refused: LabOutcome[] = [];
-    lab.control('r', action, (outcome) => refused.push(outcome));
+    const refused: RequestOutcome[] = [];
+    nodeHandle.control('r', action, (outcome) => refused.push(outcome));
     expect(refused).toEqual([busy]);
     time.run();
-    expect(asked(worker())).toHaveLength(4_096);
+    expect(requests(worker())).toHaveLength(4_096);
     const answer = { ok: true, result: operation } as const;
-    worker().say({ type: 'answers', answers: [{ id: 1, answer }] });
+    worker().emit({ type: 'answers', answers: [{ id: 1, answer }] });
     expect(answers[0]).toEqual([answer]);
     // One request has completed, so one more is accepted.
-    const next = ask(lab);
+    const next = request(nodeHandle);
     time.run();
-    expect(asked(worker())).toHaveLength(4_097);
-    lab.crash('the test is over');
+    expect(requests(worker())).toHaveLength(4_097);
+    nodeHandle.crash('the test is over');
     expect([next, answers[0], answers[1]]).toEqual([['crashed'], [answer], ['crashed']]);
   });
 
   test('fails pending requests after reporting a crash, so that a callback can restart the node and retry', () => {
     const order: string[] = [];
-    const { lab, worker, time } = idleLab(() => order.push('crashed'));
-    lab.request('r', 'read', operation, () => {
+    const { nodeHandle, worker, time } = createIdleNode(() => order.push('crashed'));
+    nodeHandle.request('r', 'read', operation, () => {
       order.push('answered');
-      lab.restart();
-      ask(lab);
+      nodeHandle.restart();
+      request(nodeHandle);
     });
-    lab.crash('by button');
+    nodeHandle.crash('by button');
     expect(order).toEqual(['crashed', 'answered']);
     time.run();
-    expect(lab.alive).toBe(true);
-    expect(asked(worker())).toHaveLength(1);
+    expect(nodeHandle.alive).toBe(true);
+    expect(requests(worker())).toHaveLength(1);
   });
 });
 
 test('increases the incarnation number on every restart and reload, regardless of the system clock', () => {
-  const { lab, worker, time } = idleLab();
+  const { nodeHandle, worker, time } = createIdleNode();
   time.advance(600_000);
-  const lifeOf = ({ posted }: IdleWorker): number =>
-    posted.find((message) => message.type === 'open')?.life ?? Number.NaN;
-  const first = lifeOf(worker());
-  lab.crash('by button');
-  lab.restart();
-  const second = lifeOf(worker());
+  const incarnationOf = ({ posted }: IdleWorker): number =>
+    posted.find((message) => message.type === 'open')?.incarnation ?? Number.NaN;
+  const first = incarnationOf(worker());
+  nodeHandle.crash('by button');
+  nodeHandle.restart();
+  const second = incarnationOf(worker());
   expect(second).toBeGreaterThan(first);
   // Reload the page with a clock that is ten minutes behind.
-  expect(lifeOf(idleLab(undefined, 2).worker())).toBeGreaterThan(second);
+  expect(incarnationOf(createIdleNode(undefined, 2).worker())).toBeGreaterThan(second);
 });
 
 test('calls back once when the disk opens or the worker ends', () => {
-  const { lab, worker } = idleLab();
-  const told: string[] = [];
-  lab.opened(() => told.push('first'));
-  expect(told).toEqual([]);
-  worker().say({ type: 'opened' });
-  lab.opened(() => told.push('second'));
-  expect(told).toEqual(['first', 'second']);
-  const other = idleLab();
-  other.lab.opened(() => told.push('third'));
-  other.lab.crash('its disk is gone');
-  expect(told).toEqual(['first', 'second', 'third']);
+  const { nodeHandle, worker } = createIdleNode();
+  const observed: string[] = [];
+  nodeHandle.whenOpened(() => observed.push('first'));
+  expect(observed).toEqual([]);
+  worker().emit({ type: 'opened' });
+  nodeHandle.whenOpened(() => observed.push('second'));
+  expect(observed).toEqual(['first', 'second']);
+  const other = createIdleNode();
+  other.nodeHandle.whenOpened(() => observed.push('third'));
+  other.nodeHandle.crash('its disk is gone');
+  expect(observed).toEqual(['first', 'second', 'third']);
 });
 
 describe('fetching recorded inputs', () => {
   const recording = { state: {}, events: [], end: {} };
 
-  const ask = (lab: Lab, instance: string): InputsOutcome[] => {
+  const request = (nodeHandle: NodeHandle, instance: string): InputsOutcome[] => {
     const outcomes: InputsOutcome[] = [];
-    lab.inputs('run1', instance, (outcome) => outcomes.push(outcome));
+    nodeHandle.inputs('run1', instance, (outcome) => outcomes.push(outcome));
     return outcomes;
   };
 
   test('routes each reply from the worker to the matching caller', () => {
-    const { lab, worker } = idleLab();
-    const [first, second] = [ask(lab, 'server'), ask(lab, 'client')];
-    const asked = worker().posted.filter((message) => message.type === 'inputs');
-    expect(asked).toMatchObject([{ instance: 'server' }, { instance: 'client' }]);
-    const [one, two] = asked.map(({ id }) => id);
-    worker().say({ type: 'inputs', id: two ?? 0, recording: null });
-    worker().say({ type: 'inputs', id: one ?? 0, recording });
+    const { nodeHandle, worker } = createIdleNode();
+    const [first, second] = [request(nodeHandle, 'server'), request(nodeHandle, 'client')];
+    const requests = worker().posted.filter((message) => message.type === 'inputs');
+    expect(requests).toMatchObject([{ instance: 'server' }, { instance: 'client' }]);
+    const [one, two] = requests.map(({ id }) => id);
+    worker().emit({ type: 'inputs', id: two ?? 0, recording: null });
+    worker().emit({ type: 'inputs', id: one ?? 0, recording });
     expect([first, second]).toEqual([[recording], [null]]);
   });
 
   test('fails pending and later requests with crashed after a crash', () => {
-    const { lab } = idleLab();
-    const asked = ask(lab, 'server');
-    lab.crash('by button');
-    expect([asked, ask(lab, 'server')]).toEqual([['crashed'], ['crashed']]);
+    const { nodeHandle } = createIdleNode();
+    const requests = request(nodeHandle, 'server');
+    nodeHandle.crash('by button');
+    expect([requests, request(nodeHandle, 'server')]).toEqual([['crashed'], ['crashed']]);
   });
 });
 
 describe('links requested by the worker', () => {
   test("releases the worker's links when it crashes", () => {
-    const { lab, worker, wanted } = idleLab();
-    worker().say({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
-    worker().say({ type: 'wantLink', peer: 'p', owner: 'run1/detector', wanted: true });
-    worker().say({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
-    worker().say({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: false });
+    const { nodeHandle, worker, wanted } = createIdleNode();
+    worker().emit({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'p', owner: 'run1/detector', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: false });
     expect([...wanted]).toEqual(['run1/server p', 'run1/detector p']);
-    lab.crash('by button');
+    nodeHandle.crash('by button');
     expect(worker().isTerminated).toBe(true);
     expect([...wanted]).toEqual([]);
   });
 
   test('ignores link requests from a previous worker', () => {
-    const { lab, worker, wanted } = idleLab();
+    const { nodeHandle, worker, wanted } = createIdleNode();
     const former = worker();
-    lab.crash('by button');
-    lab.restart();
-    former.say({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
+    nodeHandle.crash('by button');
+    nodeHandle.restart();
+    former.emit({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
     expect([...wanted]).toEqual([]);
-    worker().say({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
     expect([...wanted]).toEqual(['run1/server q']);
   });
 });
@@ -196,7 +196,7 @@ const run = {
   options: {},
   instances: ['server'],
   faults: [],
-  salvage: null,
+  recoverFrom: null,
 };
 
 describe('the public key cache', () => {
@@ -212,49 +212,49 @@ describe('the public key cache', () => {
   };
 
   test('drops the key of a forgotten tab unless it is a voter', () => {
-    const { lab, worker } = idleLab();
-    lab.run({ ...run, voters: ['n1', 'voter'] });
-    for (const node of ['voter', 'guest']) lab.publicKey(node, key);
-    for (const node of ['voter', 'guest']) lab.forgetKey(node);
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
+    for (const node of ['voter', 'guest']) nodeHandle.publicKey(node, key);
+    for (const node of ['voter', 'guest']) nodeHandle.forgetKey(node);
     expect(known(worker())).toEqual(['voter']);
-    lab.crash('for a test');
-    lab.restart();
+    nodeHandle.crash('for a test');
+    nodeHandle.restart();
     expect(known(worker())).toEqual(['voter']);
   });
 
   test('evicts unused keys when full and keeps those of voters and linked tabs', () => {
-    const { lab, worker } = idleLab();
-    lab.run({ ...run, voters: ['n1', 'voter'] });
-    lab.peer('linked', true);
-    for (const node of ['voter', 'linked']) lab.publicKey(node, key);
-    for (let i = 0; i < 2 * publicKeysMax; i++) lab.publicKey(`made-up-${i}`, key);
-    lab.publicKey('newcomer', key);
-    expect(known(worker())).toHaveLength(publicKeysMax);
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
+    nodeHandle.peer('linked', true);
+    for (const node of ['voter', 'linked']) nodeHandle.publicKey(node, key);
+    for (let i = 0; i < 2 * maxPublicKeys; i++) nodeHandle.publicKey(`made-up-${i}`, key);
+    nodeHandle.publicKey('newcomer', key);
+    expect(known(worker())).toHaveLength(maxPublicKeys);
     expect(known(worker())).toEqual(expect.arrayContaining(['voter', 'linked', 'newcomer']));
   });
 });
 
 describe('Byzantine behaviour', () => {
-  const spec = { strategies: ['silent'], plan: 1, club: ['n1'] } as const;
+  const spec = { strategies: ['silent'], plan: 1, colluders: ['n1'] } as const;
 
   test('is sent to every new worker before the run starts, until it is cleared or the run ends', () => {
-    const { lab, worker } = idleLab();
-    lab.run(run);
-    lab.lie('run1', spec);
-    const told = (): unknown[] =>
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun(run);
+    nodeHandle.setByzantine('run1', spec);
+    const observed = (): unknown[] =>
       worker()
-        .posted.filter(({ type }) => type === 'lie' || type === 'run')
-        .map((message) => (message.type === 'lie' ? message.spec : message.type));
+        .posted.filter(({ type }) => type === 'setByzantine' || type === 'run')
+        .map((message) => (message.type === 'setByzantine' ? message.spec : message.type));
     const again = (): unknown[] => {
-      lab.crash('for a test');
-      lab.restart();
-      return told();
+      nodeHandle.crash('for a test');
+      nodeHandle.restart();
+      return observed();
     };
     expect(again()).toEqual([spec, 'run']);
-    lab.lie('run1', null);
+    nodeHandle.setByzantine('run1', null);
     expect(again()).toEqual(['run']);
-    lab.lie('run1', spec);
-    lab.end('run1');
+    nodeHandle.setByzantine('run1', spec);
+    nodeHandle.endRun('run1');
     expect(again()).toEqual([]);
   });
 });

@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/host';
-import { createMemoryDisk, type MemoryDiskOptions, type Platter } from '@quorate/shared/sim';
+import { createMemoryDisk, type MemoryDiskOptions, type DurableAreas } from '@quorate/shared/sim';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
 /** One opening of a disk. Only the newest opening may write. */
-type Opening = { readonly platter: Platter; readonly generation: number };
+type DiskLease = { readonly platter: DurableAreas; readonly generation: number };
 
 /**
  * Simulates the disks that browsers keep for their nodes. The disks outlive workers and are fenced like those
@@ -12,7 +12,7 @@ type Opening = { readonly platter: Platter; readonly generation: number };
  */
 export class VirtualDisks {
   readonly #flushMs: () => number;
-  readonly #newest = new Map<NodeId, Opening>();
+  readonly #newest = new Map<NodeId, DiskLease>();
 
   /** `flushMs` returns the duration of the next flush, in ms. */
   constructor(flushMs: () => number = () => 0) {
@@ -31,14 +31,14 @@ export class VirtualDisks {
     const found = this.#newest.get(node);
     if (found === undefined && mustExist) return new DiskError('lost', `the disk of node ${node} is gone`);
     const generation = fence?.generation ?? found?.generation ?? 0;
-    if (found !== undefined && found.generation > generation) return succeeded();
-    const opening: Opening = { platter: found?.platter ?? new Map(), generation };
+    if (found !== undefined && found.generation > generation) return supersededError();
+    const opening: DiskLease = { platter: found?.platter ?? new Map(), generation };
     this.#newest.set(node, opening);
     const disk = createMemoryDisk({
       schedule,
       flushMs: this.#flushMs,
-      platter: opening.platter,
-      refusal: () => this.#refusal(node, opening),
+      durableAreas: opening.platter,
+      refusal: () => this.#writeError(node, opening),
     });
     return { disk, kind: 'indexeddb', created: found === undefined };
   }
@@ -48,17 +48,17 @@ export class VirtualDisks {
   }
 
   /** Simulates the user clearing the browser's storage. */
-  lose(node: NodeId): void {
+  erase(node: NodeId): void {
     this.#newest.delete(node);
   }
 
-  #refusal(node: NodeId, opening: Opening): DiskError | null {
+  #writeError(node: NodeId, opening: DiskLease): DiskError | null {
     const newest = this.#newest.get(node);
     if (newest === opening) return null;
-    return newest === undefined ? new DiskError('lost', 'the disk was removed') : succeeded();
+    return newest === undefined ? new DiskError('lost', 'the disk was removed') : supersededError();
   }
 }
 
-function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has taken over this node, so this tab must stop');
+function supersededError(): DiskError {
+  return new DiskError('superseded', 'another tab has taken over this node, so this tab must stop');
 }

@@ -6,18 +6,18 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { decodeEvents, nodeIdOf } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { Lab, type LabOptions, type LabOutcome } from './lab.js';
+import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './lab.js';
 import { VirtualDisks } from './virtual-disks.js';
 import { virtualKeys } from './virtual-ports.js';
 import { startVirtualWorker } from './virtual-worker.js';
-import type { LabRun } from './worker/messages.js';
+import type { RunConfig } from './worker/messages.js';
 
 const transitMs = 2;
 
 /** A cluster of fully connected nodes that all take part in one run. */
-class Wired {
+class TestCluster {
   readonly time = new VirtualClock();
-  readonly labs = new Map<NodeId, Lab>();
+  readonly handles = new Map<NodeId, NodeHandle>();
   /** Every message sent between nodes, with its time. */
   readonly messages: string[] = [];
   readonly crashes: string[] = [];
@@ -32,42 +32,42 @@ class Wired {
     const keys = names.map(virtualKeys);
     const nodes = keys.map(({ publicKey }) => nodeIdOf(publicKey));
     for (const [index, node] of nodes.entries())
-      this.labs.set(node, this.open(node, { keys: keys[index] ?? virtualKeys('nobody') }));
+      this.handles.set(node, this.open(node, { keys: keys[index] ?? virtualKeys('nobody') }));
     const found = findProtocol(protocol);
-    const run: LabRun = {
+    const run: RunConfig = {
       run: 'run1',
       protocol,
       voters: nodes,
       options: {},
       instances: found === null ? [] : instancesAt(found, true),
       faults: [],
-      salvage: null,
+      recoverFrom: null,
     };
-    for (const lab of this.labs.values()) {
-      for (const { publicKey } of keys) lab.publicKey(nodeIdOf(publicKey), publicKey);
-      lab.run(run);
+    for (const handle of this.handles.values()) {
+      for (const { publicKey } of keys) handle.publicKey(nodeIdOf(publicKey), publicKey);
+      handle.joinRun(run);
     }
     for (const node of nodes) this.#link(node, true);
   }
 
-  open(self: NodeId, options: Pick<LabOptions, 'keys'> & Partial<LabOptions>): Lab {
-    return new Lab({
+  open(self: NodeId, options: Pick<NodeHandleOptions, 'keys'> & Partial<NodeHandleOptions>): NodeHandle {
+    return new NodeHandle({
       self,
       room: 'maple-otter-42',
       fence: { generation: 1 },
-      returning: false,
+      isReturning: false,
       listener: {
         onFrames: (frames) => {
           for (const { to, frame } of frames) this.#carry(self, to, frame.slice());
         },
         onWantLink: () => undefined,
-        onReached: () => undefined,
+        onMilestoneReached: () => undefined,
         onHeadlines: () => undefined,
-        onTrace: ({ story }) => {
-          this.#events.push(...(decodeEvents(story, 1_000_000) as readonly TraceEvent[]));
+        onTrace: ({ essential }) => {
+          this.#events.push(...(decodeEvents(essential, 1_000_000) as readonly TraceEvent[]));
         },
-        onCrash: (why) => this.crashes.push(why),
-        onViolation: (from, _code, why) => expect.fail(`${from}: ${why}`),
+        onCrash: (reason) => this.crashes.push(reason),
+        onViolation: (from, _code, reason) => expect.fail(`${from}: ${reason}`),
       },
       createWorker: (events) => startVirtualWorker(this.time, this.#disks, events),
       scheduler: this.time,
@@ -76,28 +76,28 @@ class Wired {
     });
   }
 
-  lab(node: NodeId): Lab {
-    return this.labs.get(node) ?? expect.fail(`there is no ${node}`);
+  handle(node: NodeId): NodeHandle {
+    return this.handles.get(node) ?? expect.fail(`there is no ${node}`);
   }
 
   crash(node: NodeId): void {
-    this.lab(node).crash('by button');
+    this.handle(node).crash('by button');
     this.#link(node, false);
   }
 
   restart(node: NodeId): void {
-    this.lab(node).restart();
+    this.handle(node).restart();
     this.#link(node, true);
   }
 
   loseDisk(node: NodeId): void {
-    this.#disks.lose(node);
+    this.#disks.erase(node);
   }
 
   /** Advances time until the condition holds, and fails after one minute. */
-  until(isSo: () => boolean): void {
+  until(condition: () => boolean): void {
     const untilMs = this.time.now() + 60_000;
-    while (!isSo()) {
+    while (!condition()) {
       if (this.time.now() > untilMs) expect.fail('the condition did not hold within a minute');
       this.time.advance(10);
     }
@@ -109,16 +109,16 @@ class Wired {
       const last = new Map<NodeId, string>();
       for (const event of this.#events)
         if (event.type === 'role' && event.instance === 'server') last.set(event.node, event.role);
-      return [...this.labs.keys()].find((node) => last.get(node) === 'leader' && this.lab(node).alive);
+      return [...this.handles.keys()].find((node) => last.get(node) === 'leader' && this.handle(node).alive);
     };
     this.until(() => leading() !== undefined);
     return leading() ?? '';
   }
 
-  ask(node: NodeId, command: Command): unknown {
-    const outcomes: LabOutcome[] = [];
+  submit(node: NodeId, command: Command): unknown {
+    const outcomes: RequestOutcome[] = [];
     const kind = command.op === 'get' ? 'read' : 'propose';
-    this.lab(node).request('run1', kind, encodeOperation(command), (outcome) => outcomes.push(outcome));
+    this.handle(node).request('run1', kind, encodeOperation(command), (outcome) => outcomes.push(outcome));
     this.until(() => outcomes.length > 0);
     const [outcome] = outcomes;
     return outcome !== undefined && outcome !== 'crashed' && outcome.ok
@@ -134,16 +134,16 @@ class Wired {
   }
 
   #link(node: NodeId, up: boolean): void {
-    for (const other of this.labs.keys()) {
-      if (other === node || !this.lab(other).alive) continue;
-      this.lab(other).peer(node, up);
-      this.lab(node).peer(other, up);
+    for (const other of this.handles.keys()) {
+      if (other === node || !this.handle(other).alive) continue;
+      this.handle(other).peer(node, up);
+      this.handle(node).peer(other, up);
     }
   }
 
   #carry(from: NodeId, to: NodeId, frame: Uint8Array<ArrayBuffer>): void {
     this.messages.push(`${this.time.now()} ${from} ${to} ${bytesToHex(frame)}`);
-    this.time.after(transitMs, () => this.lab(to).receive(from, frame));
+    this.time.after(transitMs, () => this.handle(to).receive(from, frame));
   }
 }
 
@@ -153,38 +153,38 @@ const get: Command = { op: 'get', path: '/x' };
 
 describe('nodes in virtual time', () => {
   test('elects a new Raft leader after a crash, and the old leader catches up after restarting', () => {
-    const room = new Wired('raft', names);
+    const room = new TestCluster('raft', names);
     const first = room.leader();
-    expect(room.ask(first, put(7))).toMatchObject({ ok: true });
+    expect(room.submit(first, put(7))).toMatchObject({ ok: true });
     room.crash(first);
     const second = room.leader();
     expect(second).not.toBe(first);
-    expect(room.ask(second, put(8))).toMatchObject({ ok: true });
+    expect(room.submit(second, put(8))).toMatchObject({ ok: true });
     room.restart(first);
     room.until(() => room.applied(first) >= room.applied(second));
-    expect(room.ask(first, get)).toMatchObject({ ok: true, value: 8 });
+    expect(room.submit(first, get)).toMatchObject({ ok: true, value: 8 });
     expect(room.crashes).toEqual(['by button']);
   });
 
   test('recovers committed data after all nodes crash at once', () => {
-    const room = new Wired('raft', names);
-    expect(room.ask(room.leader(), put(7))).toMatchObject({ ok: true });
-    for (const node of room.labs.keys()) room.crash(node);
-    for (const node of room.labs.keys()) room.restart(node);
-    expect(room.ask(room.leader(), get)).toMatchObject({ ok: true, value: 7 });
+    const room = new TestCluster('raft', names);
+    expect(room.submit(room.leader(), put(7))).toMatchObject({ ok: true });
+    for (const node of room.handles.keys()) room.crash(node);
+    for (const node of room.handles.keys()) room.restart(node);
+    expect(room.submit(room.leader(), get)).toMatchObject({ ok: true, value: 7 });
   });
 
   test('signs and verifies messages so that PBFT commits a command', () => {
-    const room = new Wired('pbft', [...names, 'mia']);
-    const [node = ''] = room.labs.keys();
-    expect(room.ask(node, put(7))).toMatchObject({ ok: true });
+    const room = new TestCluster('pbft', [...names, 'mia']);
+    const [node = ''] = room.handles.keys();
+    expect(room.submit(node, put(7))).toMatchObject({ ok: true });
   });
 
   test('sends the same messages at the same times for the same seed', () => {
     const messages = (seed: number): readonly string[] => {
-      const room = new Wired('raft', names, seed);
+      const room = new TestCluster('raft', names, seed);
       const leader = room.leader();
-      room.ask(leader, put(7));
+      room.submit(leader, put(7));
       room.crash(leader);
       room.leader();
       room.restart(leader);
@@ -198,55 +198,55 @@ describe('nodes in virtual time', () => {
 
 describe('restarting a node', () => {
   test('crashes when its disk is removed and refuses to restart without it', () => {
-    const room = new Wired('raft', names);
+    const room = new TestCluster('raft', names);
     const node = room.leader();
     room.loseDisk(node);
-    expect(room.ask(node, put(7))).toBe('crashed');
+    expect(room.submit(node, put(7))).toBe('crashed');
     expect(room.crashes).toEqual([expect.stringContaining('the disk was removed')]);
     room.restart(node);
     room.until(() => room.crashes.length === 2);
     expect(room.crashes[1]).toBe(`the disk of node ${node} is gone`);
-    expect(room.lab(node).alive).toBe(false);
+    expect(room.handle(node).alive).toBe(false);
   });
 
   test('stops the old tab when another tab takes over the node, and the old tab cannot restart', () => {
-    const room = new Wired('raft', names);
+    const room = new TestCluster('raft', names);
     const keys = virtualKeys(names[0]);
     const node = nodeIdOf(keys.publicKey);
     room.leader();
-    const successor = room.open(node, { keys, fence: { generation: 2 }, returning: true });
-    room.ask(node, put(7));
-    const why = 'another tab has taken over this node, so this tab must stop';
-    expect(room.crashes).toEqual([expect.stringContaining(why)]);
+    const successor = room.open(node, { keys, fence: { generation: 2 }, isReturning: true });
+    room.submit(node, put(7));
+    const reason = 'another tab has taken over this node, so this tab must stop';
+    expect(room.crashes).toEqual([expect.stringContaining(reason)]);
     room.restart(node);
     room.until(() => room.crashes.length === 2);
-    expect(room.crashes[1]).toBe(why);
+    expect(room.crashes[1]).toBe(reason);
     expect(successor.alive).toBe(true);
   });
 });
 
 test('emits nothing from a terminated worker and loses its pending writes', () => {
   const time = new VirtualClock();
-  const heard: string[] = [];
+  const received: string[] = [];
   const disks = new VirtualDisks(() => 5);
   const keys = virtualKeys('ada');
   const self = nodeIdOf(keys.publicKey);
   const worker = startVirtualWorker(time, disks, {
-    onMessage: ({ type }) => heard.push(type),
-    onError: (why) => heard.push(why),
+    onMessage: ({ type }) => received.push(type),
+    onError: (reason) => received.push(reason),
   });
-  const open = { type: 'open', self, room: 'r', life: 1, seed: 1, keys, fence: { generation: 1 } } as const;
+  const open = { type: 'open', self, room: 'r', incarnation: 1, seed: 1, keys, fence: { generation: 1 } } as const;
   worker.post({ ...open, mustExist: false });
   time.advance(10);
-  expect(heard).toEqual(['opened']);
-  worker.post({ type: 'end', run: 'run1' });
-  worker.post({ type: 'inputs', id: 1, run: 'run1', instance: 'server' });
+  expect(received).toEqual(['opened']);
+  worker.post({ type: 'end', joinRun: 'run1' });
+  worker.post({ type: 'inputs', id: 1, joinRun: 'run1', instance: 'server' });
   time.advance(3);
-  expect(heard).toEqual(['opened', 'inputs']);
-  worker.post({ type: 'inputs', id: 2, run: 'run1', instance: 'server' });
+  expect(received).toEqual(['opened', 'inputs']);
+  worker.post({ type: 'inputs', id: 2, joinRun: 'run1', instance: 'server' });
   worker.terminate();
   time.advance(10_000);
-  expect(heard).toEqual(['opened', 'inputs']);
+  expect(received).toEqual(['opened', 'inputs']);
   const areas: string[] = [];
   const again = disks.open(self, { mustExist: true }, (afterMs, callback) => time.after(afterMs, callback));
   if (again instanceof Error) throw again;

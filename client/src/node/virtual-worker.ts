@@ -4,15 +4,15 @@ import type { Scheduler } from '../mesh/index.js';
 import type { WorkerEvents, WorkerPort } from './lab.js';
 import type { VirtualDisks } from './virtual-disks.js';
 import { virtualSignatures, virtualWorkerClock } from './virtual-ports.js';
-import { LabWorker } from './worker/lab-worker.js';
-import type { FromLab, ToLab } from './worker/messages.js';
+import { NodeWorker } from './worker/lab-worker.js';
+import type { FromWorkerMessage, ToWorkerMessage } from './worker/messages.js';
 import * as registry from './worker/registry.js';
 
 /**
  * Returns false for frames and traces. They make up nearly all traffic and are never modified, and copying
  * them would take a tenth of the run time.
  */
-function isCopied({ type }: FromLab | ToLab): boolean {
+function needsCopy({ type }: FromWorkerMessage | ToWorkerMessage): boolean {
   return type !== 'frame' && type !== 'frames' && type !== 'trace';
 }
 
@@ -31,13 +31,13 @@ export function startVirtualWorker(
   const whileAlive = (run: () => void) => () => {
     if (isAlive) run();
   };
-  const tellPage = (run: () => void): unknown => scheduler.after(0, whileAlive(run));
+  const postToPage = (run: () => void): unknown => scheduler.after(0, whileAlive(run));
   const turn = (run: () => void): (() => void) =>
     whileAlive(() => {
       try {
         run();
       } catch (cause) {
-        tellPage(() => onError(cause instanceof Error ? cause.message : String(cause)));
+        postToPage(() => onError(cause instanceof Error ? cause.message : String(cause)));
       }
     });
   /** The worker's scheduler. Its callbacks stop running when the worker is terminated. */
@@ -48,10 +48,10 @@ export function startVirtualWorker(
     soon: (run) => scheduler.soon(turn(run)),
   };
   const startedAtMs = scheduler.dateMs() - scheduler.now();
-  const worker = new LabWorker({
+  const worker = new NodeWorker({
     post: (message) => {
-      const copy = isCopied(message) ? structuredClone(message) : message;
-      tellPage(() => onMessage(copy));
+      const copy = needsCopy(message) ? structuredClone(message) : message;
+      postToPage(() => onMessage(copy));
     },
     openDisk: (node, options, done) =>
       time.after(0, () => {
@@ -59,7 +59,7 @@ export function startVirtualWorker(
         if (opened instanceof DiskError) worker.fail(opened);
         else done(opened);
       }),
-    findRegistry: (done) => time.soon(() => done(registry)),
+    loadRegistry: (done) => time.soon(() => done(registry)),
     clock: virtualWorkerClock(time),
     wallMs: () => startedAtMs + scheduler.now(),
     signatures: virtualSignatures(time),
@@ -67,7 +67,7 @@ export function startVirtualWorker(
   });
   return {
     post: (message, transfer = []) => {
-      const copy = isCopied(message) ? structuredClone(message, { transfer }) : message;
+      const copy = needsCopy(message) ? structuredClone(message, { transfer }) : message;
       time.after(0, () => worker.receive(copy));
     },
     terminate: () => {

@@ -1,36 +1,36 @@
 import { expect, test } from 'vitest';
-import { type Told, Watches } from './watches.js';
+import { type WatchCallback, WatchRegistry } from './watches.js';
 
 const fired = (watch: number, index: number) => ({ kind: 'fired', watch, index }) as const;
 
-function listener(): { readonly heard: (number | null)[]; readonly told: Told } {
-  const heard: (number | null)[] = [];
-  return { heard, told: (index) => heard.push(index) };
+function listener(): { readonly received: (number | null)[]; readonly callback: WatchCallback } {
+  const received: (number | null)[] = [];
+  return { received, callback: (index) => received.push(index) };
 }
 
 test('fires a watch once, for its own run only, whether the event arrives before or after registration', () => {
-  const watches = new Watches();
+  const watches = new WatchRegistry();
   const [early, late] = [listener(), listener()];
-  watches.take('run', fired(1, 5));
-  watches.take('other', fired(2, 6));
-  watches.add('run', 1, early.told);
-  watches.add('run', 2, late.told);
-  expect([early.heard, late.heard]).toEqual([[5], []]);
-  for (const index of [7, 8]) watches.take('run', fired(2, index));
-  watches.lose('run');
-  expect([early.heard, late.heard]).toEqual([[5], [7]]);
+  watches.handleNotice('run', fired(1, 5));
+  watches.handleNotice('other', fired(2, 6));
+  watches.add('run', 1, early.callback);
+  watches.add('run', 2, late.callback);
+  expect([early.received, late.received]).toEqual([[5], []]);
+  for (const index of [7, 8]) watches.handleNotice('run', fired(2, index));
+  watches.cancelRun('run');
+  expect([early.received, late.received]).toEqual([[5], [7]]);
 });
 
 test('reports a watch as lost when its session expires, its run ends or the node crashes', () => {
-  const watches = new Watches();
+  const watches = new WatchRegistry();
   const all = ['a', 'b', 'c'].map((run) => {
-    const { heard, told } = listener();
-    watches.add(run, 1, told);
-    return heard;
+    const { received, callback } = listener();
+    watches.add(run, 1, callback);
+    return received;
   });
-  watches.take('a', { kind: 'session-expired' });
+  watches.handleNotice('a', { kind: 'session-expired' });
   expect(all).toEqual([[null], [], []]);
-  watches.lose('b');
-  watches.loseAll();
+  watches.cancelRun('b');
+  watches.cancelAll();
   expect(all).toEqual([[null], [null], [null]]);
 });

@@ -1,19 +1,19 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
-import { playSeed } from '../live/simulated-run.js';
+import { simulateSeed } from '../live/simulated-run.js';
 import { RecordedQuorate } from '../room/index.js';
 import { finishedRunOf } from '../views/recorded/finished-run.js';
-import { readLines, toLines, UnreadableError } from './lines.js';
-import { isTold, type RecordedRun } from './recorded-run.js';
+import { parseRecording, serialiseRecording, UnreadableRecordingError } from './lines.js';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
 
 const rounds = 80;
 
 /** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
-  const events = recorded.heard.filter(isTold);
-  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
+  const events = recorded.heard.filter(isTraceEvent);
+  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, recoveredFrom: null, events });
   finishedRunOf(recorded);
   quorate.safety();
   toShiViz(recorded);
@@ -23,7 +23,7 @@ it.each(['raft', 'gossip'])(
   'a %s recording with a mutated line is either rejected as unreadable or displayed without errors',
   (protocol) => {
     const params = new URLSearchParams({ protocol, nodes: '4', seed: '5', steps: '100', until: '900' });
-    const lines = toLines(playSeed(params).recorded).slice(0, 250);
+    const lines = serialiseRecording(simulateSeed(params).recorded).slice(0, 250);
     const random = seedRandom(1, protocol);
     let refused = 0;
     for (let round = 0; round < rounds; round++) {
@@ -32,9 +32,9 @@ it.each(['raft', 'gossip'])(
       const other: unknown = JSON.parse(lines.at(-1) ?? '');
       changed[at] = JSON.stringify(mutateValue(random, JSON.parse(lines[at] ?? ''), other)) ?? '';
       try {
-        show(readLines(changed.join('\n')).recorded);
+        show(parseRecording(changed.join('\n')).recorded);
       } catch (error) {
-        if (!(error instanceof UnreadableError)) throw error;
+        if (!(error instanceof UnreadableRecordingError)) throw error;
         refused += 1;
       }
     }

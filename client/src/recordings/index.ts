@@ -1,12 +1,12 @@
 export {
-  bytesMax,
-  isLines,
-  linesMax,
-  type ReadRun,
-  readLines,
-  toLines,
-  type Unreadable,
-  UnreadableError,
+  maxRecordingBytes,
+  looksLikeRecording,
+  maxRecordingLines,
+  type ParsedRecording,
+  parseRecording,
+  serialiseRecording,
+  type RecordingProblem,
+  UnreadableRecordingError,
 } from './lines.js';
-export { type Broken, isTold, type Presence, type RecordedRun } from './recorded-run.js';
+export { type RecordedFailure, isTraceEvent, type PresenceEvent, type RecordedRun } from './recorded-run.js';
 export { toShiViz } from './shiviz.js';

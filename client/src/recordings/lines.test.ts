@@ -1,15 +1,15 @@
 import { runnableProtocols } from '@quorate/shared/facts';
 import { describe, expect, it } from 'vitest';
-import { playSeed } from '../live/simulated-run.js';
-import { isLines, readLines, toLines, UnreadableError } from './lines.js';
+import { simulateSeed } from '../live/simulated-run.js';
+import { looksLikeRecording, parseRecording, serialiseRecording, UnreadableRecordingError } from './lines.js';
 import type { RecordedRun } from './recorded-run.js';
 
 function recordedOf(protocol: string): RecordedRun {
-  return playSeed(new URLSearchParams({ protocol, nodes: '4', seed: '2', steps: '300' })).recorded;
+  return simulateSeed(new URLSearchParams({ protocol, nodes: '4', seed: '2', steps: '300' })).recorded;
 }
 
 const run = recordedOf('raft');
-const lines = toLines(run);
+const lines = serialiseRecording(run);
 
 /**
  * Replaces line number `at` of a valid recording and returns the parser's problem, or null if it accepts the
@@ -18,9 +18,9 @@ const lines = toLines(run);
 function problemOf(at: number, line: string) {
   const source = lines.with(at - 1, line).join('\n');
   try {
-    readLines(source);
+    parseRecording(source);
   } catch (error) {
-    if (error instanceof UnreadableError) return error.problem;
+    if (error instanceof UnreadableRecordingError) return error.problem;
     throw error;
   }
   return null;
@@ -29,9 +29,9 @@ function problemOf(at: number, line: string) {
 describe('JSON Lines recordings', () => {
   it.each(runnableProtocols())('round-trips a %s run', (protocol) => {
     const recorded = recordedOf(protocol);
-    const source = toLines(recorded).join('\n');
-    expect(isLines(source)).toBe(true);
-    expect(readLines(source)).toEqual({ recorded, passedOver: 0 });
+    const source = serialiseRecording(recorded).join('\n');
+    expect(looksLikeRecording(source)).toBe(true);
+    expect(parseRecording(source)).toEqual({ recorded, skippedLines: 0 });
   });
 
   it('writes the format and application version in the header', () => {
@@ -59,8 +59,8 @@ describe('JSON Lines recordings', () => {
   });
 
   it('skips and counts events of unknown types', () => {
-    const told = run.heard.find((each) => each.type === 'sent');
-    const source = [...lines, JSON.stringify({ ...told, type: 'daydreamed' })].join('\n');
-    expect(readLines(source)).toEqual({ recorded: run, passedOver: 1 });
+    const sent = run.heard.find((each) => each.type === 'sent');
+    const source = [...lines, JSON.stringify({ ...sent, type: 'daydreamed' })].join('\n');
+    expect(parseRecording(source)).toEqual({ recorded: run, skippedLines: 1 });
   });
 });

@@ -5,13 +5,13 @@ import type { TraceEvent } from '@quorate/shared/trace';
  * Records that a node went down or came back. An observer adds these events, because a node cannot report its
  * own crash.
  */
-export type Presence = { readonly type: 'gone' | 'back'; readonly node: NodeId; readonly wallMs: number };
+export type PresenceEvent = { readonly type: 'gone' | 'back'; readonly node: NodeId; readonly wallMs: number };
 
 /**
  * A violated invariant or failed expectation in a recorded run. `atMs` is null if the failure concerns the
  * whole run.
  */
-export type Broken = {
+export type RecordedFailure = {
   /** The name of the violated invariant, or null if a scenario's expectation failed. */
   readonly rule: string | null;
   /** An English description of the invariant or expectation. */
@@ -34,14 +34,14 @@ export type RecordedRun = {
   readonly names: { readonly [node: NodeId]: string };
   /** User-submitted words that must be redacted on screen. */
   readonly hiddenWords: readonly string[];
-  readonly broken: Broken | null;
+  readonly broken: RecordedFailure | null;
   /** The Byzantine nodes, whose reports are ignored when checking invariants. */
-  readonly liars: readonly NodeId[];
+  readonly byzantineNodes: readonly NodeId[];
   /** All events, in chronological order. */
-  readonly heard: readonly (TraceEvent | Presence)[];
+  readonly heard: readonly (TraceEvent | PresenceEvent)[];
 };
 
 /** Whether an entry is a node's own trace event rather than a presence event. */
-export function isTold(heard: TraceEvent | Presence): heard is TraceEvent {
-  return heard.type !== 'gone' && heard.type !== 'back';
+export function isTraceEvent(event: TraceEvent | PresenceEvent): event is TraceEvent {
+  return event.type !== 'gone' && event.type !== 'back';
 }

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { playSeed } from '../live/simulated-run.js';
+import { simulateSeed } from '../live/simulated-run.js';
 import type { RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
-import { type Clocked, withClocks } from './vector-clocks.js';
+import { type ClockedEvent, assignVectorClocks } from './vector-clocks.js';
 
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   const params = { protocol, nodes: '4', seed: '3', steps: '200', until: '1500' };
-  const { recorded } = playSeed(new URLSearchParams(params));
+  const { recorded } = simulateSeed(new URLSearchParams(params));
   return [protocol, { ...recorded, heard: recorded.heard.slice(0, 800) }] as const;
 });
 
@@ -14,10 +14,10 @@ const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
  * Computes Lamport's happened-before relation directly, as the transitive closure of per-node order and
  * send-to-delivery edges.
  */
-function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocked>[] {
-  const before = new Map<Clocked, Set<Clocked>>();
-  const last = new Map<string, Clocked>();
-  const sent = new Map<string, Clocked>();
+function happenedBefore(events: readonly ClockedEvent[]): readonly ReadonlySet<ClockedEvent>[] {
+  const before = new Map<ClockedEvent, Set<ClockedEvent>>();
+  const last = new Map<string, ClockedEvent>();
+  const sent = new Map<string, ClockedEvent>();
   for (const each of events) {
     const { event } = each;
     const direct = [last.get(event.node), event.type === 'delivered' ? sent.get(event.message) : undefined];
@@ -31,10 +31,10 @@ function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocke
 
 describe('vector clocks', () => {
   it.each(seeds)('order two events exactly when one happened before the other: %s', (_protocol, run) => {
-    const events = withClocks(run.heard);
+    const events = assignVectorClocks(run.heard);
     expect(events.length).toBeGreaterThan(100);
-    const before = whatCameBefore(events);
-    const isLess = (a: Clocked, b: Clocked): boolean =>
+    const before = happenedBefore(events);
+    const isLess = (a: ClockedEvent, b: ClockedEvent): boolean =>
       a !== b && [...a.clock].every(([node, count]) => count <= (b.clock.get(node) ?? 0));
     const wrong = events.filter((b, i) => events.some((a) => isLess(a, b) !== before[i]?.has(a)));
     expect(wrong).toEqual([]);
@@ -47,9 +47,9 @@ describe('vector clocks', () => {
       each.node === 'node1' ? { ...each, wallMs: each.wallMs + 5_000 } : each,
     );
     const sorted = slow.toSorted((a, b) => a.wallMs - b.wallMs);
-    const clocks = (heard: RecordedRun['heard']) =>
+    const clocks = (events: RecordedRun['heard']) =>
       new Set(
-        withClocks(heard).map(
+        assignVectorClocks(events).map(
           ({ event: { node }, text, clock }) => `${node} ${text} ${JSON.stringify([...clock].sort())}`,
         ),
       );
@@ -83,8 +83,8 @@ describe('ShiViz export', () => {
     'escapes the line break %j in a broadcast',
     (lineBreak) => {
       const preview = `one${lineBreak}two {three}`;
-      const heard = gossip.heard.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
-      const lines = toShiViz({ ...gossip, heard });
+      const events = gossip.heard.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
+      const lines = toShiViz({ ...gossip, heard: events });
       expect(lines.filter((line) => !/^.*$/.test(line))).toEqual([]);
       expect(lines.join()).toContain('one\\ntwo {three}');
     },

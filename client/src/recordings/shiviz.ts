@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RecordedRun } from './recorded-run.js';
-import { withClocks } from './vector-clocks.js';
+import { assignVectorClocks } from './vector-clocks.js';
 
 /** ShiViz's header: the expression that parses each event, then an empty delimiter because the log holds one execution. */
 const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
@@ -9,7 +9,7 @@ const header = ['(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})', ''];
 export function toShiViz(run: RecordedRun): readonly string[] {
   const hosts = hostNames(run);
   const hostOf = (node: NodeId): string => hosts.get(node) ?? node;
-  const lines = withClocks(run.heard).flatMap(({ event, text, clock }) => {
+  const lines = assignVectorClocks(run.heard).flatMap(({ event, text, clock }) => {
     const counts = Object.fromEntries([...clock].map(([other, count]) => [hostOf(other), count]));
     const description = escapeLineBreaks(text.replace(/\w+/g, hostOf));
     return [description, `${hostOf(event.node)} ${JSON.stringify(counts)}`];
@@ -23,8 +23,8 @@ function escapeLineBreaks(text: string): string {
 }
 
 /** Returns a unique ShiViz host name for each node. */
-function hostNames({ names, heard }: RecordedRun): ReadonlyMap<NodeId, string> {
-  const displayNames = new Map([...heard.map(({ node }) => [node, node] as const), ...Object.entries(names)]);
+function hostNames({ names, heard: events }: RecordedRun): ReadonlyMap<NodeId, string> {
+  const displayNames = new Map([...events.map(({ node }) => [node, node] as const), ...Object.entries(names)]);
   const hosts = new Map<NodeId, string>();
   const taken = new Set<string>();
   for (const [node, name] of displayNames) {

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { transcriptText } from '@quorate/shared/sim';
 import type { MessageId } from '@quorate/shared/trace';
-import { isTold, type RecordedRun } from './recorded-run.js';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 
 /**
  * A vector clock: for each node, the number of its events that happened before this event, including the
@@ -10,14 +10,14 @@ import { isTold, type RecordedRun } from './recorded-run.js';
 export type VectorClock = ReadonlyMap<NodeId, number>;
 
 /** An event with its description and vector clock. */
-export type Clocked = Happened & { readonly clock: VectorClock };
+export type ClockedEvent = DescribedEvent & { readonly clock: VectorClock };
 
-type Happened = { readonly event: RecordedRun['heard'][number]; readonly text: string };
+type DescribedEvent = { readonly event: RecordedRun['heard'][number]; readonly text: string };
 
 /** One node's events in order, with its current vector clock and the index of the next event to process. */
-type Line = {
+type NodeTimeline = {
   readonly node: NodeId;
-  readonly happened: Happened[];
+  readonly described: DescribedEvent[];
   readonly clock: Map<NodeId, number>;
   next: number;
 };
@@ -26,27 +26,27 @@ type Line = {
  * Assigns vector clocks that capture the happened-before relation, and returns the events in causal order. A
  * delivery merges the sender's clock, unless the matching send is missing from the trace.
  */
-export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
-  const lines = linesOf(heard);
+export function assignVectorClocks(events: RecordedRun['heard']): readonly ClockedEvent[] {
+  const timelines = groupByNode(events);
   const sent = new Map<MessageId, VectorClock>();
   /**
    * Messages whose send event has not been processed yet. With clock skew, a delivery can have an earlier
    * timestamp than its send.
    */
-  const unsent = new Set(heard.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
-  const clocked: Clocked[] = [];
-  for (let line = nextOf(lines, unsent); line !== null; line = nextOf(lines, unsent)) {
-    const happened = line.happened[line.next];
-    if (happened === undefined) break;
-    const { node, clock } = line;
-    const { event } = happened;
-    line.next += 1;
+  const unsent = new Set(events.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
+  const clocked: ClockedEvent[] = [];
+  for (let timeline = nextTimeline(timelines, unsent); timeline !== null; timeline = nextTimeline(timelines, unsent)) {
+    const described = timeline.described[timeline.next];
+    if (described === undefined) break;
+    const { node, clock } = timeline;
+    const { event } = described;
+    timeline.next += 1;
     if (event.type === 'delivered')
       for (const [other, count] of sent.get(event.message) ?? [])
         clock.set(other, Math.max(count, clock.get(other) ?? 0));
-    clock.set(node, line.next);
+    clock.set(node, timeline.next);
     const now = new Map(clock);
-    clocked.push({ ...happened, clock: now });
+    clocked.push({ ...described, clock: now });
     if (event.type !== 'sent') continue;
     sent.set(event.message, now);
     unsent.delete(event.message);
@@ -55,33 +55,33 @@ export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
 }
 
 /** Groups events by node, and drops those without a transcript line, such as state snapshots. */
-function linesOf(heard: RecordedRun['heard']): readonly Line[] {
-  const lines = new Map<NodeId, Line>();
-  for (const each of heard) {
-    const text = isTold(each) ? transcriptText(each) : `is ${each.type}`;
+function groupByNode(events: RecordedRun['heard']): readonly NodeTimeline[] {
+  const timelines = new Map<NodeId, NodeTimeline>();
+  for (const each of events) {
+    const text = isTraceEvent(each) ? transcriptText(each) : `is ${each.type}`;
     if (text === null) continue;
     const { node } = each;
-    const line: Line = lines.get(node) ?? { node, happened: [], clock: new Map(), next: 0 };
-    lines.set(node, line);
-    line.happened.push({ event: each, text });
+    const timeline: NodeTimeline = timelines.get(node) ?? { node, described: [], clock: new Map(), next: 0 };
+    timelines.set(node, timeline);
+    timeline.described.push({ event: each, text });
   }
-  return [...lines.values()];
+  return [...timelines.values()];
 }
 
 /**
  * Returns the timeline whose next event is the earliest that is not waiting for a send, or null when all
  * events are processed.
  */
-function nextOf(lines: readonly Line[], unsent: ReadonlySet<MessageId>): Line | null {
-  let first: { readonly line: Line; readonly waits: boolean; readonly atMs: number } | null = null;
-  for (const line of lines) {
-    const event = line.happened[line.next]?.event;
+function nextTimeline(timelines: readonly NodeTimeline[], unsent: ReadonlySet<MessageId>): NodeTimeline | null {
+  let first: { readonly timeline: NodeTimeline; readonly waits: boolean; readonly atMs: number } | null = null;
+  for (const timeline of timelines) {
+    const event = timeline.described[timeline.next]?.event;
     if (event === undefined) continue;
     const waits = event.type === 'delivered' && unsent.has(event.message);
     const atMs = event.wallMs;
     // Every timeline can be waiting at once only if the file was edited.
     const isEarlier = first === null || (waits === first.waits ? atMs < first.atMs : first.waits);
-    if (isEarlier) first = { line, waits, atMs };
+    if (isEarlier) first = { timeline, waits, atMs };
   }
-  return first?.line ?? null;
+  return first?.timeline ?? null;
 }

@@ -1,38 +1,38 @@
 import { constants, deflateRawSync } from 'node:zlib';
 import { seedRandom } from '@quorate/shared/core';
 import { fuzzBytes, mutateBytes, mutateValue } from '@quorate/shared/fuzz';
-import { readEvent } from '@quorate/shared/trace';
+import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import {
-  FRAME_BYTES_MAX,
+  MAX_FRAME_BYTES,
   FrameReader,
-  MESSAGE_BYTES_MAX,
+  MAX_MESSAGE_BYTES,
   MeshViolation,
   MessageWriter,
 } from '../framing/index.js';
 import { decodeLinkMessage, encodeLinkMessage } from '../mesh/link-messages.js';
-import { decodePassing, encodePassing } from '../mesh/passing-messages.js';
+import { decodeForwarding, encodeForwarding } from '../mesh/passing-messages.js';
 import { parseSignal } from '../mesh/signals.js';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { ForgedError, readVersion, type SignedDocument, verifyVersion } from './document/signed.js';
+import { InvalidVersionError, readVersion, type SignedDocument, verifyVersion } from './document/signed.js';
 import {
-  decodeSystem,
+  decodeControlMessage,
   encodeRefusal,
-  encodeSystem,
+  encodeControlMessage,
   readRefusal,
-  SystemMessageError,
-  systemVersion,
+  ControlMessageError,
+  controlPlaneVersion,
 } from './news/messages.js';
-import { code, open, person, verify } from './testing/cast.js';
-import { KeptTraces } from './trace/kept-traces.js';
+import { testRoomCode, openTestRoom, createSigner, verify } from './testing/cast.js';
+import { TraceStore } from './trace/kept-traces.js';
 import { encodeFollow, readTraceMessage } from './trace/trace-messages.js';
 import { TraceReader } from './trace/trace-reader.js';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const count = full ? 50_000 : 1_500;
 const id = 'a'.repeat(26);
-const life = new Uint8Array(16);
+const zeros = new Uint8Array(16);
 const sdp = 'v=0\r\n'.repeat(30);
 
 /**
@@ -40,14 +40,14 @@ const sdp = 'v=0\r\n'.repeat(30);
  * boundary declares.
  */
 function feed(read: (input: number) => boolean): number {
-  let taken = 0;
-  for (let input = 0; input < count; input++) if (read(input)) taken += 1;
+  let accepted = 0;
+  for (let input = 0; input < count; input++) if (read(input)) accepted += 1;
   expect(({} as { polluted?: unknown }).polluted).toBeUndefined();
-  expect(taken).toBeLessThan(count);
-  return taken;
+  expect(accepted).toBeLessThan(count);
+  return accepted;
 }
 
-function takes(read: () => unknown, refusals: readonly (new (...args: never[]) => Error)[]): boolean {
+function isAccepted(read: () => unknown, refusals: readonly (new (...args: never[]) => Error)[]): boolean {
   try {
     return !(read() instanceof MeshViolation);
   } catch (error) {
@@ -62,16 +62,16 @@ describe('malicious input from another tab', () => {
     const reader = new FrameReader('main');
     const valid = [1, 300, 40_000].flatMap((length) => messagesOf(new Uint8Array(length)));
     let frames = 0;
-    const taken = feed(() => {
-      const bytes = mutateBytes(random, valid[frames % valid.length] ?? life, valid[0] ?? life);
+    const accepted = feed(() => {
+      const bytes = mutateBytes(random, valid[frames % valid.length] ?? zeros, valid[0] ?? zeros);
       return (
         reader.read(bytes, (_lane, frame) => {
           frames += 1;
-          expect(frame.length).toBeLessThanOrEqual(FRAME_BYTES_MAX);
+          expect(frame.length).toBeLessThanOrEqual(MAX_FRAME_BYTES);
         }) === null
       );
     });
-    expect(taken).toBeGreaterThan(0);
+    expect(accepted).toBeGreaterThan(0);
     // The reader still works afterwards.
     const before = frames;
     for (let i = 0; i < 4; i++)
@@ -91,7 +91,7 @@ describe('malicious input from another tab', () => {
     ];
     feed((input) => {
       const bytes = mutateBytes(random, valid[input % valid.length] ?? key, valid[0] ?? key);
-      return takes(() => decodeLinkMessage(bytes), []);
+      return isAccepted(() => decodeLinkMessage(bytes), []);
     });
   });
 
@@ -106,49 +106,49 @@ describe('malicious input from another tab', () => {
         initiatorSession: 't',
         candidate: { candidate: 'c', sdpMid: '0', sdpMLineIndex: 0 },
       },
-      { kind: 'please', session: 's', initiatorSession: null },
-      { kind: 'knock', session: 's' },
+      { kind: 'request-offer', session: 's', initiatorSession: null },
+      { kind: 'probe', session: 's' },
     ];
     feed((input) => {
       const data = mutateValue(random, signals[input % 5], signals);
-      return takes(() => parseSignal(mutateValue(random, 3, null), data), []);
+      return isAccepted(() => parseSignal(mutateValue(random, 3, null), data), []);
     });
     const relayed = [
-      encodePassing({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
-      encodePassing({ kind: 'pass', id: 'x1', from: id, to: 'b', hops: 1, generation: 2, data: signals[0] }),
-      encodePassing({ kind: 'lost', from: id, to: 'b' }),
+      encodeForwarding({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
+      encodeForwarding({ kind: 'pass', id: 'x1', from: id, to: 'b', hops: 1, generation: 2, data: signals[0] }),
+      encodeForwarding({ kind: 'lost', from: id, to: 'b' }),
     ];
-    feed(() => takes(() => decodePassing(fuzzBytes(random, relayed, 1)), []));
+    feed(() => isAccepted(() => decodeForwarding(fuzzBytes(random, relayed, 1)), []));
   });
 
   test('decodes or rejects mutated control messages and refusals with only the declared errors', () => {
     const random = seedRandom(4, 'system');
     const valid = [
-      encodeSystem({ type: 'hello', document: null, tabs: [] }),
-      encodeSystem({ type: 'order', id: 1, order: { type: 'node', action: 'crash' } }),
-      encodeSystem({ type: 'order', id: 2, order: { type: 'change', change: { kind: 'pace', pace: 1 } } }),
-      encodeSystem({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
-      encodeSystem({ type: 'digest', document: 1, tabs: 2 }),
-      encodeSystem({ type: 'told', payload: life }),
-      encodeSystem({ type: 'overlay', message: { kind: 'x' } }),
-      encodeSystem({ type: 'reached', run: 'r', serial: 1 }),
+      encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
+      encodeControlMessage({ type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } }),
+      encodeControlMessage({ type: 'order', id: 2, sendToNode: { type: 'change', change: { kind: 'pace', pace: 1 } } }),
+      encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
+      encodeControlMessage({ type: 'digest', document: 1, tabs: 2 }),
+      encodeControlMessage({ type: 'told', payload: zeros }),
+      encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),
+      encodeControlMessage({ type: 'reached', run: 'r', serial: 1 }),
       encodeRefusal({ plane: 'lab', code: 'malformed', message: 'why' }),
     ];
-    const taken = feed(() => {
+    const accepted = feed(() => {
       const bytes = fuzzBytes(random, valid);
-      return takes(() => {
+      return isAccepted(() => {
         readRefusal(decodeValue(bytes));
-        return decodeSystem(bytes);
-      }, [WireError, SystemMessageError]);
+        return decodeControlMessage(bytes);
+      }, [WireError, ControlMessageError]);
     });
-    expect(taken).toBeGreaterThan(0);
+    expect(accepted).toBeGreaterThan(0);
   });
 
   test('validates mutated trace events without throwing', () => {
     const random = seedRandom(5, 'trace');
     const envelope = {
       node: id,
-      life: 1,
+      zeros: 1,
       seq: 2,
       count: 3,
       run: 'r',
@@ -160,36 +160,36 @@ describe('malicious input from another tab', () => {
     const events = [
       { type: 'note', ...envelope, code: 'x', data: { a: 1 } },
       { type: 'lost', ...envelope, message: 'm', from: id, to: id, reason: 'cut' },
-      { type: 'role', ...envelope, role: 'leader', reign: 1, leader: id },
+      { type: 'role', ...envelope, role: 'leader', epoch: 1, leader: id },
       { type: 'persisted', ...envelope, write: 1, ops: 1 },
     ];
-    for (const event of events) expect(readEvent(event).kind).toBe('event');
-    feed((input) => readEvent(mutateValue(random, events[input % 4], events)).kind === 'event');
+    for (const event of events) expect(parseTraceEvent(event).kind).toBe('event');
+    feed((input) => parseTraceEvent(mutateValue(random, events[input % 4], events)).kind === 'event');
   });
 
   test('never accepts a modified room document version', { timeout: full ? 600_000 : 30_000 }, async () => {
     const random = seedRandom(6, 'document');
-    const { signed } = await open(await person());
+    const { signed } = await openTestRoom(await createSigner());
     const parts = Object.keys(signed) as (keyof SignedDocument)[];
-    const believed: SignedDocument[] = [];
+    const accepted: SignedDocument[] = [];
     let verified = 0;
     for (let input = 0; input < count; input++) {
       const part = parts[input % parts.length] ?? 'body';
       const bytes = mutateBytes(random, signed[part], signed.body);
       const changed = { ...signed, [part]: bytes };
       if (Buffer.from(bytes).equals(Buffer.from(signed[part]))) continue;
-      if (!takes(() => readVersion(changed, code), [ForgedError])) continue;
+      if (!isAccepted(() => readVersion(changed, testRoomCode), [InvalidVersionError])) continue;
       // Verifying a signature takes a millisecond, so check only a few hundred.
       if (bytes.length !== 64 || verified > 200) continue;
       verified += 1;
-      verifyVersion(readVersion(changed, code), verify, (holds) => {
-        if (holds) believed.push(changed);
+      verifyVersion(readVersion(changed, testRoomCode), verify, (isValid) => {
+        if (isValid) accepted.push(changed);
       });
     }
-    expect(believed).toEqual([]);
+    expect(accepted).toEqual([]);
     expect(verified).toBeGreaterThan(0);
     const value = mutateValue(random, decodeValue(signed.body), null);
-    expect(takes(() => readVersion({ ...signed, body: encodeValue(value) }, code), [ForgedError])).toBeTypeOf(
+    expect(isAccepted(() => readVersion({ ...signed, body: encodeValue(value) }, testRoomCode), [InvalidVersionError])).toBeTypeOf(
       'boolean',
     );
   });
@@ -203,7 +203,7 @@ function deflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 describe('a malicious trace', () => {
-  const event = { type: 'role', node: id, life: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
+  const event = { type: 'role', node: id, zeros: 1, seq: 2, count: 3, run: 'r', instance: 'server' };
   const story = encodeValue([event]);
 
   test('decodes or rejects mutated trace requests and responses without throwing', () => {
@@ -211,7 +211,7 @@ describe('a malicious trace', () => {
     const chunks = [[id, 1, 1, 5.5, deflated(story), null]];
     const valid = [
       encodeFollow(new Map([[id, [1, 4]]]), 3),
-      encodeValue([systemVersion, { type: 'chunks', chunks }]),
+      encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]),
     ];
     for (const frame of valid) expect(readTraceMessage(frame)).not.toBeInstanceOf(Error);
     feed(() => !(readTraceMessage(fuzzBytes(random, valid)) instanceof Error));
@@ -221,24 +221,24 @@ describe('a malicious trace', () => {
     const random = seedRandom(8, 'chunks');
     const bad: string[] = [];
     const told: unknown[] = [];
-    const traces = new KeptTraces();
+    const traces = new TraceStore();
     const reader = new TraceReader({
       traces,
       scheduler: new VirtualClock(),
       shown: () => new Set([id]),
       onEvents: (_, events) => told.push(...events),
-      onBad: (node) => bad.push(node),
+      onInvalid: (node) => bad.push(node),
     });
     for (let number = 1; number <= count; number += 1) {
       const bytes = mutateBytes(random, deflated(story), deflated(story));
-      traces.add(id, { life: 1, number, wallMs: number, story: bytes, noise: null });
-      reader.readOn();
+      traces.add(id, { incarnation: 1, number, wallMs: number, essential: bytes, detail: null });
+      reader.readNew();
     }
     expect(bad.length).toBeGreaterThan(count / 10);
     expect(new Set(bad)).toEqual(new Set([id]));
     const before = told.length;
-    traces.add(id, { life: 1, number: count + 1, wallMs: 1, story: deflated(story), noise: null });
-    reader.readOn();
+    traces.add(id, { incarnation: 1, number: count + 1, wallMs: 1, essential: deflated(story), detail: null });
+    reader.readNew();
     expect(told.slice(before)).toEqual([event]);
   });
 
@@ -246,7 +246,7 @@ describe('a malicious trace', () => {
     // None of its blocks is final, so it can be repeated to any length.
     const zeros = deflateRawSync(new Uint8Array(16 * 1024 * 1024), { finishFlush: constants.Z_FULL_FLUSH });
     const bomb = Buffer.concat([Uint8Array.of(1, 0, 0, 255, 255), ...Array<Uint8Array>(128).fill(zeros)]);
-    expect(bomb.length).toBeLessThan(FRAME_BYTES_MAX);
+    expect(bomb.length).toBeLessThan(MAX_FRAME_BYTES);
     expect(() => inflate(bomb, 1_000_000)).toThrow(WireError);
   });
 });
@@ -261,6 +261,6 @@ function messagesOf(frame: Uint8Array): Uint8Array<ArrayBuffer>[] {
     offset = next;
     messages.push(writer.takeMessage().slice());
   }
-  expect(messages.every(({ length }) => length <= MESSAGE_BYTES_MAX)).toBe(true);
+  expect(messages.every(({ length }) => length <= MAX_MESSAGE_BYTES)).toBe(true);
   return messages;
 }

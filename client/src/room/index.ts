@@ -5,8 +5,8 @@ export { createDocument, type RoomDocument } from './document/document.js';
 export { hostKeyOf, isHostKey } from './document/host-key.js';
 export {
   compareVersions,
-  ForgedError,
-  foundRoom,
+  InvalidVersionError,
+  signFirstVersion,
   type RoomVersion,
   readVersion,
   SignedDocumentSchema,
@@ -14,8 +14,8 @@ export {
   type Verify,
   verifyVersion,
 } from './document/signed.js';
-export { type KeptAnswers, KeptAnswersSchema, noAnswers } from './orders/kept-answers.js';
-export { type KeptLies, KeptLiesSchema, noLies } from './orders/kept-lies.js';
+export { type StoredAnswers, StoredAnswersSchema, noAnswers } from './orders/kept-answers.js';
+export { type ByzantineRecords, ByzantineRecordsSchema, noByzantineRecords } from './orders/kept-lies.js';
 export { Room } from './room.js';
-export type { PagePort, ToKeep } from './room-options.js';
+export type { PagePort, PersistedRoomState } from './room-options.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh, Scheduler } from '../mesh/index.js';
-import type { Lab, LabListener } from '../node/index.js';
+import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { RoomVersion, Signer, Verify } from './document/signed.js';
-import type { KeptAnswers } from './orders/kept-answers.js';
-import type { KeptLies } from './orders/kept-lies.js';
+import type { StoredAnswers } from './orders/kept-answers.js';
+import type { ByzantineRecords } from './orders/kept-lies.js';
 import type { TabRecord } from './tabs/roster.js';
 import type { Done } from './tools/done.js';
 
@@ -28,13 +28,13 @@ export type PagePort = {
 };
 
 /** The room state that a tab persists so that it can rejoin after a reload. */
-export type ToKeep = {
+export type PersistedRoomState = {
   readonly version: RoomVersion;
   readonly tabs: readonly TabRecord[];
   /** The secret Byzantine nodes that this tab knows about. */
-  readonly lies: KeptLies;
+  readonly byzantine: ByzantineRecords;
   /** The poll answers that this tab knows about. */
-  readonly answers: KeptAnswers;
+  readonly answers: StoredAnswers;
 };
 
 /** The dependencies and initial state of a `Room`. */
@@ -55,17 +55,17 @@ export type RoomOptions = {
    */
   readonly hostKey: string | null;
   /** Starts this tab's node worker. Null if the page only observes. */
-  readonly createLab: ((listener: LabListener) => Lab) | null;
+  readonly createNode: ((listener: NodeListener) => NodeHandle) | null;
   /** Connects to or disconnects from the signaling server. */
-  readonly introduce: (wanted: boolean) => void;
-  readonly lies: ToKeep['lies'];
-  readonly answers: ToKeep['answers'];
-  readonly save: (kept: ToKeep, done: Done) => void;
+  readonly setSignalingEnabled: (wanted: boolean) => void;
+  readonly byzantine: PersistedRoomState['byzantine'];
+  readonly answers: PersistedRoomState['answers'];
+  readonly save: (state: PersistedRoomState, done: Done) => void;
   /** The largest room in which this tab links to every other tab. Defaults to 12. */
-  readonly fullMeshMax: number | undefined;
+  readonly maxFullMeshSize: number | undefined;
   /**
    * Called when the host ends the room or this tab is removed. `changedAtMs` is the time of the change on the
    * signer's clock.
    */
-  readonly onOver: (why: 'ended' | 'removed', changedAtMs: number) => void;
+  readonly onOver: (reason: 'ended' | 'removed', changedAtMs: number) => void;
 };

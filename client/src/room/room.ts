@@ -2,34 +2,34 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
-import { type Lab, nodeIdOf } from '../node/index.js';
-import type { Change } from './document/changes.js';
-import { agreedOn, type RoomDocument, type RunEntry, runInView, runOf, runsOn } from './document/document.js';
+import { type NodeHandle, nodeIdOf } from '../node/index.js';
+import type { DocumentChange } from './document/changes.js';
+import { roomSettingsOf, type RoomDocument, type RunEntry, runInView, runOfNode, activeRuns } from './document/document.js';
 import { hostKeyOf } from './document/host-key.js';
-import { isRemoved, labRefusal, roleOf } from './document/rights.js';
+import { isRemoved, checkControlPermission, roleOf } from './document/rights.js';
 import { SharedDocument } from './document/shared-document.js';
 import type { RoomVersion } from './document/signed.js';
-import { LabPlane, leftTheRoom } from './lab/lab-plane.js';
+import { DataPlane, leftRoomReason } from './lab/lab-plane.js';
 import { AntiEntropy } from './news/anti-entropy.js';
-import type { Refusal, SystemMessage } from './news/messages.js';
-import type { OrderAction } from './news/order.js';
-import { newPage } from './news/page.js';
-import { SystemPlane } from './news/system-plane.js';
-import { Answers } from './orders/answers.js';
-import { Lies } from './orders/lies.js';
-import { Orders } from './orders/orders.js';
-import type { PagePort, RoomOptions, ToKeep } from './room-options.js';
-import { Introductions, standing } from './tabs/introductions.js';
-import { OverlayOrMesh } from './tabs/overlay-links.js';
+import type { Refusal, ControlMessage } from './news/messages.js';
+import type { NodeAction } from './news/order.js';
+import { createOverlayPage } from './news/page.js';
+import { ControlPlane } from './news/system-plane.js';
+import { PollAnswers } from './orders/answers.js';
+import { ByzantineController } from './orders/lies.js';
+import { RemoteCommands } from './orders/orders.js';
+import type { PagePort, RoomOptions, PersistedRoomState } from './room-options.js';
+import { SignalingPolicy, signalingConditions } from './tabs/introductions.js';
+import { RoomTopology } from './tabs/overlay-links.js';
 import { Presence } from './tabs/presence.js';
 import { RoomLinks } from './tabs/room-links.js';
 import type { TabRecord } from './tabs/roster.js';
-import { logUnproven } from './tabs/unproven.js';
+import { logAuthFailures } from './tabs/unproven.js';
 import { type Done, logFailure } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
 
 /** The interval, in real ms, for anti-entropy with a neighbour and for releasing unused links. */
-const digestEveryMs = 5_000;
+const repairIntervalMs = 5_000;
 
 /**
  * This tab's membership of a room. The constructor creates the components in dependency order, and the
@@ -41,7 +41,7 @@ export class Room {
   /** The room's runs, faults and permissions, signed by the host. */
   readonly #document: SharedDocument;
   /** Sends and receives room messages over all links. */
-  readonly #plane: SystemPlane;
+  readonly #controlPlane: ControlPlane;
   /** Tracks which tabs are present and which links this tab requests. */
   readonly links: RoomLinks;
   /** The record that each tab publishes about itself. */
@@ -49,18 +49,18 @@ export class Room {
   /** Exchanges the nodes' trace events. */
   readonly #trace: TraceExchange;
   /** Connects this tab's own node to the room. */
-  readonly #lab: LabPlane;
+  readonly #dataPlane: DataPlane;
   /** Sends and executes remote commands. */
-  readonly #orders: Orders;
-  readonly lies: Lies;
+  readonly #commands: RemoteCommands;
+  readonly byzantine: ByzantineController;
   /** Sends and collects poll answers. */
-  readonly answers: Answers;
-  #secrets: Pick<ToKeep, 'lies' | 'answers'>;
+  readonly answers: PollAnswers;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'>;
   /** Detects and repairs lost updates. */
   readonly #antiEntropy: AntiEntropy;
   /** Controls whether this tab is connected to the signaling server. */
-  readonly #introductions: Introductions;
-  readonly #unproven: ReturnType<typeof logUnproven>;
+  readonly #signaling: SignalingPolicy;
+  readonly #authFailures: ReturnType<typeof logAuthFailures>;
 
   readonly #options: RoomOptions;
   readonly #changed = new Listeners<[]>();
@@ -69,59 +69,59 @@ export class Room {
   readonly onChange = this.#changed.add;
   readonly onFlash = this.#flashed.add;
   /** The run selected for viewing. If null, the tab views its own run or the first one. */
-  #picked: RunId | null = null;
+  #selectedRun: RunId | null = null;
   /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
-  #wishesAreDue = false;
+  #isLinkUpdateDue = false;
   #isOver = false;
   #halted = false;
 
   constructor(options: RoomOptions) {
-    const { self, mesh, page, introduce } = options;
+    const { self, mesh, page, setSignalingEnabled } = options;
     this.#options = options;
-    this.#secrets = { lies: options.lies, answers: options.answers };
+    this.#secrets = { byzantine: options.byzantine, answers: options.answers };
     this.self = self;
     this.page = page;
-    this.#unproven = logUnproven(mesh, () => page.scheduler.dateMs());
+    this.#authFailures = logAuthFailures(mesh, () => page.scheduler.dateMs());
     this.#document = this.#createDocument();
-    this.#plane = this.#createPlane();
+    this.#controlPlane = this.#createControlPlane();
     this.links = this.#createLinks();
     this.#presence = this.#createPresence();
     this.#trace = this.#createTrace();
-    const ways = { document: this.#document, plane: this.#plane, links: this.links };
-    this.#lab = new LabPlane({
-      ...ways,
+    const shared = { document: this.#document, controlPlane: this.#controlPlane, links: this.links };
+    this.#dataPlane = new DataPlane({
+      ...shared,
       self,
       mesh,
       presence: this.#presence,
       trace: this.#trace,
-      createLab: options.createLab,
+      createNode: options.createNode,
     });
-    this.#orders = new Orders({
-      ...ways,
+    this.#commands = new RemoteCommands({
+      ...shared,
       self,
       scheduler: page.scheduler,
-      lab: this.lab,
+      nodeHandle: this.nodeHandle,
       roster: this.#presence.roster,
-      lie: (by, order, done) => this.lies.obey(by, order, done),
-      take: (from, answer, done) => this.answers.take(from, answer, done),
+      executeByzantine: (by, sendCommand, done) => this.byzantine.execute(by, sendCommand, done),
+      receiveAnswer: (from, answer, done) => this.answers.receiveAnswer(from, answer, done),
       run: () => this.run?.id ?? null,
       onRestart: () => {
-        this.#lab.peers.restarted();
-        this.#presence.write({ lab: this.run === null ? 'idle' : 'running' });
+        this.#dataPlane.peers.restarted();
+        this.#presence.write({ nodeState: this.run === null ? 'idle' : 'running' });
         // Broadcast now, or a run that starts next would show this node as crashed.
-        this.#presence.tellOwnRecord();
+        this.#presence.publishOwnRecord();
       },
     });
-    this.lies = this.#createLies(this.lab);
+    this.byzantine = this.#createByzantine(this.nodeHandle);
     this.answers = this.#createAnswers();
     this.#antiEntropy = new AntiEntropy({
-      peers: this.#plane.peers,
+      peers: this.#controlPlane.peers,
       version: () => this.#document.version,
-      tabs: () => this.#presence.told(),
-      send: (to, message) => this.#plane.send(to, message),
+      tabs: () => this.#presence.sharedRecords(),
+      send: (to, message) => this.#controlPlane.send(to, message),
     });
-    this.#introductions = new Introductions(introduce, () => page.scheduler.now());
+    this.#signaling = new SignalingPolicy(setSignalingEnabled, () => page.scheduler.now());
     this.#begin();
   }
 
@@ -130,48 +130,48 @@ export class Room {
     return new SharedDocument({
       ...this.#options,
       verify: page.verify,
-      kept: version,
+      stored: version,
       dateMs: () => page.scheduler.dateMs(),
-      onVersion: (next, mustTell) => this.#adopt(next, mustTell),
-      onRefused: (from, code, message) => this.#plane.refuse(from, { plane: 'document', code, message }),
+      onVersion: (next, mustBroadcast) => this.#adopt(next, mustBroadcast),
+      onRejected: (from, code, message) => this.#controlPlane.refuse(from, { plane: 'document', code, message }),
       onChange: () => {
-        if (this.#document.isAstray) this.#presence.write({});
+        if (this.#document.hasHostMismatch) this.#presence.write({});
         this.#changed.emit();
       },
     });
   }
 
-  #createPlane(): SystemPlane {
+  #createControlPlane(): ControlPlane {
     const { mesh, page } = this.#options;
-    return new SystemPlane(
+    return new ControlPlane(
       mesh,
       {
         onMessage: (from, message) => this.#receive(from, message),
-        onLabFrame: (from, frame, isBulk) => this.#lab.receive(from, frame, isBulk),
+        onDataFrame: (from, frame, isBulk) => this.#dataPlane.receive(from, frame, isBulk),
         onTraceFrame: (from, frame) => this.#trace.receive(from, frame),
         onPeer: (peer, up, left) => this.#linkChanged(peer, up, left),
         onBadMessage: (from, { plane, code, message }) =>
           console.warn(`Dropped an invalid message from ${from} (${plane}, ${code}): ${message}`),
-        onRefused: (by, refusal) => this.#refused(by, refusal),
+        onRefused: (by, refusal) => this.#onRefused(by, refusal),
       },
       {
-        ...newPage(page.scheduler, page.random),
+        ...createOverlayPage(page.scheduler, page.random),
         self: this.self,
         isRemoved: (node) => this.#isRemoved(node),
         isPartial: () => this.links.isPartial,
-        isHere: (peer) => this.links.isHere(peer),
-        onWishes: () => this.#wishesSoon(),
+        isPresent: (peer) => this.links.isPresent(peer),
+        onLinkRequestsChanged: () => this.#updateLinksSoon(),
       },
     );
   }
 
   #createLinks(): RoomLinks {
-    const { code, mesh, fullMeshMax, page } = this.#options;
+    const { code, mesh, maxFullMeshSize, page } = this.#options;
     return new RoomLinks({
       self: this.self,
       mesh,
-      overlay: new OverlayOrMesh(this.self, code, this.#plane.overlay, fullMeshMax),
-      linked: this.#plane.peers,
+      overlay: new RoomTopology(this.self, code, this.#controlPlane.overlay, maxFullMeshSize),
+      linked: this.#controlPlane.peers,
       linksOf: (node) => this.#presence.roster.get(node)?.links ?? [],
       isRemoved: (node) => this.#isRemoved(node),
       scheduler: page.scheduler,
@@ -184,22 +184,22 @@ export class Room {
       ...this.#options,
       ...page,
       publicKey: signer?.publicKey ?? null,
-      peers: this.#plane.peers,
+      peers: this.#controlPlane.peers,
       links: () => mesh.links(),
       version: () => this.#document.version,
-      takesPart: () => signer !== null && !this.#document.isAstray,
+      canTakePart: () => signer !== null && !this.#document.hasHostMismatch,
       tabCount: () => this.links.tabCount,
-      isHere: (node) => this.links.isHere(node),
+      isPresent: (node) => this.links.isPresent(node),
       isConfirmed: (node) => this.links.isConfirmed(node),
       onForget: (node) => {
         this.#trace.forget(node);
-        this.lab?.forgetKey(node);
+        this.nodeHandle?.forgetKey(node);
       },
       sendToOwner: (tab) => this.#antiEntropy.sendRecord(tab),
       onWrite: () => this.#changed.emit(),
-      onTell: (tab) => {
+      onPublish: (tab) => {
         if (this.#halted) return;
-        this.#plane.spread({ type: 'tab', tab });
+        this.#controlPlane.broadcast({ type: 'tab', tab });
         this.#save();
       },
     });
@@ -211,42 +211,42 @@ export class Room {
       ...page,
       self: this.self,
       room: this.#options.code,
-      plane: this.#plane,
+      controlPlane: this.#controlPlane,
       version: () => this.#document.version,
-      isHere: (node) => links.isHere(node),
+      isPresent: (node) => links.isPresent(node),
       tabs: () => this.#presence.roster.list().map(({ id }) => id),
       linksOf: (node) => this.#presence.roster.get(node)?.links ?? [],
       tabCount: () => links.tabCount,
       isKnown: (node) => this.#isKnown(node) && !this.#isRemoved(node),
       runInView: () => this.runInView,
-      lab: () => this.lab,
+      nodeHandle: () => this.nodeHandle,
     });
   }
 
-  #createLies(lab: Lab | null): Lies {
-    return new Lies({
+  #createByzantine(nodeHandle: NodeHandle | null): ByzantineController {
+    return new ByzantineController({
       self: this.self,
-      kept: this.#secrets.lies,
-      save: (lies, done) => this.#saveSecrets({ lies }, done),
+      stored: this.#secrets.byzantine,
+      save: (byzantine, done) => this.#saveSecrets({ byzantine }, done),
       version: () => this.#document.version,
-      lab,
-      isHere: (node) => this.links.isHere(node),
+      nodeHandle,
+      isPresent: (node) => this.links.isPresent(node),
       change: (change, done) => this.change(change, done),
-      order: (node, order, done) => this.order(node, order, done),
+      sendCommand: (node, sendCommand, done) => this.sendCommand(node, sendCommand, done),
       onChange: () => this.#changed.emit(),
     });
   }
 
-  #createAnswers(): Answers {
-    return new Answers({
+  #createAnswers(): PollAnswers {
+    return new PollAnswers({
       self: this.self,
-      kept: this.#secrets.answers,
+      stored: this.#secrets.answers,
       save: (answers, done) => this.#saveSecrets({ answers }, done),
-      question: () => this.document?.question ?? null,
-      isPerson: (node) => this.#presence.roster.get(node)?.watching === false,
+      poll: () => this.document?.question ?? null,
+      isParticipant: (node) => this.#presence.roster.get(node)?.watching === false,
       isRemoved: (node) => this.#isRemoved(node),
       change: (change, done) => this.change(change, done),
-      send: (to, answer, done) => this.#orders.answer(to, answer, done),
+      send: (to, answer, done) => this.#commands.answer(to, answer, done),
       onAnswered: (answered) => this.#presence.write({ answered }),
       onChange: () => this.#changed.emit(),
     });
@@ -257,19 +257,19 @@ export class Room {
     for (const tab of tabs) this.#learnKey(tab);
     // The tab may have closed before it could announce that it had answered.
     this.#presence.write({
-      left: false,
-      lab: 'idle',
+      markLeft: false,
+      nodeState: 'idle',
       answered: this.answers.lastAnswered,
-      replayed: null,
-      enlarged: null,
+      projectorReplay: null,
+      projectorOverlay: null,
     });
     this.#followDocument();
-    mesh.on({ onChange: () => this.#changed.emit(), onPath: () => this.#presence.lookAtPaths() });
+    mesh.on({ onChange: () => this.#changed.emit(), onPath: () => this.#presence.refreshPaths() });
     page.onVisibility(() => {
       this.#presence.write({});
       this.#trace.follow();
     });
-    this.#every(digestEveryMs, () => this.#repair());
+    this.#every(repairIntervalMs, () => this.#repair());
   }
 
   #every(ms: number, run: () => void): void {
@@ -280,8 +280,8 @@ export class Room {
     });
   }
 
-  get lab(): Lab | null {
-    return this.#lab.lab;
+  get nodeHandle(): NodeHandle | null {
+    return this.#dataPlane.nodeHandle;
   }
 
   /** The nodes' traces and summaries. */
@@ -298,29 +298,29 @@ export class Room {
   }
 
   /** True if this tab may control the cluster, as host, co-host or a student with full permissions. */
-  get mayDrive(): boolean {
-    return this.lab !== null && labRefusal(this.#document.version, this.self) === null;
+  get canControl(): boolean {
+    return this.nodeHandle !== null && checkControlPermission(this.#document.version, this.self) === null;
   }
 
   /** True if a linked tab, or one that failed to link, runs another version of Quorate. */
-  get isMixed(): boolean {
+  get hasMixedVersions(): boolean {
     const links = [...this.#options.mesh.links().values()];
     return this.#otherVersions.size > 0 || links.some(({ problem }) => problem === 'other-version');
   }
 
   /** The run that this tab takes part in. Null if no run is active or the tab is in no group. */
   get run(): RunEntry | null {
-    return runOf(this.document, this.self);
+    return runOfNode(this.document, this.self);
   }
 
   /** The run that this tab is viewing and that its controls act on. Null if no run is active. */
   get runInView(): RunEntry | null {
-    return runInView(this.document, this.self, this.#picked);
+    return runInView(this.document, this.self, this.#selectedRun);
   }
 
   /** Selects the run to view while it is active. Null selects the tab's own run or the first one. */
   show(run: RunId | null): void {
-    this.#picked = run;
+    this.#selectedRun = run;
     this.#trace.follow();
     this.#changed.emit();
   }
@@ -333,20 +333,20 @@ export class Room {
       code: this.#options.code,
       host: this.isHost,
       coHost: roleOf(version, this.self) === 'co-host',
-      mayDrive: this.mayDrive,
+      canControl: this.canControl,
       hostKey: host === null ? null : hostKeyOf(host),
       trust: host === null ? null : this.isHost ? 'own' : known,
-      astray: this.#document.isAstray,
-      refused: this.#document.refused,
-      unproven: this.#unproven.entries,
+      hostMismatch: this.#document.hasHostMismatch,
+      rejectedUpdates: this.#document.rejectedUpdates,
+      authFailures: this.#authFailures.entries,
       server: this.#presence.server,
-      question: this.answers.info(() =>
-        this.#presence.roster.list().filter(({ id }) => this.links.isHere(id) && !this.#isRemoved(id)),
+      poll: this.answers.info(() =>
+        this.#presence.roster.list().filter(({ id }) => this.links.isPresent(id) && !this.#isRemoved(id)),
       ),
-      ...agreedOn(this.document),
+      ...roomSettingsOf(this.document),
       ...this.#presence.info(),
-      unreached: this.links.unreached,
-      liars: runsOn(this.document).flatMap((run) => this.lies.liars(run)),
+      unreachable: this.links.unreachable,
+      byzantineNodes: activeRuns(this.document).flatMap((run) => this.byzantine.listByzantineNodes(run)),
     };
   }
 
@@ -354,7 +354,7 @@ export class Room {
   isUp(node: NodeId): boolean {
     const record = this.#presence.roster.get(node);
     return (
-      record !== undefined && record.lab !== 'crashed' && this.links.isHere(node) && !this.#isRemoved(node)
+      record !== undefined && record.nodeState !== 'crashed' && this.links.isPresent(node) && !this.#isRemoved(node)
     );
   }
 
@@ -371,31 +371,31 @@ export class Room {
   }
 
   /** Changes the room document. Hosts and co-hosts sign it; other permitted tabs ask one of them to. */
-  change(change: Change, done: Done): void {
-    this.#orders.change(change, done);
+  change(change: DocumentChange, done: Done): void {
+    this.#commands.change(change, done);
   }
 
   /** Sends a remote command, such as crash or restart, to a node if this tab is permitted to. */
-  order(node: NodeId, action: OrderAction, done: Done): void {
-    this.#orders.order(node, action, done);
+  sendCommand(node: NodeId, action: NodeAction, done: Done): void {
+    this.#commands.sendToNode(node, action, done);
   }
 
   flash(serial: number): void {
-    this.#plane.spread({ type: 'flash', node: this.self, serial });
+    this.#controlPlane.broadcast({ type: 'flash', node: this.self, serial });
     this.#flashed.emit(this.self, serial);
   }
 
   /** Controls what every projector view shows. Effective only for the host and co-hosts. */
-  get walls(): Pick<Presence, 'replay' | 'enlarge'> {
+  get projector(): Pick<Presence, 'setProjectorReplay' | 'setProjectorOverlay'> {
     return this.#presence;
   }
 
   /** Leaves the room permanently. Other tabs show this tab as having left rather than crashed. */
   leave(): void {
-    this.#presence.write({ left: true });
-    this.#presence.tellOwnRecord();
-    this.lab?.crash(leftTheRoom);
-    this.#plane.overlay.stop();
+    this.#presence.write({ markLeft: true });
+    this.#presence.publishOwnRecord();
+    this.nodeHandle?.crash(leftRoomReason);
+    this.#controlPlane.overlay.stop();
     this.#options.mesh.goodbye('leave');
     // Close the mesh, because a new link request would wake it up again.
     this.#options.mesh.close();
@@ -404,40 +404,40 @@ export class Room {
   /** Stops without notifying peers, because another tab has taken over this node. */
   halt(): void {
     this.#halted = true;
-    this.#plane.overlay.stop();
+    this.#controlPlane.overlay.stop();
     this.#options.mesh.close();
-    this.lab?.crash('another tab has taken over this node');
+    this.nodeHandle?.crash('another tab has taken over this node');
   }
 
   #linkChanged(peer: NodeId, isUp: boolean, hasLeft: boolean): void {
-    this.#lab.peers.lookAtPeer(peer);
+    this.#dataPlane.peers.updatePeer(peer);
     if (isUp) {
       // A removed tab learns from this document that it was removed.
       const document = this.#document.version?.signed ?? null;
-      this.#plane.send(peer, { type: 'hello', document, tabs: this.#presence.told() });
+      this.#controlPlane.send(peer, { type: 'hello', document, tabs: this.#presence.sharedRecords() });
       // Neighbours send their summaries unprompted, but most tabs may not be neighbours.
-      if (this.#plane.peers.size === 1) this.#plane.spread({ type: 'wantSummaries' });
+      if (this.#controlPlane.peers.size === 1) this.#controlPlane.broadcast({ type: 'wantSummaries' });
       this.links.linkUp(peer);
     } else {
       this.#otherVersions.delete(peer);
-      this.#orders.linkLost(peer);
+      this.#commands.linkLost(peer);
       this.#document.forget(peer);
       this.#trace.linkLost(peer);
       // The roster normally triggers this cleanup, but this peer never sent a record.
       if (this.#presence.roster.get(peer) === undefined) this.#trace.forget(peer);
-      if (hasLeft) this.#presence.left(peer);
+      if (hasLeft) this.#presence.markLeft(peer);
     }
     this.links.update();
     this.#trace.follow();
     this.#presence.write({});
   }
 
-  #receive(from: NodeId, message: SystemMessage): void {
-    if (this.#isRemoved(from)) return this.#tellRemoved(from, message);
+  #receive(from: NodeId, message: ControlMessage): void {
+    if (this.#isRemoved(from)) return this.#notifyRemoved(from, message);
     switch (message.type) {
       case 'hello':
-        this.lies.linkUp(from);
-        this.#hearTabs(this.#presence.acceptable(message.tabs, message.document), from);
+        this.byzantine.linkUp(from);
+        this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
         this.#trace.greet(from);
         this.answers.sendPending();
@@ -449,47 +449,47 @@ export class Room {
       case 'digest':
         return this.#antiEntropy.compare(from, message);
       case 'news':
-        this.#hearTabs(this.#presence.acceptable(message.tabs, message.document), from);
+        this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
         if (message.document !== null) this.#document.offer(from, message.document);
-        if (message.wantsBack) this.#antiEntropy.tellNews(from, false);
+        if (message.wantsReply) this.#antiEntropy.sendState(from, false);
         break;
       case 'document':
         // This arrived by room broadcast, so it need not be broadcast again.
         if (this.#isKnown(from)) this.#document.offer(from, message.document, false);
         break;
       case 'tab':
-        if (message.tab.id === from) this.#hearTabs([message.tab], from);
+        if (message.tab.id === from) this.#applyTabRecords([message.tab], from);
         break;
       case 'wantSummaries':
         return this.#trace.repeatSummary();
-      case 'labChannel':
-        return this.#lab.peers.channels.receive(from, message.id);
+      case 'nodeChannel':
+        return this.#dataPlane.peers.channels.receive(from, message.id);
       case 'order':
-      case 'ordered':
-        this.#orders.receive(from, message);
+      case 'commandReply':
+        this.#commands.receive(from, message);
         break;
       case 'reached':
-        this.#lab.reached(from, message.run, message.serial);
+        this.#dataPlane.onMilestoneReached(from, message.run, message.serial);
         break;
       case 'flash':
         if (message.node === from) this.#flashed.emit(from, message.serial);
         break;
       case 'proofs':
-        return this.#trace.hearProofs(from, message.events);
+        return this.#trace.receiveProofs(from, message.events);
       case 'summary':
-        if (this.#isKnown(from)) this.#trace.hearSummary(from, message);
+        if (this.#isKnown(from)) this.#trace.receiveSummary(from, message);
         return;
     }
     this.#changed.emit();
   }
 
   /** Answers a removed tab's digest with the document, in case it missed its own removal. */
-  #tellRemoved(node: NodeId, { type }: SystemMessage): void {
+  #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
     const document = this.#document.version?.signed ?? null;
-    if (type === 'digest') this.#plane.send(node, { type: 'news', document, tabs: [], wantsBack: false });
+    if (type === 'digest') this.#controlPlane.send(node, { type: 'news', document, tabs: [], wantsReply: false });
   }
 
-  #refused(by: NodeId, { plane, code, message }: Refusal): void {
+  #onRefused(by: NodeId, { plane, code, message }: Refusal): void {
     console.warn(`${by} dropped something that this tab sent (${plane}, ${code}): ${message}`);
     if (code !== 'wrong-version' || this.#otherVersions.has(by)) return;
     this.#otherVersions.add(by);
@@ -502,33 +502,33 @@ export class Room {
 
   /** Returns true for linked or rostered tabs. A forwarding tab could invent any number of others. */
   #isKnown(node: NodeId): boolean {
-    return this.#plane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
+    return this.#controlPlane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
 
-  #hearTabs(tabs: readonly TabRecord[], from: NodeId): void {
+  #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
     for (const tab of tabs) {
       if (tab.publicKey !== null && nodeIdOf(tab.publicKey) !== tab.id) continue;
-      if (!this.#presence.hearRecord(tab, from)) continue;
+      if (!this.#presence.receiveRecord(tab, from)) continue;
       this.#learnKey(tab);
-      this.#lab.peers.lookAtPeer(tab.id);
+      this.#dataPlane.peers.updatePeer(tab.id);
       this.#save();
     }
     this.links.update();
   }
 
   #learnKey({ id, publicKey }: TabRecord): void {
-    if (publicKey !== null) this.lab?.publicKey(id, publicKey);
+    if (publicKey !== null) this.nodeHandle?.publicKey(id, publicKey);
   }
 
   /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
-  #adopt(version: RoomVersion, mustTell: boolean): void {
+  #adopt(version: RoomVersion, mustBroadcast: boolean): void {
     this.#save();
-    if (mustTell) this.#plane.spread({ type: 'document', document: version.signed });
-    for (const peer of version.document.removed) this.#plane.overlay.peer(peer, false);
+    if (mustBroadcast) this.#controlPlane.broadcast({ type: 'document', document: version.signed });
+    for (const peer of version.document.removed) this.#controlPlane.overlay.peer(peer, false);
     this.links.update();
     this.#presence.followRemovals(version.document.removed);
     this.#followDocument();
-    this.#lookAtServer();
+    this.#updateSignaling();
     this.#changed.emit();
   }
 
@@ -539,9 +539,9 @@ export class Room {
     this.#trace.telemetry.followRuns(document.runs);
     this.#trace.summaries.followRuns(document.runs);
     this.#trace.follow();
-    this.lies.follow(document);
+    this.byzantine.follow(document);
     this.answers.sendPending();
-    this.#lab.follow(version);
+    this.#dataPlane.applyVersion(version);
     if (!document.ended) this.answers.correctResult();
     const isGone = this.#isRemoved(this.self);
     if (this.#isOver || !(isGone || document.ended)) return;
@@ -550,42 +550,42 @@ export class Room {
   }
 
   /** Batches link updates, because one overlay step may request several links. */
-  #wishesSoon(): void {
-    if (this.#wishesAreDue) return;
-    this.#wishesAreDue = true;
+  #updateLinksSoon(): void {
+    if (this.#isLinkUpdateDue) return;
+    this.#isLinkUpdateDue = true;
     this.page.scheduler.soon(() => {
-      this.#wishesAreDue = false;
+      this.#isLinkUpdateDue = false;
       this.links.update();
     });
   }
 
-  #lookAtServer(): void {
-    const { isStopped, isTogether } = standing(this.document, this.#options.mesh.links(), this.links);
-    this.#introductions.updateConnection(isStopped, isTogether);
+  #updateSignaling(): void {
+    const { isStopped, isWithHost } = signalingConditions(this.document, this.#options.mesh.links(), this.links);
+    this.#signaling.updateConnection(isStopped, isWithHost);
   }
 
   /** Runs periodically to detect and repair lost messages. */
   #repair(): void {
     this.links.update();
-    this.#lookAtServer();
-    this.#presence.lookAtPaths();
-    this.#antiEntropy.askNeighbour();
+    this.#updateSignaling();
+    this.#presence.refreshPaths();
+    this.#antiEntropy.sendDigest();
     this.#trace.follow();
     // In a large room a summary may have been lost, and an idle cluster sends no new ones.
     if (this.run !== null) this.#trace.repeatSummary();
-    this.lies.tellReturned();
+    this.byzantine.resendToReturned();
     this.answers.sendPending();
-    this.lies.refreshCollusion();
-    this.#lab.reportReached();
+    this.byzantine.refreshCollusion();
+    this.#dataPlane.reportReached();
   }
 
   #save(done = logFailure('The room could not be saved to disk')): void {
     const { version } = this.#document;
     if (version === null || this.#halted) return done(null);
-    this.#options.save({ version, tabs: this.#presence.kept(), ...this.#secrets }, done);
+    this.#options.save({ version, tabs: this.#presence.recordsToStore(), ...this.#secrets }, done);
   }
 
-  #saveSecrets(changed: Partial<Pick<ToKeep, 'lies' | 'answers'>>, done: Done): void {
+  #saveSecrets(changed: Partial<Pick<PersistedRoomState, 'byzantine' | 'answers'>>, done: Done): void {
     this.#secrets = { ...this.#secrets, ...changed };
     this.#save(done);
   }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { costOf } from '../views/model/costs.js';
-import { leaderOf, nth, without } from './testing/lesson.js';
-import { virtualClass } from './virtual-class.js';
+import { measureCommandCost } from '../views/model/costs.js';
+import { waitForLeader, tabAt, tabsExcept } from './testing/lesson.js';
+import { createSimulatedRoom } from './virtual-class.js';
 
 const signed: ReadonlySet<string> = new Set(['PrePrepare', 'Prepare', 'Request']);
 
@@ -16,24 +16,24 @@ test.each([
 ])(
   '%s: a command submitted at the %s node costs the messages, writes and delays given in the paper',
   async (protocol, where, cost) => {
-    const lesson = virtualClass(protocol === 'pbft' ? 4 : 3, 5);
-    const { host, tabs } = lesson;
-    await lesson.answer(host.quorate.pace.set(1 / 20));
-    await lesson.answer(host.quorate.start({ protocol }));
-    const leader = leaderOf(lesson, tabs);
-    const { quorate } = where === 'leader' ? leader : nth(without(tabs, leader), 0);
-    const put = () => lesson.answer(quorate.submit({ op: 'put', path: '/x', value: 1 }));
+    const sim = createSimulatedRoom(protocol === 'pbft' ? 4 : 3, 5);
+    const { host, tabs } = sim;
+    await sim.waitFor(host.quorate.pace.set(1 / 20));
+    await sim.waitFor(host.quorate.start({ protocol }));
+    const leader = waitForLeader(sim, tabs);
+    const { quorate } = where === 'leader' ? leader : tabAt(tabsExcept(tabs, leader), 0);
+    const put = () => sim.waitFor(quorate.submit({ op: 'put', path: '/x', value: 1 }));
     quorate.trace();
     await put();
-    lesson.advance(2_000);
-    const { run, traced } = quorate.status();
+    sim.advance(2_000);
+    const { run, traceCursor } = quorate.status();
     for (let i = 0; i < 10; i++) {
       await put();
-      lesson.advance(1_000);
+      sim.advance(1_000);
     }
-    lesson.advance(2_000);
-    const events = quorate.trace(traced).filter((event) => event.run === run);
-    const count = (seen: typeof events) => costOf(seen, 10, quorate.nodeId(), where === 'other');
+    sim.advance(2_000);
+    const events = quorate.trace(traceCursor).filter((event) => event.run === run);
+    const count = (seen: typeof events) => measureCommandCost(seen, 10, quorate.nodeId(), where === 'other');
     expect(count(events)).toMatchObject(cost);
     // Simulate the time that signing takes in a browser.
     const late = events.map((event) =>

@@ -1,22 +1,22 @@
-import { counterMax, jumpMax } from '@quorate/shared/core';
-import { encodeEnvelope, renewal } from '@quorate/shared/store';
+import { maxCounter, maxJump } from '@quorate/shared/core';
+import { encodeEnvelope, sessionRenewal } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
-import { agreed, leaderOf, nth, without } from './testing/lesson.js';
-import { sendMessage } from './testing/send-message.js';
-import { virtualClass } from './virtual-class.js';
+import { waitForAgreement, waitForLeader, tabAt, tabsExcept } from './testing/lesson.js';
+import { sendForgedMessage } from './testing/send-message.js';
+import { createSimulatedRoom } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
-const epochOf = ({ quorate }: VirtualTab): number => quorate.status().reign ?? 0;
+const epochOf = ({ quorate }: VirtualTab): number => quorate.status().epoch ?? 0;
 
 /** Starts three voters, and returns them by role. */
 async function start(protocol: string) {
-  const lesson = virtualClass(3, 1);
-  const { tabs } = lesson;
-  const run = await lesson.answer(lesson.host.quorate.start({ protocol, voters: tabs.map(({ id }) => id) }));
-  const leader = leaderOf(lesson, tabs);
-  const followers = without(tabs, leader);
-  return { lesson, tabs, run, leader, faulty: nth(followers, 0), follower: nth(followers, 1) };
+  const sim = createSimulatedRoom(3, 1);
+  const { tabs } = sim;
+  const run = await sim.waitFor(sim.host.quorate.start({ protocol, voters: tabs.map(({ id }) => id) }));
+  const leader = waitForLeader(sim, tabs);
+  const followers = tabsExcept(tabs, leader);
+  return { sim, tabs, run, leader, faulty: tabAt(followers, 0), follower: tabAt(followers, 1) };
 }
 
 /**
@@ -37,10 +37,10 @@ const raising: { readonly [protocol: string]: (to: number, place: number) => unk
 test.each(Object.entries(raising))(
   '%s: one message from a server cannot exhaust the epochs',
   async (protocol, raise) => {
-    const { lesson, tabs, run, leader, faulty } = await start(protocol);
+    const { sim, tabs, run, leader, faulty } = await start(protocol);
     const before = epochOf(leader);
-    sendMessage(faulty, leader, run, raise(counterMax, tabs.indexOf(faulty)));
-    lesson.advance(1_000);
+    sendForgedMessage(faulty, leader, run, raise(maxCounter, tabs.indexOf(faulty)));
+    sim.advance(1_000);
     expect(tabs.map(epochOf)).toEqual([before, before, before]);
   },
 );
@@ -48,53 +48,53 @@ test.each(Object.entries(raising))(
 test.each(Object.entries(raising))(
   '%s: a node that has missed several large jumps catches up',
   async (protocol, raise) => {
-    const { lesson, tabs, run, faulty, follower, leader } = await start(protocol);
-    await lesson.answer(follower.quorate.crash());
+    const { sim, tabs, run, faulty, follower, leader } = await start(protocol);
+    await sim.waitFor(follower.quorate.crash());
     const running = [leader, faulty];
     for (let jump = 0; jump < 3; jump++) {
-      const target = leaderOf(lesson, running);
-      const [sender, before] = [nth(without(running, target), 0), epochOf(target)];
-      sendMessage(sender, target, run, raise(before + jumpMax, tabs.indexOf(sender)));
-      lesson.until(() => running.every((tab) => epochOf(tab) > before));
+      const target = waitForLeader(sim, running);
+      const [sender, before] = [tabAt(tabsExcept(running, target), 0), epochOf(target)];
+      sendForgedMessage(sender, target, run, raise(before + maxJump, tabs.indexOf(sender)));
+      sim.advanceUntil(() => running.every((tab) => epochOf(tab) > before));
     }
-    await lesson.answer(leader.quorate.submit(put));
-    await lesson.answer(lesson.host.quorate.calm());
-    lesson.until(() => (follower.quorate.status().appliedIndex ?? 0) > 0);
-    agreed(lesson, tabs);
-    expect(epochOf(follower)).toBeGreaterThan(2 * jumpMax);
+    await sim.waitFor(leader.quorate.submit(put));
+    await sim.waitFor(sim.host.quorate.clearFaults());
+    sim.advanceUntil(() => (follower.quorate.status().appliedIndex ?? 0) > 0);
+    waitForAgreement(sim, tabs);
+    expect(epochOf(follower)).toBeGreaterThan(2 * maxJump);
   },
 );
 
 test('a client opens a new session after a server has used up its sequence numbers', async () => {
-  const { lesson, run, leader, faulty, follower } = await start('raft');
+  const { sim, run, leader, faulty, follower } = await start('raft');
   const { quorate, id: client } = follower;
   const created = { op: 'create', path: '/mine', value: 1, ephemeral: true, sessionMs: 600_000 } as const;
-  await lesson.answer(quorate.submit(created));
-  const found = await lesson.answer(quorate.submit({ op: 'get', path: created.path }));
+  await sim.waitFor(quorate.submit(created));
+  const found = await sim.waitFor(quorate.submit({ op: 'get', path: created.path }));
   const session = ('owner' in found ? found.owner?.session : undefined) ?? 0;
   const last = Number.MAX_SAFE_INTEGER;
-  const body = encodeEnvelope({ client, session, sequence: last, firstUnanswered: last, operation: renewal });
+  const body = encodeEnvelope({ client, session, sequence: last, firstUnanswered: last, operation: sessionRenewal });
   const forwarded = { client, hops: 1, configuration: { term: 0, index: 0 } };
-  sendMessage(faulty, leader, run, {
+  sendForgedMessage(faulty, leader, run, {
     type: 'clientRequests',
     ...forwarded,
     requests: [{ request: 1, mode: 'write', body }],
   });
-  lesson.advance(500);
-  await expect(lesson.answer(quorate.submit(put))).rejects.toMatchObject({ code: 'session-expired' });
-  expect(await lesson.answer(quorate.submit(put))).toMatchObject({ ok: true });
+  sim.advance(500);
+  await expect(sim.waitFor(quorate.submit(put))).rejects.toMatchObject({ code: 'session-expired' });
+  expect(await sim.waitFor(quorate.submit(put))).toMatchObject({ ok: true });
 });
 
 test('a Raft client ignores a configuration with an impossibly high term', async () => {
-  const { lesson, run, faulty, follower } = await start('raft');
+  const { sim, run, faulty, follower } = await start('raft');
   const configuration = { term: Number.MAX_SAFE_INTEGER, index: 1 };
-  sendMessage(
+  sendForgedMessage(
     faulty,
     follower,
     run,
     { type: 'clusterServers', configuration, servers: ['nobody'] },
     'client',
   );
-  lesson.advance(100);
-  expect(await lesson.answer(follower.quorate.submit(put))).toMatchObject({ ok: true });
+  sim.advance(100);
+  expect(await sim.waitFor(follower.quorate.submit(put))).toMatchObject({ ok: true });
 });

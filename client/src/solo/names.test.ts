@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { checkName } from '../room/index.js';
 import { uniqueNames } from '../room/tabs/unique-names.js';
-import { backAsNew } from '../views/model/back-as-new.js';
-import { shortNames } from '../views/parts/shorter.js';
-import { virtualClass } from './virtual-class.js';
+import { findRejoinedVoters } from '../views/model/back-as-new.js';
+import { abbreviateNames } from '../views/parts/shorter.js';
+import { createSimulatedRoom } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 const unique = (...names: string[]): string[] => [
@@ -35,53 +35,53 @@ test('appends numbers to names that look the same', () => {
 test('keeps a numbered name valid, and its number visible when it is shortened', () => {
   const long = 'x'.repeat(32);
   expect(unique(long, long).map(checkName)).toEqual([long, `${'x'.repeat(28)} (2)`]);
-  expect(shortNames(unique('Maximilian Alexandrov', 'Maximilian Alexandrov'))).toEqual([
+  expect(abbreviateNames(unique('Maximilian Alexandrov', 'Maximilian Alexandrov'))).toEqual([
     'Maximilian',
     'Maximilian (2)',
   ]);
 });
 
 test('every tab shows the same unique names, and the host keeps its own', () => {
-  const lesson = virtualClass(3, 1, { names: ['Kim', 'kim', 'KIM'] });
-  lesson.advance(2_000);
-  const names = namesAt(lesson.host);
-  expect(names.get(lesson.host.id)).toBe('Kim');
+  const sim = createSimulatedRoom(3, 1, { names: ['Kim', 'kim', 'KIM'] });
+  sim.advance(2_000);
+  const names = namesAt(sim.host);
+  expect(names.get(sim.host.id)).toBe('Kim');
   expect([...names.values()].map((name) => name.toLowerCase()).sort()).toEqual(['kim', 'kim (2)', 'kim (3)']);
-  for (const tab of lesson.tabs) expect(namesAt(tab)).toEqual(names);
+  for (const tab of sim.tabs) expect(namesAt(tab)).toEqual(names);
 });
 
 test('a name that the host assigned takes precedence over join order', async () => {
-  const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
-  const [early, late] = lesson.host.quorate.room().tabs.filter(({ host }) => !host);
+  const sim = createSimulatedRoom(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
+  const [early, late] = sim.host.quorate.room().tabs.filter(({ host }) => !host);
   if (early === undefined || late === undefined) throw new Error('expected two students');
-  lesson.host.room.change({ kind: 'rename', node: late.id, name: early.name }, (error) =>
+  sim.host.room.change({ kind: 'rename', node: late.id, name: early.name }, (error) =>
     expect(error).toBeNull(),
   );
-  lesson.advance(500);
-  expect(namesAt(lesson.host).get(late.id)).toBe(early.name);
-  expect(namesAt(lesson.host).get(early.id)).toBe(`${early.name} (2)`);
+  sim.advance(500);
+  expect(namesAt(sim.host).get(late.id)).toBe(early.name);
+  expect(namesAt(sim.host).get(early.id)).toBe(`${early.name} (2)`);
 });
 
 test('a tab that leaves the room frees its name', () => {
-  const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'ADA'] });
-  const [first, second] = lesson.host.quorate.room().tabs.filter(({ host }) => !host);
-  lesson.tabs.find(({ id }) => id === first?.id)?.room.leave();
-  lesson.advance(500);
-  expect(namesAt(lesson.host).get(second?.id ?? '')).toBe(second?.chosenName);
+  const sim = createSimulatedRoom(3, 1, { names: ['Kim', 'Ada', 'ADA'] });
+  const [first, second] = sim.host.quorate.room().tabs.filter(({ host }) => !host);
+  sim.tabs.find(({ id }) => id === first?.id)?.room.leave();
+  sim.advance(500);
+  expect(namesAt(sim.host).get(second?.id ?? '')).toBe(second?.chosenName);
 });
 
 test('refuses to rename a tab to a name that is in use', async () => {
-  const lesson = virtualClass(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
-  const rename = (name: string) => lesson.answer(lesson.host.quorate.members.rename(lesson.tab(2).id, name));
+  const sim = createSimulatedRoom(3, 1, { names: ['Kim', 'Ada', 'Jun'] });
+  const rename = (name: string) => sim.waitFor(sim.host.quorate.members.rename(sim.tab(2).id, name));
   await expect(rename('ada')).rejects.toMatchObject({ code: 'name-taken' });
   await rename('JUN');
-  expect(namesAt(lesson.host).get(lesson.tab(2).id)).toBe('JUN');
+  expect(namesAt(sim.host).get(sim.tab(2).id)).toBe('JUN');
 });
 
 test('recognises a voter that came back as a new node under a numbered name', () => {
-  const [self] = virtualClass(1, 1).host.quorate.room().tabs;
+  const [self] = createSimulatedRoom(1, 1).host.quorate.room().tabs;
   if (self === undefined) throw new Error('the room is empty');
   const old = { ...self, id: 'old', name: 'Ada', presence: 'crashed' } as const;
   const back = { ...self, id: 'new', name: 'Ada (2)', chosenName: 'Ada' };
-  expect(backAsNew([old, back], ['old']).get('old')).toBe(back);
+  expect(findRejoinedVoters([old, back], ['old']).get('old')).toBe(back);
 });

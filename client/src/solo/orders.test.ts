@@ -1,11 +1,11 @@
 import { runnableProtocols } from '@quorate/shared/facts';
 import { expect, test } from 'vitest';
-import { sayNumbered } from '../views/parts/say-numbered.js';
-import { virtualClass } from './virtual-class.js';
+import { broadcastNumbers } from '../views/parts/say-numbered.js';
+import { createSimulatedRoom } from './virtual-class.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 /** Returns the messages that this tab's node has delivered, in delivery order. */
-function heard({ id, quorate }: VirtualTab): readonly string[] {
+function deliveredInOrder({ id, quorate }: VirtualTab): readonly string[] {
   const { run } = quorate.status();
   return quorate
     .trace()
@@ -18,30 +18,30 @@ function heard({ id, quorate }: VirtualTab): readonly string[] {
  * Broadcasts numbered messages from three tabs concurrently, with one link delayed. Returns the number of
  * distinct delivery orders among the nodes.
  */
-async function ordersUnder(protocol: string): Promise<number> {
-  const lesson = virtualClass(4, 8);
-  const { tabs, host } = lesson;
-  for (const tab of tabs) heard(tab);
-  await lesson.answer(host.quorate.start({ protocol }));
-  await lesson.answer(
-    host.quorate.faults.add({ kind: 'delay', from: host.id, to: lesson.tab(3).id, ms: 40 }),
+async function countDeliveryOrders(protocol: string): Promise<number> {
+  const sim = createSimulatedRoom(4, 8);
+  const { tabs, host } = sim;
+  for (const tab of tabs) deliveredInOrder(tab);
+  await sim.waitFor(host.quorate.start({ protocol }));
+  await sim.waitFor(
+    host.quorate.faults.add({ kind: 'delay', from: host.id, to: sim.tab(3).id, ms: 40 }),
   );
-  lesson.advance(2_000);
-  const speakers = tabs.slice(0, 3);
-  await lesson.answer(Promise.all(speakers.map(({ quorate }, i) => sayNumbered(quorate, `table ${i}`))));
-  lesson.until(() => tabs.every((tab) => heard(tab).length === 15));
-  const sets = new Set(tabs.map((tab) => heard(tab).toSorted().join()));
+  sim.advance(2_000);
+  const senders = tabs.slice(0, 3);
+  await sim.waitFor(Promise.all(senders.map(({ quorate }, i) => broadcastNumbers(quorate, `table ${i}`))));
+  sim.advanceUntil(() => tabs.every((tab) => deliveredInOrder(tab).length === 15));
+  const sets = new Set(tabs.map((tab) => deliveredInOrder(tab).toSorted().join()));
   expect(sets.size).toBe(1);
-  return new Set(tabs.map((tab) => heard(tab).join())).size;
+  return new Set(tabs.map((tab) => deliveredInOrder(tab).join())).size;
 }
 
 test.each(runnableProtocols('log'))(
   '%s delivers concurrent broadcasts in the same order at every node',
   async (protocol) => {
-    expect(await ordersUnder(protocol)).toBe(1);
+    expect(await countDeliveryOrders(protocol)).toBe(1);
   },
 );
 
 test.each(runnableProtocols('broadcast'))('%s can deliver concurrent broadcasts in different orders at different nodes', async (protocol) => {
-  expect(await ordersUnder(protocol)).toBeGreaterThan(1);
+  expect(await countDeliveryOrders(protocol)).toBeGreaterThan(1);
 });

@@ -1,21 +1,21 @@
 import { majority } from '@quorate/shared/core';
 import { beforeEach, expect, test } from 'vitest';
 import {
-  answerTo,
-  hear,
-  hearEnd,
-  type Lies,
-  noStory,
-  partition,
-  type Question,
-  questionsFor,
-  type Story,
-  type Topic,
+  resolvePoll,
+  applyTraceEvent,
+  applyNodeDown,
+  type ByzantineKnowledge,
+  emptyNarration,
+  partitionFaults,
+  type SuggestedPoll,
+  suggestPolls,
+  type Narration,
+  type PollTopic,
 } from '../story/index.js';
-import { type Contents, firstApart, withContents } from '../views/model/contents.js';
-import { beyondLease } from '../views/model/node-faults.js';
-import { leaderOf, without } from './testing/lesson.js';
-import { type VirtualClass, virtualClass } from './virtual-class.js';
+import { type NodeDigests, findFirstDivergence, withDigests } from '../views/model/contents.js';
+import { leaseBreakingClockFault } from '../views/model/node-faults.js';
+import { waitForLeader, tabsExcept } from './testing/lesson.js';
+import { type SimulatedRoom, createSimulatedRoom } from './virtual-class.js';
 
 /*
  * Runs the scenarios that a teacher demonstrates, with whole tabs in virtual time, and checks their narration
@@ -23,55 +23,55 @@ import { type VirtualClass, virtualClass } from './virtual-class.js';
  */
 
 /** Maximum delay before a node's trace includes the text of a written entry. */
-const toldMs = 1_000;
+const traceDelayMs = 1_000;
 
 /** The narration that the host's cluster view has built so far, and its position in the trace. */
-let heard: { story: Story; traced: number } = { story: noStory, traced: 0 };
+let narrationState: { narration: Narration; traced: number } = { narration: emptyNarration, traced: 0 };
 beforeEach(() => {
-  heard = { story: noStory, traced: 0 };
+  narrationState = { narration: emptyNarration, traced: 0 };
 });
 
-function storyOf(lesson: VirtualClass): Story {
-  const { host } = lesson;
-  const news = host.quorate.trace(heard.traced).toSorted((a, b) => a.wallMs - b.wallMs);
-  const told = news.reduce(
-    (story, event) => hear(story, event, { atMs: event.wallMs, seenMs: event.wallMs }),
-    heard.story,
+function currentNarration(sim: SimulatedRoom): Narration {
+  const { host } = sim;
+  const events = host.quorate.trace(narrationState.traced).toSorted((a, b) => a.wallMs - b.wallMs);
+  const reported = events.reduce(
+    (narration, event) => applyTraceEvent(narration, event, { atMs: event.wallMs, seenMs: event.wallMs }),
+    narrationState.narration,
   );
-  const now = lesson.clock.now();
-  const story = host.quorate
+  const now = sim.clock.now();
+  const narration = host.quorate
     .room()
-    .tabs.filter(({ lab }) => lab === 'crashed')
-    .reduce((before, { id }) => hearEnd(before, id, { atMs: now, seenMs: now }), told);
-  heard = { story, traced: host.quorate.status().traced };
-  return story;
+    .tabs.filter(({ nodeState: node }) => node === 'crashed')
+    .reduce((before, { id }) => applyNodeDown(before, id, { atMs: now, seenMs: now }), reported);
+  narrationState = { narration, traced: host.quorate.status().traceCursor };
+  return narration;
 }
 
-const quorumOf = ({ host }: VirtualClass) => {
+const quorumOf = ({ host }: SimulatedRoom) => {
   const { voters } = host.quorate.status();
   return { voters, needed: majority(voters.length) };
 };
 
 /** Returns the host's knowledge of Byzantine nodes and of the evidence against them. */
-function liesOf({ host, tabs }: VirtualClass): Lies {
-  const { liars } = host.quorate.room();
+function byzantineState({ host, tabs }: SimulatedRoom): ByzantineKnowledge {
+  const { byzantineNodes } = host.quorate.room();
   const stores = host.quorate
     .trace()
-    .reduce<Contents>(
+    .reduce<NodeDigests>(
       (all, event) =>
-        event.type === 'applied' ? withContents(all, event.node, [[event.last, event.digest]]) : all,
+        event.type === 'applied' ? withDigests(all, event.node, [[event.last, event.digest]]) : all,
       new Map(),
     );
   const evidence = host.quorate.evidence();
   return {
-    secret: new Map(liars.map(({ node, strategy }) => [node, [strategy]])),
+    secret: new Map(byzantineNodes.map(({ node, strategy }) => [node, [strategy]])),
     revealed: new Set(),
     proved: new Set(evidence.flatMap(({ kind, sender }) => (kind === 'signed' ? [sender] : []))),
-    hearsay: evidence.flatMap((each) =>
-      each.kind === 'signed' ? [] : [[each.sender, each.hearings[0].by, each.hearings[1].by] as const],
+    unsignedClaims: evidence.flatMap((each) =>
+      each.kind === 'signed' ? [] : [[each.sender, each.claims[0].reportedBy, each.claims[1].reportedBy] as const],
     ),
-    areApart:
-      firstApart(
+    hasDiverged:
+      findFirstDivergence(
         stores,
         tabs.map(({ id }) => id),
       ) !== null,
@@ -79,58 +79,58 @@ function liesOf({ host, tabs }: VirtualClass): Lies {
 }
 
 /** Advances virtual time until `look` returns a value. */
-function soon<Found>(lesson: VirtualClass, look: () => Found | null | undefined): Found {
+function waitForValue<Found>(sim: SimulatedRoom, look: () => Found | null | undefined): Found {
   for (let turn = 0; turn < 400; turn++) {
     const found = look();
     if (found !== null && found !== undefined) return found;
-    lesson.advance(100);
+    sim.advance(100);
   }
   throw new Error('the expected value did not appear in time');
 }
 
 /** Waits until a poll on this topic applies to the current state, and returns it. */
-function offered(lesson: VirtualClass, topic: Topic, slow: readonly string[] = []): Question {
-  return soon(lesson, () => {
+function waitForPoll(sim: SimulatedRoom, topic: PollTopic, slow: readonly string[] = []): SuggestedPoll {
+  return waitForValue(sim, () => {
     const scene = {
-      story: storyOf(lesson),
-      protocol: lesson.host.quorate.status().protocol,
-      quorum: quorumOf(lesson),
-      patience: new Map(quorumOf(lesson).voters.map((node) => [node, 1] as const)),
-      underWay: new Set<string>(),
+      narration: currentNarration(sim),
+      protocol: sim.host.quorate.status().protocol,
+      quorum: quorumOf(sim),
+      electionTimeouts: new Map(quorumOf(sim).voters.map((node) => [node, 1] as const)),
+      sendersInFlight: new Set<string>(),
       slow: new Set(slow),
-      lies: liesOf(lesson),
+      byzantine: byzantineState(sim),
     };
-    return questionsFor(scene).find((question) => question.topic === topic);
+    return suggestPolls(scene).find((question) => question.topic === topic);
   });
 }
 
 /** Waits until the run determines the poll's correct answer, and returns that choice. */
-function came(lesson: VirtualClass, question: Question): string | undefined {
-  const since = lesson.clock.now();
+function actualAnswer(sim: SimulatedRoom, question: SuggestedPoll): string | undefined {
+  const since = sim.clock.now();
   const scene = () => ({
-    story: storyOf(lesson),
-    protocol: lesson.host.quorate.status().protocol,
-    quorum: quorumOf(lesson),
-    lies: liesOf(lesson),
-    watchedMs: lesson.clock.now() - since,
+    narration: currentNarration(sim),
+    protocol: sim.host.quorate.status().protocol,
+    quorum: quorumOf(sim),
+    byzantine: byzantineState(sim),
+    watchedMs: sim.clock.now() - since,
   });
-  const right = soon(lesson, () => answerTo(question, scene()));
+  const right = waitForValue(sim, () => resolvePoll(question, scene()));
   return right === 'none' ? right : question.choices[right];
 }
 
 test('a minority leader’s entry is overwritten after the partition heals, and is committed on retry', async () => {
-  const lesson = virtualClass(5, 7);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 7);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'raft' }));
-  const leader = leaderOf(lesson, tabs);
-  const [friend, ...others] = without(tabs, leader);
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  const leader = waitForLeader(sim, tabs);
+  const [friend, ...others] = tabsExcept(tabs, leader);
   if (friend === undefined) throw new Error('expected five tabs');
   // Open the session now, because the minority partition could not commit it.
-  await lesson.answer(leader.quorate.openSession());
-  lesson.advance(toldMs);
+  await sim.waitFor(leader.quorate.openSession());
+  sim.advance(traceDelayMs);
   const sides = [[leader, friend], others];
-  await lesson.answer(
+  await sim.waitFor(
     host.quorate.faults.set(
       sides.flatMap((side, i) =>
         side.flatMap(({ id: from }) =>
@@ -140,16 +140,16 @@ test('a minority leader’s entry is overwritten after the partition heals, and 
     ),
   );
   const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
-  const next = leaderOf(lesson, others);
-  await lesson.answer(next.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-  const struck = offered(lesson, 'is-struck');
-  lesson.advance(toldMs);
-  await lesson.answer(host.quorate.pace.set(1 / 20));
-  await lesson.answer(host.quorate.calm());
-  expect(came(lesson, struck)).toBe('struck');
-  expect(came(lesson, offered(lesson, 'is-lost'))).toBe('behind');
-  expect(await lesson.answer(pizza)).toMatchObject({ ok: true });
-  expect(storyOf(lesson).moments.map(({ kind }) => kind)).toEqual([
+  const next = waitForLeader(sim, others);
+  await sim.waitFor(next.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
+  const overwritePoll = waitForPoll(sim, 'is-struck');
+  sim.advance(traceDelayMs);
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.clearFaults());
+  expect(actualAnswer(sim, overwritePoll)).toBe('struck');
+  expect(actualAnswer(sim, waitForPoll(sim, 'is-lost'))).toBe('behind');
+  expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
+  expect(currentNarration(sim).events.map(({ kind }) => kind)).toEqual([
     'leads',
     'cut',
     'leads',
@@ -161,26 +161,26 @@ test('a minority leader’s entry is overwritten after the partition heals, and 
 });
 
 test('narrates a leader’s crash, the new election and the restart in order', async () => {
-  const lesson = virtualClass(5, 9);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 9);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'raft' }));
-  const leader = leaderOf(lesson, tabs);
-  storyOf(lesson);
-  await lesson.answer(host.quorate.crash(leader.id));
-  const patience = new Map(quorumOf(lesson).voters.map((node) => [node, 1] as const));
-  const scene = { story: storyOf(lesson), protocol: 'raft', quorum: quorumOf(lesson), patience };
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  const leader = waitForLeader(sim, tabs);
+  currentNarration(sim);
+  await sim.waitFor(host.quorate.crash(leader.id));
+  const electionTimeouts = new Map(quorumOf(sim).voters.map((node) => [node, 1] as const));
+  const scene = { narration: currentNarration(sim), protocol: 'raft', quorum: quorumOf(sim), electionTimeouts };
   const asked = (isStuck: boolean) =>
-    questionsFor({ ...scene, underWay: new Set(), isStuck }).map(({ topic }) => topic);
+    suggestPolls({ ...scene, sendersInFlight: new Set(), isStuck }).map(({ topic }) => topic);
   expect(asked(false)).toContain('who-leads');
   // The poll is not offered when a partition prevents any election.
   expect(asked(true)).not.toContain('who-leads');
-  const next = leaderOf(lesson, without(tabs, leader));
-  await lesson.answer(host.quorate.restart(leader.id));
-  lesson.advance(1_000);
-  const [first, ...told] = storyOf(lesson).moments;
+  const next = waitForLeader(sim, tabsExcept(tabs, leader));
+  await sim.waitFor(host.quorate.restart(leader.id));
+  sim.advance(1_000);
+  const [first, ...reported] = currentNarration(sim).events;
   expect(first).toMatchObject({ kind: 'leads', node: leader.id });
-  expect(told).toMatchObject([
+  expect(reported).toMatchObject([
     { kind: 'crashed', nodes: [leader.id], leader: leader.id },
     { kind: 'leads', node: next.id },
     { kind: 'back', node: leader.id },
@@ -188,208 +188,208 @@ test('narrates a leader’s crash, the new election and the restart in order', a
 });
 
 test('a command stays uncommitted without a majority, and commits once a node restarts', async () => {
-  const lesson = virtualClass(5, 8);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 8);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'raft' }));
-  const leader = leaderOf(lesson, tabs);
-  await lesson.answer(leader.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
-  await lesson.answer(host.quorate.pace.set(1 / 20));
-  const gone = without(tabs, leader).slice(0, 3);
-  for (const { id } of gone) await lesson.answer(host.quorate.crash(id));
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  const leader = waitForLeader(sim, tabs);
+  await sim.waitFor(leader.quorate.submit({ op: 'put', path: '/tea', value: 'tea' }));
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  const gone = tabsExcept(tabs, leader).slice(0, 3);
+  for (const { id } of gone) await sim.waitFor(host.quorate.crash(id));
   const pizza = leader.quorate.submit({ op: 'put', path: '/pizza', value: 'pizza' });
-  const question = offered(lesson, 'when-decided');
-  await lesson.answer(host.quorate.restart(gone[0]?.id));
-  expect(came(lesson, question)).toBe('when-back');
-  expect(await lesson.answer(pizza)).toMatchObject({ ok: true });
+  const question = waitForPoll(sim, 'when-decided');
+  await sim.waitFor(host.quorate.restart(gone[0]?.id));
+  expect(actualAnswer(sim, question)).toBe('when-back');
+  expect(await sim.waitFor(pizza)).toMatchObject({ ok: true });
 });
 
 /** Starts PBFT with four replicas and two clients. */
 async function pbft(seed: number) {
-  const lesson = virtualClass(6, seed);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(6, seed);
+  const { tabs, host } = sim;
   const voters = tabs.slice(0, 4);
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'pbft', voters: voters.map(({ id }) => id) }));
-  const askers = tabs.slice(4);
-  const say = (value: string) =>
-    Promise.all(askers.map(({ quorate }) => quorate.submit({ op: 'put', path: '/a', value })));
+  await sim.waitFor(host.quorate.start({ protocol: 'pbft', voters: voters.map(({ id }) => id) }));
+  const clients = tabs.slice(4);
+  const submitFromClients = (value: string) =>
+    Promise.all(clients.map(({ quorate }) => quorate.submit({ op: 'put', path: '/a', value })));
   // The first command opens each client's session.
-  await lesson.answer(say('tea'));
-  const leader = leaderOf(lesson, voters);
-  return { lesson, leader, others: without(voters, leader), askers, say };
+  await sim.waitFor(submitFromClients('tea'));
+  const leader = waitForLeader(sim, voters);
+  return { sim, leader, others: tabsExcept(voters, leader), clients, submitFromClients };
 }
 
 test('PBFT exposes an equivocating primary and shows which request each backup received', async () => {
-  const { lesson, leader, askers, say } = await pbft(9);
-  expect(storyOf(lesson).moments.map(({ kind }) => kind)).not.toContain('two-stories');
-  await lesson.answer(lesson.host.quorate.lies.add(leader.id, 'equivocating'));
-  const said = say('pizza');
-  const question = offered(lesson, 'who-lies');
+  const { sim, leader, clients, submitFromClients } = await pbft(9);
+  expect(currentNarration(sim).events.map(({ kind }) => kind)).not.toContain('equivocation');
+  await sim.waitFor(sim.host.quorate.byzantine.add(leader.id, 'equivocating'));
+  const submitted = submitFromClients('pizza');
+  const question = waitForPoll(sim, 'who-lies');
   expect(question.choices[0]).toBe(leader.id);
-  expect(came(lesson, question)).toBe(leader.id);
-  await lesson.answer(said);
-  const told = storyOf(lesson).moments.find(({ kind }) => kind === 'two-stories');
-  if (told?.kind !== 'two-stories') throw new Error('expected an equivocation event');
-  expect(told.node).toBe(leader.id);
-  const [first, second] = told.told;
-  expect(first.word?.text).toBe('pizza');
-  expect(askers.map(({ id }) => id)).toContain(first.word?.author);
-  expect(second.word?.author).not.toBe(first.word?.author);
+  expect(actualAnswer(sim, question)).toBe(leader.id);
+  await sim.waitFor(submitted);
+  const reported = currentNarration(sim).events.find(({ kind }) => kind === 'equivocation');
+  if (reported?.kind !== 'equivocation') throw new Error('expected an equivocation event');
+  expect(reported.node).toBe(leader.id);
+  const [first, second] = reported.proposals;
+  expect(first.command?.text).toBe('pizza');
+  expect(clients.map(({ id }) => id)).toContain(first.command?.author);
+  expect(second.command?.author).not.toBe(first.command?.author);
   expect([first.to, second.to]).not.toContain(leader.id);
 });
 
 test('Raft cannot identify an equivocating leader, because its messages are unsigned', async () => {
-  const lesson = virtualClass(5, 3);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 3);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'raft' }));
-  const leader = leaderOf(lesson, tabs);
-  await lesson.answer(host.quorate.lies.add(leader.id, 'equivocating'));
+  await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  const leader = waitForLeader(sim, tabs);
+  await sim.waitFor(host.quorate.byzantine.add(leader.id, 'equivocating'));
   for (const value of ['tea', 'pizza'])
     leader.quorate.submit({ op: 'put', path: '/a', value }).catch(() => undefined);
-  const question = offered(lesson, 'who-lies');
-  expect(came(lesson, question)).toBe('nobody-knows');
+  const question = waitForPoll(sim, 'who-lies');
+  expect(actualAnswer(sim, question)).toBe('nobody-knows');
 });
 
 test.each([
   ['a backup', 'yes'],
   ['the leader', 'new-leader'],
 ])('PBFT commits the next request when %s is silent', async (who, expected) => {
-  const { lesson, leader, others, say } = await pbft(4);
+  const { sim, leader, others, submitFromClients } = await pbft(4);
   const silent = who === 'the leader' ? leader : others[0];
-  await lesson.answer(lesson.host.quorate.lies.add(silent?.id ?? '', 'silent'));
-  const question = offered(lesson, 'is-next-decided');
+  await sim.waitFor(sim.host.quorate.byzantine.add(silent?.id ?? '', 'silent'));
+  const question = waitForPoll(sim, 'is-next-decided');
   expect(question.about).not.toContain(silent?.id);
-  const said = say('pizza');
-  expect(came(lesson, question)).toBe(expected);
-  await lesson.answer(said);
+  const submitted = submitFromClients('pizza');
+  expect(actualAnswer(sim, question)).toBe(expected);
+  await sim.waitFor(submitted);
 });
 
 test('two colluding replicas out of four make the correct PBFT replicas diverge', async () => {
-  const { lesson, leader, others, askers } = await pbft(5);
+  const { sim, leader, others, clients } = await pbft(5);
   for (const { id } of [leader, ...others.slice(0, 1)])
-    await lesson.answer(lesson.host.quorate.lies.add(id, 'colluding'));
-  const question = offered(lesson, 'same-for-all');
-  for (const word of ['pizza', 'kimbap']) askers[0]?.quorate.broadcast(word).catch(() => undefined);
-  expect(came(lesson, question)).toBe('no');
+    await sim.waitFor(sim.host.quorate.byzantine.add(id, 'colluding'));
+  const question = waitForPoll(sim, 'same-for-all');
+  for (const word of ['pizza', 'kimbap']) clients[0]?.quorate.broadcast(word).catch(() => undefined);
+  expect(actualAnswer(sim, question)).toBe('no');
 });
 
 test('ZAB does not elect a node that lacks a committed entry, and the poll names that entry', async () => {
-  const lesson = virtualClass(5, 6);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 6);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'zab' }));
-  const leader = leaderOf(lesson, tabs);
-  const [late, ...others] = without(tabs, leader, host);
+  await sim.waitFor(host.quorate.start({ protocol: 'zab' }));
+  const leader = waitForLeader(sim, tabs);
+  const [late, ...others] = tabsExcept(tabs, leader, host);
   if (late === undefined) throw new Error('expected five tabs');
   const decide = async (value: string): Promise<void> => {
-    await lesson.answer(leader.quorate.submit({ op: 'put', path: '/a', value }));
-    soon(lesson, () => [...storyOf(lesson).decided.values()].find(({ text }) => text === value));
+    await sim.waitFor(leader.quorate.submit({ op: 'put', path: '/a', value }));
+    waitForValue(sim, () => [...currentNarration(sim).committed.values()].find(({ text }) => text === value));
   };
   await decide('tea');
-  await lesson.answer(
+  await sim.waitFor(
     host.quorate.faults.set(
-      without(tabs, late).flatMap(({ id }) => [
+      tabsExcept(tabs, late).flatMap(({ id }) => [
         { kind: 'cut' as const, from: late.id, to: id },
         { kind: 'cut' as const, from: id, to: late.id },
       ]),
     ),
   );
   await decide('pizza');
-  await lesson.answer(host.quorate.pace.set(1 / 20));
-  await lesson.answer(host.quorate.crash(leader.id));
-  const question = offered(lesson, 'who-leads');
-  await lesson.answer(host.quorate.faults.clear());
-  expect(question.facts.find(({ node }) => node === late.id)?.lacks).toBe('pizza');
-  expect([host, ...others].map(({ id }) => id)).toContain(came(lesson, question));
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.crash(leader.id));
+  const question = waitForPoll(sim, 'who-leads');
+  await sim.waitFor(host.quorate.faults.clear());
+  expect(question.nodeStates.find(({ node }) => node === late.id)?.missingCommand).toBe('pizza');
+  expect([host, ...others].map(({ id }) => id)).toContain(actualAnswer(sim, question));
 });
 
 test.each([
   ['best-effort', 'no'],
   ['reliable', 'yes'],
 ])('%s broadcast: the poll predicts whether a crashed sender’s partial broadcast reaches all nodes', async (protocol, expected) => {
-  const lesson = virtualClass(5, 4);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 4);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol }));
-  const [sender, , ...rest] = without(tabs, host);
+  await sim.waitFor(host.quorate.start({ protocol }));
+  const [sender, , ...rest] = tabsExcept(tabs, host);
   if (sender === undefined) throw new Error('expected five tabs');
-  await lesson.answer(host.quorate.pace.set(1 / 20));
-  await lesson.answer(
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(
     host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: sender.id, to: id }))),
   );
-  await lesson.answer(sender.quorate.broadcast('hello'));
-  soon(lesson, () => ([...storyOf(lesson).broadcasts.values()].some(({ at }) => at.size > 1) ? true : null));
-  await lesson.answer(host.quorate.crash(sender.id));
-  const question = offered(lesson, 'will-hear');
+  await sim.waitFor(sender.quorate.broadcast('hello'));
+  waitForValue(sim, () => ([...currentNarration(sim).broadcasts.values()].some(({ deliveredBy }) => deliveredBy.size > 1) ? true : null));
+  await sim.waitFor(host.quorate.crash(sender.id));
+  const question = waitForPoll(sim, 'will-hear');
   expect(question.about.slice(0, 2)).toEqual([sender.id, 'hello']);
-  await lesson.answer(host.quorate.faults.clear());
-  if (expected === 'no') await lesson.answer(host.quorate.restart(sender.id));
-  lesson.until(() => expected === 'yes' || host.quorate.room().tabs.every(({ lab }) => lab === 'running'));
-  expect(came(lesson, question)).toBe(expected);
+  await sim.waitFor(host.quorate.faults.clear());
+  if (expected === 'no') await sim.waitFor(host.quorate.restart(sender.id));
+  sim.advanceUntil(() => expected === 'yes' || host.quorate.room().tabs.every(({ nodeState: node }) => node === 'running'));
+  expect(actualAnswer(sim, question)).toBe(expected);
 });
 
 test('a Paxos proposer adopts a previously accepted value instead of its own', async () => {
-  const lesson = virtualClass(5, 4);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 4);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'paxos' }));
-  await lesson.answer(host.quorate.pace.set(1 / 20));
+  await sim.waitFor(host.quorate.start({ protocol: 'paxos' }));
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
   const [proposer, acceptor, helper, ...rest] = tabs;
   if (proposer === undefined || acceptor === undefined || helper === undefined)
     throw new Error('expected five tabs');
-  await lesson.answer(
+  await sim.waitFor(
     host.quorate.faults.set(rest.map(({ id }) => ({ kind: 'cut' as const, from: proposer.id, to: id }))),
   );
   proposer.quorate.propose('red').catch(() => undefined);
-  soon(lesson, () => storyOf(lesson).moments.find(({ kind }) => kind === 'proposes'));
-  await lesson.answer(host.quorate.crash(helper.id));
-  soon(lesson, () =>
-    Number(storyOf(lesson).members.get(acceptor.id)?.observation?.detail['accepted']) > 0 ? true : null,
+  waitForValue(sim, () => currentNarration(sim).events.find(({ kind }) => kind === 'proposes'));
+  await sim.waitFor(host.quorate.crash(helper.id));
+  waitForValue(sim, () =>
+    Number(currentNarration(sim).members.get(acceptor.id)?.observation?.detail['accepted']) > 0 ? true : null,
   );
-  await lesson.answer(host.quorate.crash(proposer.id));
-  const [wishing] = rest;
-  const answer = wishing?.quorate.propose('blue');
-  const question = offered(lesson, 'which-value');
+  await sim.waitFor(host.quorate.crash(proposer.id));
+  const [secondProposer] = rest;
+  const answer = secondProposer?.quorate.propose('blue');
+  const question = waitForPoll(sim, 'which-value');
   expect(question.choices).toEqual(['red', 'blue', 'nothing']);
-  expect(question.about).toEqual(['red', acceptor.id, wishing?.id, 'blue']);
-  expect(came(lesson, question)).toBe('red');
-  expect(await lesson.answer(answer ?? Promise.reject(new Error('expected five tabs')))).toMatchObject({
+  expect(question.about).toEqual(['red', acceptor.id, secondProposer?.id, 'blue']);
+  expect(actualAnswer(sim, question)).toBe('red');
+  expect(await sim.waitFor(answer ?? Promise.reject(new Error('expected five tabs')))).toMatchObject({
     value: 'red',
     by: proposer.id,
   });
 });
 
 test('a partitioned leader with a slow clock serves a stale read under its lease', async () => {
-  const lesson = virtualClass(5, 4);
-  const { tabs, host } = lesson;
+  const sim = createSimulatedRoom(5, 4);
+  const { tabs, host } = sim;
   host.quorate.trace();
-  await lesson.answer(host.quorate.start({ protocol: 'multi-paxos' }));
-  await lesson.answer(host.quorate.pace.set(1 / 20));
-  const leader = leaderOf(lesson, tabs);
-  const others = without(tabs, leader);
+  await sim.waitFor(host.quorate.start({ protocol: 'multi-paxos' }));
+  await sim.waitFor(host.quorate.pace.set(1 / 20));
+  const leader = waitForLeader(sim, tabs);
+  const others = tabsExcept(tabs, leader);
   const write = (value: string) =>
-    lesson.answer(host.quorate.submitAt(others[0]?.id ?? '', { op: 'put', path: '/lunch', value }));
+    sim.waitFor(host.quorate.submitAt(others[0]?.id ?? '', { op: 'put', path: '/lunch', value }));
   await write('pizza');
-  const cuts = partition(
+  const cuts = partitionFaults(
     [leader.id],
     others.map(({ id }) => id),
     [],
   );
-  await lesson.answer(host.quorate.faults.set([beyondLease(leader.id, 1 / 20), ...cuts]));
-  leaderOf(lesson, others);
+  await sim.waitFor(host.quorate.faults.set([leaseBreakingClockFault(leader.id, 1 / 20), ...cuts]));
+  waitForLeader(sim, others);
   await write('bulgogi');
-  const question = offered(lesson, 'what-is-read', [leader.id]);
+  const question = waitForPoll(sim, 'what-is-read', [leader.id]);
   // The run is paused during the poll.
-  await lesson.answer(host.quorate.questions.ask(question));
-  lesson.advance(60_000);
-  await lesson.answer(host.quorate.questions.close());
+  await sim.waitFor(host.quorate.polls.open(question));
+  sim.advance(60_000);
+  await sim.waitFor(host.quorate.polls.close());
   expect(question.about.slice(0, 3)).toEqual([leader.id, 'lunch', 'bulgogi']);
   expect(question.choices).toEqual(['pizza', 'bulgogi', 'no-answer']);
   const read = host.quorate.submitAt(leader.id, { op: 'get', path: '/lunch' });
-  expect(came(lesson, question)).toBe('pizza');
-  await lesson.answer(read);
-  const own = await lesson.answer(leader.quorate.submit({ op: 'get', path: '/lunch' }));
+  expect(actualAnswer(sim, question)).toBe('pizza');
+  await sim.waitFor(read);
+  const own = await sim.waitFor(leader.quorate.submit({ op: 'get', path: '/lunch' }));
   expect(own).toMatchObject({ value: 'pizza' });
 });

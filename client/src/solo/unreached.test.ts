@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest';
-import { classCode, VirtualClass } from './virtual-class.js';
+import { simulatedRoomCode, SimulatedRoom } from './virtual-class.js';
 
 test('both tabs list each other as unreachable under client isolation, until the network allows a link', () => {
-  const lesson = new VirtualClass(2, 3, { names: ['Kim', 'Ada'] });
-  lesson.network.isCut = () => true;
-  const [host, ada] = [lesson.host, lesson.tab(1)];
+  const sim = new SimulatedRoom(2, 3, { names: ['Kim', 'Ada'] });
+  sim.network.isCut = () => true;
+  const [host, ada] = [sim.host, sim.tab(1)];
   for (const tab of [host, ada]) tab.open();
   const unreached = (): readonly (readonly string[])[] =>
-    [host, ada].map(({ room }) => room.info().unreached);
-  lesson.until(() => unreached().every((names) => names.length > 0));
+    [host, ada].map(({ room }) => room.info().unreachable);
+  sim.advanceUntil(() => unreached().every((names) => names.length > 0));
   expect(unreached()).toEqual([['Ada'], ['Kim']]);
-  expect(ada.room.info()).toMatchObject({ code: classCode, host: false });
+  expect(ada.room.info()).toMatchObject({ code: simulatedRoomCode, host: false });
 
-  lesson.network.isCut = () => false;
-  lesson.until(() => unreached().every((names) => names.length === 0), 120_000);
+  sim.network.isCut = () => false;
+  sim.advanceUntil(() => unreached().every((names) => names.length === 0), 120_000);
   expect(host.room.info().tabs).toHaveLength(2);
 });

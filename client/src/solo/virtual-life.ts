@@ -4,12 +4,12 @@ import type { Scheduler } from '../mesh/index.js';
  * The scheduler of one simulated page, backed by the room's virtual clock. While the page is frozen,
  * callbacks are deferred until it thaws. After the page has ended, callbacks are discarded.
  */
-export class VirtualLife implements Scheduler {
+export class SimulatedPageScheduler implements Scheduler {
   readonly #clock: Scheduler;
   #state: 'awake' | 'frozen' | 'ended' = 'awake';
-  #held: (() => void)[] = [];
+  #deferred: (() => void)[] = [];
   /** Offset of this page's wall clock from the true time, in milliseconds. */
-  aheadMs = 0;
+  clockOffsetMs = 0;
 
   constructor(clock: Scheduler) {
     this.#clock = clock;
@@ -24,34 +24,34 @@ export class VirtualLife implements Scheduler {
   }
 
   dateMs(): number {
-    return this.#clock.dateMs() + this.aheadMs;
+    return this.#clock.dateMs() + this.clockOffsetMs;
   }
 
   after(delayMs: number, run: () => void): () => void {
-    let isWanted = true;
+    let isActive = true;
     const cancel = this.#clock.after(
       delayMs,
-      this.within(() => {
-        if (isWanted) run();
+      this.guard(() => {
+        if (isActive) run();
       }),
     );
     return () => {
-      isWanted = false;
+      isActive = false;
       cancel();
     };
   }
 
   soon(run: () => void): void {
-    this.#clock.soon(this.within(run));
+    this.#clock.soon(this.guard(run));
   }
 
   /**
    * Wraps a callback so that it is deferred while the page is frozen and ignored after the page has ended.
    */
-  within<Given extends readonly unknown[]>(run: (...given: Given) => void): (...given: Given) => void {
-    return (...given) => {
-      if (this.#state === 'awake') run(...given);
-      else if (this.#state === 'frozen') this.#held.push(() => run(...given));
+  guard<Args extends readonly unknown[]>(run: (...args: Args) => void): (...args: Args) => void {
+    return (...args) => {
+      if (this.#state === 'awake') run(...args);
+      else if (this.#state === 'frozen') this.#deferred.push(() => run(...args));
     };
   }
 
@@ -62,11 +62,11 @@ export class VirtualLife implements Scheduler {
   thaw(): void {
     if (this.#state !== 'frozen') return;
     this.#state = 'awake';
-    for (const run of this.#held.splice(0)) this.soon(run);
+    for (const run of this.#deferred.splice(0)) this.soon(run);
   }
 
   end(): void {
     this.#state = 'ended';
-    this.#held = [];
+    this.#deferred = [];
   }
 }

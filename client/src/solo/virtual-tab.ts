@@ -1,14 +1,14 @@
 import { type NodeId, nextFloat, nextInt, type RandomState, seedRandom } from '@quorate/shared/core';
-import { encodeEvents, encodeEventsHere, nodeIdOf } from '@quorate/shared/wire';
+import { encodeEvents, encodeEventsUncompressed, nodeIdOf } from '@quorate/shared/wire';
 import { type ConnectionEvents, createMesh, type IdentityPort, type Mesh } from '../mesh/index.js';
 import { virtualSignature } from '../mesh/virtual-identity.js';
 import type {
   VirtualClock,
   VirtualConnection,
   VirtualNetwork,
-  VirtualRelay,
+  VirtualSignalingServer,
 } from '../mesh/virtual-network.js';
-import { Lab, type LabListener } from '../node/index.js';
+import { NodeHandle, type NodeListener } from '../node/index.js';
 import type { StoredKeys } from '../node/keys/index.js';
 import type { VirtualDisks } from '../node/virtual-disks.js';
 import { virtualKeys, virtualSignatures } from '../node/virtual-ports.js';
@@ -16,42 +16,42 @@ import { startVirtualWorker } from '../node/virtual-worker.js';
 import {
   compareVersions,
   createDocument,
-  foundRoom,
+  signFirstVersion,
   noAnswers,
-  noLies,
+  noByzantineRecords,
   type PagePort,
   Quorate,
   Room,
   type RoomVersion,
   type Signer,
   type TabRecord,
-  type ToKeep,
+  type PersistedRoomState,
 } from '../room/index.js';
-import { VirtualLife } from './virtual-life.js';
-import type { VirtualSeat, VirtualServer } from './virtual-server.js';
+import { SimulatedPageScheduler } from './virtual-life.js';
+import type { VirtualServerConnection, SimulatedSignalingServer } from './virtual-server.js';
 
-const noSecrets = { lies: noLies, answers: noAnswers };
+const noSecrets = { byzantine: noByzantineRecords, answers: noAnswers };
 /**
  * Maximum time that a thawed page takes to notice that another page has taken over its node. It equals the
  * lease renewal interval.
  */
-const learnsWithinMs = 2_000;
+const takeoverDetectionMs = 2_000;
 /** Time allowed for a superseded page to shut down and close its connections. */
-const goneWithinMs = 5_000;
+const shutdownGraceMs = 5_000;
 
 /** The clock, network, server, disks and settings that all tabs of a simulated room share. */
-export type VirtualWorld = {
+export type SimulationEnvironment = {
   readonly code: string;
   readonly seed: number;
   readonly clock: VirtualClock;
   readonly network: VirtualNetwork;
-  readonly relay: VirtualRelay;
-  readonly server: VirtualServer;
+  readonly relay: VirtualSignalingServer;
+  readonly server: SimulatedSignalingServer;
   readonly disks: VirtualDisks;
   /** The prefix of the host's node id, as it appears in an invitation link. */
   readonly hostKey: string | null;
   /** Maximum number of tabs for which the room forms a full mesh. Defaults to the production value. */
-  readonly fullMeshMax?: number | undefined;
+  readonly maxFullMeshTabs?: number | undefined;
   /**
    * Whether to use a faster but less compact trace encoding, for simulations that do not measure message
    * sizes.
@@ -63,13 +63,13 @@ export type VirtualWorld = {
 
 /** The objects that exist only while a tab's page is open. */
 type OpenPage = {
-  readonly life: VirtualLife;
+  readonly scheduler: SimulatedPageScheduler;
   readonly events: EventTarget;
   readonly connections: readonly VirtualConnection[];
   readonly mesh: Mesh;
   readonly room: Room;
   readonly quorate: Quorate;
-  readonly seat: VirtualSeat;
+  readonly serverConnection: VirtualServerConnection;
 };
 
 /**
@@ -81,39 +81,39 @@ export class VirtualTab {
   /** Whether the tab only watches the room and runs no node. */
   readonly isWatching: boolean;
   /** Why the tab's participation has ended, or null if it has not. */
-  over: 'ended' | 'removed' | null = null;
+  endReason: 'ended' | 'removed' | null = null;
   isHidden = false;
   /** The nodes whose traces this tab subscribes to. */
-  shown: Parameters<Room['trace']['look']>[0] = 'nothing';
+  tracedNodes: Parameters<Room['trace']['setScope']>[0] = 'nothing';
   /** Whether the page keeps running after the host has removed it, as a malicious client would. */
-  isDefiant = false;
-  readonly #world: VirtualWorld;
+  ignoresRemoval = false;
+  readonly #environment: SimulationEnvironment;
   #keys: StoredKeys;
   #id: NodeId;
-  readonly #chance: RandomState;
+  readonly #rng: RandomState;
   readonly #visibility = new Set<() => void>();
   /** The newest room document version in this tab's storage. */
   #version: RoomVersion | null = null;
-  #inForce: RoomVersion | null = null;
+  #activeVersion: RoomVersion | null = null;
   #tabs: readonly TabRecord[] = [];
-  #secrets: Pick<ToKeep, 'lies' | 'answers'> = noSecrets;
+  #secrets: Pick<PersistedRoomState, 'byzantine' | 'answers'> = noSecrets;
   #generation = 0;
   #profiles = 1;
-  #aheadMs = 0;
+  #clockOffsetMs = 0;
   #page: OpenPage | null = null;
   /**
    * A superseded page of this tab, which may not have noticed yet that a new page has taken over its node.
    */
-  #former: OpenPage | null = null;
+  #previousPage: OpenPage | null = null;
   #haltedAtMs = Number.POSITIVE_INFINITY;
 
-  constructor(name: string, world: VirtualWorld, isWatching = false) {
+  constructor(name: string, environment: SimulationEnvironment, isWatching = false) {
     this.name = name;
     this.isWatching = isWatching;
-    this.#world = world;
+    this.#environment = environment;
     this.#keys = virtualKeys(name);
     this.#id = nodeIdOf(this.#keys.publicKey);
-    this.#chance = seedRandom(world.seed, name);
+    this.#rng = seedRandom(environment.seed, name);
   }
 
   get id(): NodeId {
@@ -125,12 +125,12 @@ export class VirtualTab {
   }
 
   get isFrozen(): boolean {
-    return this.#page !== null && !this.#page.life.isAwake;
+    return this.#page !== null && !this.#page.scheduler.isAwake;
   }
 
   /** The room document version that the open page uses, or the stored version if the tab is closed. */
   get version(): RoomVersion | null {
-    return this.#page === null ? this.#version : this.#inForce;
+    return this.#page === null ? this.#version : this.#activeVersion;
   }
 
   get room(): Room {
@@ -152,15 +152,15 @@ export class VirtualTab {
   }
 
   /** Creates and signs the initial room document, with this tab as the host. */
-  found(): void {
+  createRoomDocument(): void {
     const { publicKey } = this.#keys;
     const signer: Signer = {
       node: this.id,
       publicKey,
       sign: (bytes, done) => done(virtualSignature(publicKey, bytes)),
     };
-    const { code, clock } = this.#world;
-    foundRoom(signer, createDocument(code, this.id, clock.dateMs()), (version) => {
+    const { code, clock } = this.#environment;
+    signFirstVersion(signer, createDocument(code, this.id, clock.dateMs()), (version) => {
       this.#version = version;
     });
   }
@@ -171,41 +171,41 @@ export class VirtualTab {
    */
   open(): void {
     if (this.#page !== null) return;
-    if (this.#generation > 0 && !this.#world.disks.has(this.id)) this.clearStorage();
+    if (this.#generation > 0 && !this.#environment.disks.has(this.id)) this.clearStorage();
     this.#generation += 1;
-    this.over = null;
-    const { clock, relay, server } = this.#world;
-    const life = new VirtualLife(clock);
-    life.aheadMs = this.#aheadMs;
+    this.endReason = null;
+    const { clock, relay, server } = this.#environment;
+    const scheduler = new SimulatedPageScheduler(clock);
+    scheduler.clockOffsetMs = this.#clockOffsetMs;
     const events = new EventTarget();
     const connections: VirtualConnection[] = [];
-    const mesh = this.#createMesh(life, events, connections);
-    const seat: VirtualSeat = {
+    const mesh = this.#createMesh(scheduler, events, connections);
+    const serverConnection: VirtualServerConnection = {
       member: { nodeId: this.id, name: this.name, watch: this.isWatching },
-      isOpen: () => this.#page?.seat === seat,
-      onMembers: life.within((members) => room.setMembers(members)),
-      onState: life.within((state) => room.setServer(state)),
+      isOpen: () => this.#page?.serverConnection === serverConnection,
+      onMembers: scheduler.guard((members) => room.setMembers(members)),
+      onState: scheduler.guard((state) => room.setServer(state)),
     };
-    this.#inForce = this.#version;
-    const room = this.#createRoom(life, mesh, (isWanted) => {
-      if (this.#isSucceeded(life) || isWanted !== relay.cutOff.has(this.id)) return;
-      if (isWanted) relay.cutOff.delete(this.id);
-      else relay.cutOff.add(this.id);
-      if (isWanted) server.join(seat);
-      else server.leave(seat, false);
+    this.#activeVersion = this.#version;
+    const room = this.#createRoom(scheduler, mesh, (isWanted) => {
+      if (this.#isSuperseded(scheduler) || isWanted !== relay.disconnected.has(this.id)) return;
+      if (isWanted) relay.disconnected.delete(this.id);
+      else relay.disconnected.add(this.id);
+      if (isWanted) server.join(serverConnection);
+      else server.leave(serverConnection, false);
     });
     const quorate = new Quorate();
-    this.#page = { life, events, connections, mesh, room, quorate, seat };
-    room.trace.look(this.shown);
-    relay.cutOff.delete(this.id);
+    this.#page = { scheduler, events, connections, mesh, room, quorate, serverConnection };
+    room.trace.setScope(this.tracedNodes);
+    relay.disconnected.delete(this.id);
     // Join only after the node's disk is open, so that a tab that others have seen can always rejoin as the
     // same node.
-    const enter = life.within(() => {
+    const enter = scheduler.guard(() => {
       quorate.attach(room);
-      server.join(seat);
+      server.join(serverConnection);
     });
-    if (room.lab === null) life.soon(enter);
-    else room.lab.opened(enter);
+    if (room.nodeHandle === null) scheduler.soon(enter);
+    else room.nodeHandle.whenOpened(enter);
   }
 
   /** Closes the tab gracefully: `pagehide` fires and the page can send its final messages. */
@@ -213,7 +213,7 @@ export class VirtualTab {
     const page = this.#open;
     page.events.dispatchEvent(new Event('pagehide'));
     // Let messages that are flushed at the end of the turn go out.
-    this.#world.clock.run();
+    this.#environment.clock.run();
     this.#end(page, false);
     for (const connection of page.connections) connection.destroy();
   }
@@ -227,17 +227,17 @@ export class VirtualTab {
 
   /** Suspends all of the page's callbacks until `thaw` is called, as a browser does with a frozen tab. */
   freeze(): void {
-    this.#open.life.freeze();
+    this.#open.scheduler.freeze();
   }
 
   thaw(): void {
-    this.#page?.life.thaw();
-    const former = this.#former;
-    if (former === null || former.life.isAwake) return;
-    former.life.thaw();
-    former.life.after(learnsWithinMs * this.#random(), () => {
-      former.room.halt();
-      this.#haltedAtMs = this.#world.clock.now();
+    this.#page?.scheduler.thaw();
+    const previous = this.#previousPage;
+    if (previous === null || previous.scheduler.isAwake) return;
+    previous.scheduler.thaw();
+    previous.scheduler.after(takeoverDetectionMs * this.#random(), () => {
+      previous.room.halt();
+      this.#haltedAtMs = this.#environment.clock.now();
     });
   }
 
@@ -245,10 +245,10 @@ export class VirtualTab {
    * Opens the room in a second page while the current page is frozen. Over plain HTTP the frozen page's lease
    * expires, and the new page takes over the node.
    */
-  succeed(): void {
+  takeOverFrozenPage(): void {
     if (!this.isFrozen) return;
-    this.#endFormer();
-    this.#former = this.#page;
+    this.#endPreviousPage();
+    this.#previousPage = this.#page;
     this.#page = null;
     this.#visibility.clear();
     this.open();
@@ -257,20 +257,20 @@ export class VirtualTab {
   /**
    * Whether a superseded page still runs its node or has live connections after its shutdown grace period.
    */
-  get isTwice(): boolean {
-    if (this.#former === null || this.#world.clock.now() - this.#haltedAtMs < goneWithinMs) return false;
-    const { room, connections } = this.#former;
-    return room.lab?.alive === true || connections.some(({ isLive }) => isLive);
+  get hasDuplicateNode(): boolean {
+    if (this.#previousPage === null || this.#environment.clock.now() - this.#haltedAtMs < shutdownGraceMs) return false;
+    const { room, connections } = this.#previousPage;
+    return room.nodeHandle?.alive === true || connections.some(({ isLive }) => isLive);
   }
 
-  #isSucceeded(life: VirtualLife): boolean {
-    return this.#former?.life === life;
+  #isSuperseded(scheduler: SimulatedPageScheduler): boolean {
+    return this.#previousPage?.scheduler === scheduler;
   }
 
-  #endFormer(): void {
-    this.#former?.life.end();
-    for (const connection of this.#former?.connections ?? []) connection.destroy();
-    this.#former = null;
+  #endPreviousPage(): void {
+    this.#previousPage?.scheduler.end();
+    for (const connection of this.#previousPage?.connections ?? []) connection.destroy();
+    this.#previousPage = null;
     this.#haltedAtMs = Number.POSITIVE_INFINITY;
   }
 
@@ -279,7 +279,7 @@ export class VirtualTab {
    * any state.
    */
   clearStorage(): void {
-    this.#world.disks.lose(this.id);
+    this.#environment.disks.erase(this.id);
     this.#profiles += 1;
     this.#keys = virtualKeys(`${this.name}, profile ${this.#profiles}`);
     this.#id = nodeIdOf(this.#keys.publicKey);
@@ -287,46 +287,46 @@ export class VirtualTab {
     this.#tabs = [];
     this.#secrets = noSecrets;
     this.#generation = 0;
-    this.over = null;
+    this.endReason = null;
   }
 
   /** Sets the offset of this machine's wall clock from the true time, in milliseconds. */
-  setDate(aheadMs: number): void {
-    this.#aheadMs = aheadMs;
-    if (this.#page !== null) this.#page.life.aheadMs = aheadMs;
+  setClockOffset(clockOffsetMs: number): void {
+    this.#clockOffsetMs = clockOffsetMs;
+    if (this.#page !== null) this.#page.scheduler.clockOffsetMs = clockOffsetMs;
   }
 
-  show(isHidden: boolean): void {
+  setHidden(isHidden: boolean): void {
     this.isHidden = isHidden;
     for (const listener of [...this.#visibility]) listener();
   }
 
-  #end({ life, seat }: OpenPage, isSilent: boolean): void {
-    life.end();
-    this.#world.relay.leave(this.id);
+  #end({ scheduler, serverConnection }: OpenPage, isSilent: boolean): void {
+    scheduler.end();
+    this.#environment.relay.leave(this.id);
     this.#page = null;
     this.#visibility.clear();
-    this.#world.server.leave(seat, isSilent);
+    this.#environment.server.leave(serverConnection, isSilent);
   }
 
   /** Runs a callback after a short random delay, to simulate work on another browser thread. */
-  #aMoment(life: VirtualLife, run: () => void): void {
-    life.after(3 * this.#random(), run);
+  #afterRandomDelay(scheduler: SimulatedPageScheduler, run: () => void): void {
+    scheduler.after(3 * this.#random(), run);
   }
 
   #random(): number {
-    return nextFloat(this.#chance);
+    return nextFloat(this.#rng);
   }
 
-  #createMesh(life: VirtualLife, page: EventTarget, connections: VirtualConnection[]): Mesh {
-    const { code, network, relay } = this.#world;
+  #createMesh(scheduler: SimulatedPageScheduler, page: EventTarget, connections: VirtualConnection[]): Mesh {
+    const { code, network, relay } = this.#environment;
     const { publicKey } = this.#keys;
-    const signatures = virtualSignatures(life);
+    const signatures = virtualSignatures(scheduler);
     const identity: IdentityPort = {
       room: code,
       publicKey,
       nodeIdOf,
-      randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#chance, 0, 255)),
+      randomBytes: (length) => Uint8Array.from({ length }, () => nextInt(this.#rng, 0, 255)),
       sign: (bytes, done) => signatures.sign(this.#keys, bytes, done),
       verify: signatures.verify,
     };
@@ -334,33 +334,33 @@ export class VirtualTab {
     return createMesh({
       signal: {
         ...port,
-        onSignal: (handler) => port.onSignal(life.within(handler)),
-        onUndelivered: (handler) => port.onUndelivered?.(life.within(handler)),
+        onSignal: (handler) => port.onSignal(scheduler.guard(handler)),
+        onUndelivered: (handler) => port.onUndelivered?.(scheduler.guard(handler)),
       },
       identity,
-      connect: (options, heard) => {
+      connect: (options, listener) => {
         const events = {
-          onSignal: life.within((signal) => heard.onSignal(signal)),
-          onReady: life.within(() => heard.onReady()),
-          onMessage: life.within((channel, message) => heard.onMessage(channel, message)),
-          onWritable: life.within((channel) => heard.onWritable(channel)),
-          onIce: life.within((isReachable) => heard.onIce(isReachable)),
-          onEnd: life.within((end) => heard.onEnd(end)),
+          onSignal: scheduler.guard((signal) => listener.onSignal(signal)),
+          onReady: scheduler.guard(() => listener.onReady()),
+          onMessage: scheduler.guard((channel, message) => listener.onMessage(channel, message)),
+          onWritable: scheduler.guard((channel) => listener.onWritable(channel)),
+          onIce: scheduler.guard((isReachable) => listener.onIce(isReachable)),
+          onEnd: scheduler.guard((end) => listener.onEnd(end)),
         } satisfies ConnectionEvents;
         const connection = network.open(options.initiator, events, this.id);
         connections.push(connection);
         return connection;
       },
-      scheduler: life,
+      scheduler,
       random: () => this.#random(),
       page,
     });
   }
 
-  #createRoom(life: VirtualLife, mesh: Mesh, introduce: (isWanted: boolean) => void): Room {
-    const { code, hostKey, fullMeshMax } = this.#world;
+  #createRoom(scheduler: SimulatedPageScheduler, mesh: Mesh, setSignalingEnabled: (isWanted: boolean) => void): Room {
+    const { code, hostKey, maxFullMeshTabs } = this.#environment;
     const { publicKey } = this.#keys;
-    const page = this.#createPage(life);
+    const page = this.#createPage(scheduler);
     return new Room({
       self: this.id,
       name: this.name,
@@ -370,7 +370,7 @@ export class VirtualTab {
         : {
             node: this.id,
             publicKey,
-            sign: (bytes, done) => this.#aMoment(life, () => done(virtualSignature(publicKey, bytes))),
+            sign: (bytes, done) => this.#afterRandomDelay(scheduler, () => done(virtualSignature(publicKey, bytes))),
           },
       browser: 'Chrome/laptop',
       page,
@@ -378,62 +378,62 @@ export class VirtualTab {
       version: this.#version,
       tabs: this.#tabs,
       hostKey,
-      createLab: this.isWatching ? null : (listener) => this.#createLab(life, listener),
-      introduce,
-      save: ({ version, tabs, lies, answers }, done) => {
-        if (!this.#isSucceeded(life) && version !== this.#inForce) {
-          this.#inForce = version;
-          this.#world.onVersion?.(this, version);
+      createNode: this.isWatching ? null : (listener) => this.#createNodeHandle(scheduler, listener),
+      setSignalingEnabled,
+      save: ({ version, tabs, byzantine, answers }, done) => {
+        if (!this.#isSuperseded(scheduler) && version !== this.#activeVersion) {
+          this.#activeVersion = version;
+          this.#environment.onVersion?.(this, version);
         }
         // Never overwrite a newer version, which another page may have stored. The production storage behaves
         // the same way.
         if (this.#version !== null && compareVersions(this.#version, version) > 0)
-          return life.soon(() => done(null));
+          return scheduler.soon(() => done(null));
         this.#version = version;
         this.#tabs = tabs;
-        this.#secrets = { lies, answers };
-        life.soon(() => done(null));
+        this.#secrets = { byzantine, answers };
+        scheduler.soon(() => done(null));
       },
       ...this.#secrets,
-      fullMeshMax,
+      maxFullMeshSize: maxFullMeshTabs,
       onOver: (why) => {
-        this.over = why;
+        this.endReason = why;
         // Only a removed tab leaves, as in production. After the room ends, tabs stay connected to inform
         // tabs that return later.
-        if (why === 'removed' && !this.isDefiant)
-          life.soon(() => {
+        if (why === 'removed' && !this.ignoresRemoval)
+          scheduler.soon(() => {
             this.room.leave();
-            this.#world.server.leave(this.#open.seat, false);
+            this.#environment.server.leave(this.#open.serverConnection, false);
           });
       },
     });
   }
 
-  #createPage(life: VirtualLife): PagePort {
-    const startedAtMs = life.dateMs() - life.now();
+  #createPage(scheduler: SimulatedPageScheduler): PagePort {
+    const startedAtMs = scheduler.dateMs() - scheduler.now();
     return {
-      scheduler: life,
-      wallMs: () => startedAtMs + life.now(),
+      scheduler,
+      wallMs: () => startedAtMs + scheduler.now(),
       random: () => this.#random(),
       isHidden: () => this.isHidden,
-      onVisibility: (listener) => this.#visibility.add(life.within(listener)),
+      onVisibility: (listener) => this.#visibility.add(scheduler.guard(listener)),
       verify: (key, bytes, signature, done) =>
-        this.#aMoment(life, () => virtualSignatures(life).verify(key, bytes, signature, done)),
+        this.#afterRandomDelay(scheduler, () => virtualSignatures(scheduler).verify(key, bytes, signature, done)),
     };
   }
 
-  #createLab(life: VirtualLife, listener: LabListener): Lab {
-    const { code, disks, isFast } = this.#world;
-    const encode = isFast === true ? encodeEventsHere : encodeEvents;
-    return new Lab({
+  #createNodeHandle(scheduler: SimulatedPageScheduler, listener: NodeListener): NodeHandle {
+    const { code, disks, isFast } = this.#environment;
+    const encode = isFast === true ? encodeEventsUncompressed : encodeEvents;
+    return new NodeHandle({
       self: this.id,
       room: code,
       keys: this.#keys,
       fence: { generation: this.#generation },
-      returning: this.#generation > 1,
+      isReturning: this.#generation > 1,
       listener,
-      createWorker: (events) => startVirtualWorker(life, disks, events, encode),
-      scheduler: life,
+      createWorker: (events) => startVirtualWorker(scheduler, disks, events, encode),
+      scheduler,
       random: () => this.#random(),
     });
   }

@@ -1,69 +1,69 @@
 import { expect, test } from 'vitest';
-import { tallyIn } from '../views/model/summaries.js';
-import { virtualClass } from './virtual-class.js';
+import { latestTallyOf } from '../views/model/summaries.js';
+import { createSimulatedRoom } from './virtual-class.js';
 
-const words = { about: 'What is for lunch?', ready: ['kimbap', 'pizza'], typing: false };
+const words = { topic: 'What is for lunch?', values: ['kimbap', 'pizza'], allowFreeText: false };
 
 test('only the host can set the preset messages, and an empty list is rejected', async () => {
-  const lesson = virtualClass(3, 1);
-  const { host, tabs } = lesson;
-  await lesson.answer(host.quorate.setWords(words));
-  lesson.until(() => tabs.every(({ room }) => room.info().words?.ready.join() === 'kimbap,pizza'));
+  const sim = createSimulatedRoom(3, 1);
+  const { host, tabs } = sim;
+  await sim.waitFor(host.quorate.setPresets(words));
+  sim.advanceUntil(() => tabs.every(({ room }) => room.info().presets?.values.join() === 'kimbap,pizza'));
   const refused = async (asked: Promise<void>): Promise<unknown> =>
-    lesson.answer(asked.then(null, (error: unknown) => error));
-  expect(await refused(lesson.tab(2).quorate.setWords(words))).toMatchObject({ code: 'not-host' });
-  const nothing = { ...words, ready: [] };
-  expect(await refused(host.quorate.setWords(nothing))).toMatchObject({
+    sim.waitFor(asked.then(null, (error: unknown) => error));
+  expect(await refused(sim.tab(2).quorate.setPresets(words))).toMatchObject({ code: 'not-host' });
+  const nothing = { ...words, values: [] };
+  expect(await refused(host.quorate.setPresets(nothing))).toMatchObject({
     code: 'bad-options',
     message: expect.stringContaining('ready is empty') as string,
   });
 });
 
 test('a non-voter sees the tally of each tab’s latest message and the state of every voter', async () => {
-  const lesson = virtualClass(5, 1);
-  const { host, tabs } = lesson;
+  const sim = createSimulatedRoom(5, 1);
+  const { host, tabs } = sim;
   const voters = tabs.slice(0, 3).map(({ id }) => id);
-  await lesson.answer(host.quorate.start({ protocol: 'raft', voters }));
-  const say = (i: number, word: string) => lesson.answer(lesson.tab(i).quorate.broadcast(word));
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters }));
+  const broadcast = (i: number, word: string) => sim.waitFor(sim.tab(i).quorate.broadcast(word));
   for (const [i, word] of [
     [1, 'pizza'],
     [3, 'kimbap'],
     [4, 'pizza'],
     [1, 'kimbap'],
   ] as const)
-    await say(i, word);
-  const { quorate } = lesson.tab(4);
-  lesson.until(() => tallyIn(quorate.status().nodes)?.tally[0]?.[1] === 2);
-  expect(tallyIn(quorate.status().nodes)?.tally).toEqual([
+    await broadcast(i, word);
+  const { quorate } = sim.tab(4);
+  sim.advanceUntil(() => latestTallyOf(quorate.status().nodes)?.tally[0]?.[1] === 2);
+  expect(latestTallyOf(quorate.status().nodes)?.tally).toEqual([
     ['kimbap', 2],
     ['pizza', 1],
   ]);
-  lesson.until(() => voters.every((id) => quorate.status().nodes[id]?.observation.leader));
+  sim.advanceUntil(() => voters.every((id) => quorate.status().nodes[id]?.observation.leader));
 });
 
 test('a hidden word stays hidden for all tabs, across late joins and a host reload, until it is shown again', async () => {
-  const lesson = virtualClass(3, 1);
-  const { host, tabs } = lesson;
+  const sim = createSimulatedRoom(3, 1);
+  const { host, tabs } = sim;
   const isHidden = (word: string) => tabs.every(({ room }) => room.info().hiddenWords.includes(word));
-  await lesson.answer(host.quorate.hideWord('pizza'));
-  lesson.until(() => isHidden('pizza'));
-  const late = lesson.watch();
-  lesson.until(() => late.room.info().hiddenWords.includes('pizza'));
+  await sim.waitFor(host.quorate.hideWord('pizza'));
+  sim.advanceUntil(() => isHidden('pizza'));
+  const late = sim.openWatcher();
+  sim.advanceUntil(() => late.room.info().hiddenWords.includes('pizza'));
   host.close();
   host.open();
-  lesson.advance(1_000);
+  sim.advance(1_000);
   expect(isHidden('pizza')).toBe(true);
-  await lesson.answer(host.quorate.showWord('pizza'));
-  lesson.until(() => late.room.info().hiddenWords.length === 0);
+  await sim.waitFor(host.quorate.showWord('pizza'));
+  sim.advanceUntil(() => late.room.info().hiddenWords.length === 0);
 });
 
 test('treats a hidden word with line breaks as one entry, and rejects punctuation-only words', async () => {
-  const lesson = virtualClass(2, 1);
-  const { quorate } = lesson.host;
-  await lesson.answer(quorate.hideWord('a\n\nthe'));
-  lesson.until(() => lesson.tab(1).room.info().hiddenWords.join('|') === 'a\n\nthe');
+  const sim = createSimulatedRoom(2, 1);
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.hideWord('a\n\nthe'));
+  sim.advanceUntil(() => sim.tab(1).room.info().hiddenWords.join('|') === 'a\n\nthe');
   for (const sign of ['=', '…', '\u2069']) {
-    const refused = await lesson.answer(quorate.hideWord(sign).then(null, (error: unknown) => error));
+    const refused = await sim.waitFor(quorate.hideWord(sign).then(null, (error: unknown) => error));
     expect(refused).toMatchObject({ code: 'bad-options' });
   }
 });

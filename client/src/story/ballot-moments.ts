@@ -1,31 +1,31 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Moment, When } from './moments.js';
-import type { Story } from './story.js';
+import type { TimelineEvent, EventTime } from './moments.js';
+import type { Narration } from './story.js';
 
 type Note = Extract<TraceEvent, { readonly type: 'note' }>;
 
 /** Converts a trace note from single-decree Paxos into a timeline event. Returns null for other notes. */
-export function ballotMoment(
-  { members, moments }: Story,
+export function timelineEventOfPaxosNote(
+  { members, events }: Narration,
   { node, code, data }: Note,
-  when: When,
-): Moment | null {
-  const reign = Number(data['ballot']);
+  when: EventTime,
+): TimelineEvent | null {
+  const epoch = Number(data['ballot']);
   const value = String(data['value']);
   switch (code) {
     case 'ballot-begun':
       // Multi-Paxos emits the same note when a node tries to become leader, so ignore it there.
       return [...members.values()].some(({ observation }) => observation?.detail['quorum'] !== undefined)
-        ? { ...when, kind: 'asks', node, reign }
+        ? { ...when, kind: 'asks', node, epoch }
         : null;
     case 'value-free':
     case 'value-bound':
-      return { ...when, kind: 'proposes', node, reign, value, isBound: code === 'value-bound' };
+      return { ...when, kind: 'proposes', node, epoch, value, isBound: code === 'value-bound' };
     case 'chosen':
       // Every learner emits this note. Keep only the first.
-      return moments.some(({ kind }) => kind === 'chosen')
+      return events.some(({ kind }) => kind === 'chosen')
         ? null
-        : { ...when, kind: 'chosen', node: String(data['by']), reign, value };
+        : { ...when, kind: 'chosen', node: String(data['by']), epoch, value };
     default:
       return null;
   }

@@ -1,9 +1,9 @@
-import { noLog, type Observation } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { ballotsOf, progressOf } from './ballots.js';
+import { paxosStateOf, paxosProgressOf } from './ballots.js';
 
 const node = (detail: Observation['detail']) =>
-  ballotsOf({ ...noLog, role: 'acceptor', detail: { quorum: 2, ...detail } });
+  paxosStateOf({ ...emptyLogObservation, role: 'acceptor', detail: { quorum: 2, ...detail } });
 const accepted = (ballot: number, text: string, by = 'a') =>
   node({
     promised: ballot,
@@ -20,24 +20,24 @@ test('reads the promised ballot, accepted value and chosen value from an observa
     accepted: null,
     chosen: null,
     quorum: 2,
-    accepts: true,
+    isAcceptor: true,
   });
-  expect(node({}).accepts).toBe(false);
+  expect(node({}).isAcceptor).toBe(false);
   expect(accepted(4, 'red').accepted).toEqual({ ballot: 4, value: { text: 'red', by: 'a', digest: 'red' } });
 });
 
 test('counts the votes for a value separately for each ballot', () => {
-  expect(progressOf([node({}), node({})])).toEqual({ kind: 'nothing' });
+  expect(paxosProgressOf([node({}), node({})])).toEqual({ kind: 'nothing' });
   const nodes = [accepted(1, 'red'), accepted(5, 'blue'), accepted(5, 'blue'), accepted(6, 'blue')];
-  expect(progressOf(nodes)).toMatchObject({ kind: 'accepted', ballot: 5, votes: 2, value: { text: 'blue' } });
+  expect(paxosProgressOf(nodes)).toMatchObject({ kind: 'accepted', ballot: 5, votes: 2, value: { text: 'blue' } });
 });
 
 test('lists the chosen value once, or both values if a Byzantine node caused two to be chosen', () => {
-  expect(progressOf([chosen('red'), chosen('red'), node({})])).toMatchObject({
-    known: 2,
+  expect(paxosProgressOf([chosen('red'), chosen('red'), node({})])).toMatchObject({
+    learnerCount: 2,
     values: [{ text: 'red' }],
   });
-  expect(progressOf([chosen('red'), chosen('blue')])).toMatchObject({
+  expect(paxosProgressOf([chosen('red'), chosen('blue')])).toMatchObject({
     values: [{ text: 'red' }, { text: 'blue' }],
   });
 });

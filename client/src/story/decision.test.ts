@@ -1,31 +1,31 @@
 import { majority, type NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { type Ballots, ballotsOf } from './ballots.js';
-import { type DecisionHeadline, decisionHeadline } from './decision.js';
-import { type Truth, tellSeeds } from './testing/simulated.js';
+import { type PaxosNodeState, paxosStateOf } from './ballots.js';
+import { type PaxosHeadline, paxosHeadline } from './decision.js';
+import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 
 test('every Paxos headline matches the actual state of the simulated nodes', () => {
-  const told = new Set<string>();
-  tellSeeds('paxos', isFull ? 200 : 6, ({ seed, story, when, voters, recent }) => {
+  const headlineKinds = new Set<string>();
+  narrateSeeds('paxos', isFull ? 200 : 6, ({ seed, narration, when, voters, recent }) => {
     const quorum = { voters, needed: majority(voters.length) };
-    const headline = decisionHeadline(story, quorum, when.seenMs);
-    told.add(headline.kind);
+    const headline = paxosHeadline(narration, quorum, when.seenMs);
+    headlineKinds.add(headline.kind);
     if (!recent.some((truth) => isTrue(headline, truth)))
       expect({ seed, when, headline, recent }).toBe('true');
   });
-  for (const kind of ['asks', 'proposes', 'chosen', 'crashed']) expect(told).toContain(kind);
+  for (const kind of ['asks', 'proposes', 'chosen', 'crashed']) expect(headlineKinds).toContain(kind);
 });
 
-function isTrue(headline: DecisionHeadline, { nodes }: Truth): boolean {
-  const running = [...nodes.values()].flatMap((state) => (state === null ? [] : [ballotsOf(state)]));
-  const acceptors = running.filter(({ accepts }) => accepts);
-  const votes = (isMeant: (accepted: NonNullable<Ballots['accepted']>) => boolean): number =>
+function isTrue(headline: PaxosHeadline, { nodes }: ActualNodeStates): boolean {
+  const running = [...nodes.values()].flatMap((state) => (state === null ? [] : [paxosStateOf(state)]));
+  const acceptors = running.filter(({ isAcceptor }) => isAcceptor);
+  const votes = (isMeant: (accepted: NonNullable<PaxosNodeState['accepted']>) => boolean): number =>
     acceptors.filter(({ accepted }) => accepted !== null && isMeant(accepted)).length;
   const does = (node: NodeId, role: string, ballot: number): boolean => {
     const state = nodes.get(node) ?? null;
-    return state?.role === role && state.reign === ballot;
+    return state?.role === role && state.epoch === ballot;
   };
   const isChosen = (text: string): boolean =>
     running.every(({ chosen }) => chosen === null || chosen.text === text);

@@ -1,53 +1,53 @@
-import { noLog, type Observation, type Reign } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation, type Epoch } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { type Branch, historyOf, type Piece } from './history.js';
-import { noStory } from './no-story.js';
-import type { Story } from './story.js';
-import type { Word } from './word.js';
+import { type LogBranch, mergeLogs, type LogSegment } from './history.js';
+import { emptyNarration } from './no-story.js';
+import type { Narration } from './story.js';
+import type { CommandEntry } from './word.js';
 
-type Given = { readonly log: readonly Reign[]; readonly commit: number; readonly isUp?: boolean };
+type Given = { readonly log: readonly Epoch[]; readonly commit: number; readonly isUp?: boolean };
 
 function observed({ log, commit }: Given): Observation {
-  const logReigns = log.flatMap((reign, i) => (log[i - 1] === reign ? [] : [[i + 1, reign] as const]));
+  const logEpochs = log.flatMap((epoch, i) => (log[i - 1] === epoch ? [] : [[i + 1, epoch] as const]));
   const indices = { lastIndex: log.length, commitIndex: commit, appliedIndex: commit };
-  return { ...noLog, ...indices, role: 'follower', logReigns, detail: {} };
+  return { ...emptyLogObservation, ...indices, role: 'follower', logEpochs, detail: {} };
 }
 
-function storyOf(
+function narrationOf(
   nodes: { readonly [node: string]: Given },
-  words: readonly (readonly [number, Reign, string])[],
-): Story {
+  entries: readonly (readonly [number, Epoch, string])[],
+): Narration {
   const members = Object.entries(nodes).map(([node, given]) => {
     const { isUp = true } = given;
-    return [node, { life: 1, isUp, role: 'follower', reign: 1, observation: observed(given) }] as const;
+    return [node, { incarnation: 1, isUp, role: 'follower', epoch: 1, observation: observed(given) }] as const;
   });
-  const all = words.map(
-    ([index, reign, text]): Word => ({ index, reign, text, author: 'n', request: text, seenMs: 0 }),
+  const all = entries.map(
+    ([index, epoch, text]): CommandEntry => ({ index, epoch, text, author: 'n', request: text, seenMs: 0 }),
   );
-  const isDecided = ({ index, reign }: Word): boolean =>
-    Object.values(nodes).some(({ log, commit }) => commit >= index && log[index - 1] === reign);
+  const isDecided = ({ index, epoch }: CommandEntry): boolean =>
+    Object.values(nodes).some(({ log, commit }) => commit >= index && log[index - 1] === epoch);
   return {
-    ...noStory,
+    ...emptyNarration,
     members: new Map(members),
-    decided: new Map(all.filter(isDecided).map((word) => [word.index, word])),
-    waiting: new Map(
-      all.filter((word) => !isDecided(word)).map((word) => [`${word.index}/${word.reign}`, word]),
+    committed: new Map(all.filter(isDecided).map((entry) => [entry.index, entry])),
+    uncommitted: new Map(
+      all.filter((entry) => !isDecided(entry)).map((entry) => [`${entry.index}/${entry.epoch}`, entry]),
     ),
   };
 }
 
-const said = (pieces: readonly Piece[]): string =>
+const formatSegments = (pieces: readonly LogSegment[]): string =>
   pieces
     .map((piece) =>
       piece.kind === 'wordless'
         ? '|'.repeat(piece.count)
-        : `${piece.word.text}${piece.isDecided ? '✓' : '?'}`,
+        : `${piece.entry.text}${piece.isCommitted ? '✓' : '?'}`,
     )
     .join(' ');
-const shown = ({ pieces, at, behind }: Branch): string =>
-  `${said(pieces)} at ${at.join('')}${behind.length === 0 ? '' : `, not yet ${behind.join('')}`}`;
+const formatBranch = ({ segments, upToDate, behind }: LogBranch): string =>
+  `${formatSegments(segments)} at ${upToDate.join('')}${behind.length === 0 ? '' : `, not yet ${behind.join('')}`}`;
 
-const words = [
+const entries = [
   [2, 1, 'kimbap'],
   [3, 1, 'tea'],
   [4, 1, 'pizza'],
@@ -56,7 +56,7 @@ const words = [
 
 test('merges divergent logs into a common prefix and one branch per side, listing the nodes that are behind', () => {
   const old = { log: [1, 1, 1, 1], commit: 3 };
-  const story = storyOf(
+  const narration = narrationOf(
     {
       a: old,
       b: old,
@@ -64,30 +64,30 @@ test('merges divergent logs into a common prefix and one branch per side, listin
       d: { log: [1, 1, 1, 2, 2], commit: 3 },
       e: { log: [1, 1], commit: 2 },
     },
-    words,
+    entries,
   );
-  const { beginning, branches } = historyOf(story, ['a', 'b', 'c', 'd', 'e']);
-  expect(said(beginning)).toBe('| kimbap✓ tea✓');
-  expect(branches.map(shown)).toEqual(['pizza? at ab', '| bulgogi✓ at cd, not yet e']);
+  const { commonPrefix, branches } = mergeLogs(narration, ['a', 'b', 'c', 'd', 'e']);
+  expect(formatSegments(commonPrefix)).toBe('| kimbap✓ tea✓');
+  expect(branches.map(formatBranch)).toEqual(['pizza? at ab', '| bulgogi✓ at cd, not yet e']);
 });
 
 test('puts uncommitted entries in a single branch when logs agree, and has no branch when all are committed', () => {
   const nodes = { a: { log: [1, 1, 1, 1], commit: 2 }, b: { log: [1, 1, 1], commit: 2 } };
-  const { beginning, branches } = historyOf(storyOf(nodes, words), ['a', 'b']);
-  expect([said(beginning), ...branches.map(shown)]).toEqual(['| kimbap✓', 'tea? pizza? at a, not yet b']);
-  const calm = { a: { log: [1, 1, 1], commit: 3 }, b: { log: [1, 1, 1], commit: 2 } };
-  expect(historyOf(storyOf(calm, words), ['a', 'b'])).toMatchObject({ branches: [] });
+  const { commonPrefix, branches } = mergeLogs(narrationOf(nodes, entries), ['a', 'b']);
+  expect([formatSegments(commonPrefix), ...branches.map(formatBranch)]).toEqual(['| kimbap✓', 'tea? pizza? at a, not yet b']);
+  const allCommitted = { a: { log: [1, 1, 1], commit: 3 }, b: { log: [1, 1, 1], commit: 2 } };
+  expect(mergeLogs(narrationOf(allCommitted, entries), ['a', 'b'])).toMatchObject({ branches: [] });
 });
 
 test('creates no branch for internal entries or for entries that a crash lost before they reached the disk', () => {
-  const wordless = { a: { log: [1, 1, 1, 1], commit: 3 }, b: { log: [1, 1, 1, 2], commit: 4 } };
-  expect(historyOf(storyOf(wordless, words.slice(0, 2)), ['a', 'b']).branches).toEqual([]);
-  const story = storyOf({ ...wordless, a: { ...wordless.a, isUp: false } }, words);
-  const a = story.members.get('a');
+  const internalOnly = { a: { log: [1, 1, 1, 1], commit: 3 }, b: { log: [1, 1, 1, 2], commit: 4 } };
+  expect(mergeLogs(narrationOf(internalOnly, entries.slice(0, 2)), ['a', 'b']).branches).toEqual([]);
+  const narration = narrationOf({ ...internalOnly, a: { ...internalOnly.a, isUp: false } }, entries);
+  const a = narration.members.get('a');
   const observation = a?.observation ?? null;
   if (a === undefined || observation === null) throw new Error('a is missing');
-  expect(historyOf(story, ['a', 'b']).branches.map(shown)).toEqual(['pizza? at a', '| at b']);
+  expect(mergeLogs(narration, ['a', 'b']).branches.map(formatBranch)).toEqual(['pizza? at a', '| at b']);
   const forgetful = { ...a, observation: { ...observation, detail: { durableIndex: 3 } } };
-  const members = new Map(story.members).set('a', forgetful);
-  expect(historyOf({ ...story, members }, ['a', 'b']).branches).toEqual([]);
+  const members = new Map(narration.members).set('a', forgetful);
+  expect(mergeLogs({ ...narration, members }, ['a', 'b']).branches).toEqual([]);
 });

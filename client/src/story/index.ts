@@ -1,40 +1,40 @@
-export { type Agreeing, agreeingOn } from './agreeing.js';
+export { type PrepareProgress, prepareProgressOf } from './agreeing.js';
 export {
-  type Ballots,
-  ballotsOf,
-  ballotsOfAll,
-  isSame,
-  progressOf,
-  type ToldValue,
+  type PaxosNodeState,
+  paxosStateOf,
+  paxosStatesOf,
+  isSameValue,
+  paxosProgressOf,
+  type ReportedValue,
 } from './ballots.js';
-export { type BroadcastHeadline, broadcastHeadline, tellsAlone } from './broadcast.js';
-export { type CutLinks, type Parting, partingOf } from './cuts.js';
-export { type DecisionHeadline, decisionHeadline } from './decision.js';
-export { type Headline, headlineOf, leadersOf, newsMs, type Quorum } from './headline.js';
-export { type Branch, type History, historyOf, type Piece } from './history.js';
-export { type Island, islandsOf } from './islands.js';
-export type { Moment, When } from './moments.js';
-export { noStory } from './no-story.js';
-export { cutsBetween, partition } from './partition.js';
-export { commandsOf, type Told } from './proposals.js';
+export { type BroadcastHeadline, broadcastHeadline, hasNoRelaying } from './broadcast.js';
+export { type CutLinks, type PartitionShape, classifyPartition } from './cuts.js';
+export { type PaxosHeadline, paxosHeadline } from './decision.js';
+export { type Headline, headlineOf, leadersOf, headlineHoldMs, type QuorumConfig } from './headline.js';
+export { type LogBranch, type MergedLog, mergeLogs, type LogSegment } from './history.js';
+export { type NetworkPartition, findPartitions } from './islands.js';
+export type { TimelineEvent, EventTime } from './moments.js';
+export { emptyNarration } from './no-story.js';
+export { cutsBetween, partitionFaults } from './partition.js';
+export { commandsOfProposal, type ReceivedProposal } from './proposals.js';
 export {
-  answerTo,
-  type Lies,
-  type Question,
-  questionsFor,
-  type Scene,
-  type Topic,
-  tooMany,
+  resolvePoll,
+  type ByzantineKnowledge,
+  type SuggestedPoll,
+  suggestPolls,
+  type PollContext,
+  type PollTopic,
+  minColludersToBreakSafety,
 } from './questions/index.js';
-export { soFar } from './so-far.js';
+export { recapForLateJoiner } from './so-far.js';
 export {
-  breathMs,
-  momentBefore,
-  placeOf,
-  type Replay,
-  replayOf,
-  timeOf,
+  eventToleranceMs,
+  previousEventIndex,
+  timelinePositionAt,
+  type ReplayRange,
+  replayRangeOf,
+  timeAtPosition,
 } from './steps.js';
-export { hear, hearEnd, hearReturn, isRetried, type Story } from './story.js';
-export { type Stretch, stretchesOf } from './stretches.js';
-export { hasWord, type Word } from './word.js';
+export { applyTraceEvent, applyNodeDown, applyNodeReturn, isEntryRetried, type Narration } from './story.js';
+export { type LeadershipSpan, leadershipSpansOf } from './stretches.js';
+export { hasEntry, type CommandEntry } from './word.js';

@@ -1,7 +1,7 @@
 import { byzantineQuorum, majority } from '@quorate/shared/core';
 import type { Fault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { islandsOf, type Sides } from './islands.js';
+import { findPartitions, type NetworkTopology } from './islands.js';
 
 const nodes = ['a', 'b', 'c', 'd', 'e'];
 const quorum = { voters: nodes, needed: majority(nodes.length) };
@@ -10,9 +10,9 @@ const cut = (from: string, to: string): Fault => ({ kind: 'cut', from, to });
 const between = (left: string, right: string): readonly Fault[] =>
   [...left].flatMap((a) => [...right].flatMap((b) => [cut(a, b), cut(b, a)]));
 
-const shown = (given: Partial<Sides>, of = quorum) =>
-  islandsOf({ nodes, clients: [], isUp: () => true, faults: [], ...given }, of).map(
-    ({ nodes: group, up, decides }) => `${group.join('')} ${up} ${decides ? 'decides' : 'waits'}`,
+const shown = (given: Partial<NetworkTopology>, of = quorum) =>
+  findPartitions({ nodes, clients: [], isUp: () => true, faults: [], ...given }, of).map(
+    ({ nodes: group, up, hasQuorum }) => `${group.join('')} ${up} ${hasQuorum ? 'decides' : 'waits'}`,
   );
 
 test('groups connected nodes into partitions, of which at most one has a quorum', () => {
@@ -52,6 +52,6 @@ test('assigns a client to the only partition it can reach, and to none if it rea
     cut('y', 'a'),
     cut('y', 'b'),
   ];
-  const islands = islandsOf({ nodes, clients: ['x', 'y', 'z'], isUp: () => true, faults }, quorum);
-  expect(islands.map(({ clients }) => clients)).toEqual([['x'], ['y']]);
+  const partitions = findPartitions({ nodes, clients: ['x', 'y', 'z'], isUp: () => true, faults }, quorum);
+  expect(partitions.map(({ clients }) => clients)).toEqual([['x'], ['y']]);
 });

@@ -1,18 +1,18 @@
 import type { NodeId } from '@quorate/shared/core';
-import { concerns, type Fault } from '@quorate/shared/faults';
-import type { Quorum } from './headline.js';
+import { affectsLink, type Fault } from '@quorate/shared/faults';
+import type { QuorumConfig } from './headline.js';
 
 /** A group of nodes that can reach each other, directly or indirectly, but no node outside the group. */
-export type Island = {
+export type NetworkPartition = {
   readonly nodes: readonly NodeId[];
   /** Non-voting tabs whose commands reach only this partition. */
   readonly clients: readonly NodeId[];
   /** `up` counts the running voters in this partition, and `hasQuorum` is true if they form a quorum. */
   readonly up: number;
-  readonly decides: boolean;
+  readonly hasQuorum: boolean;
 };
 
-export type Sides = {
+export type NetworkTopology = {
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
   readonly isUp: (node: NodeId) => boolean;
@@ -24,14 +24,14 @@ export type Sides = {
  * connected in at least one direction. A crashed node belongs to the partition that it will rejoin on
  * restart.
  */
-export function islandsOf(
-  { nodes, clients, isUp, faults }: Sides,
-  { voters, needed }: Quorum,
-): readonly Island[] {
+export function findPartitions(
+  { nodes, clients, isUp, faults }: NetworkTopology,
+  { voters, needed }: QuorumConfig,
+): readonly NetworkPartition[] {
   const cuts = faults.filter(({ kind }) => kind === 'cut');
   if (cuts.length === 0) return [];
-  const reaches = (from: NodeId, to: NodeId): boolean => !cuts.some((cut) => concerns(cut, from, to));
-  const sorted = groupsOf(nodes, reaches);
+  const reaches = (from: NodeId, to: NodeId): boolean => !cuts.some((cut) => affectsLink(cut, from, to));
+  const sorted = connectedComponents(nodes, reaches);
   if (sorted.length < 2) return [];
   const sideOf = (client: NodeId): readonly NodeId[] | null => {
     const reached = sorted.filter((group) => group.some((node) => reaches(client, node)));
@@ -41,7 +41,7 @@ export function islandsOf(
   return sorted.map((group) => {
     const up = group.filter((node) => voters.includes(node) && isUp(node)).length;
     const own = clients.filter((client) => sides.get(client) === group);
-    return { nodes: group, clients: own, up, decides: up >= needed };
+    return { nodes: group, clients: own, up, hasQuorum: up >= needed };
   });
 }
 
@@ -49,7 +49,7 @@ export function islandsOf(
  * Groups the nodes into connected components, where a link in either direction connects two nodes. Preserves
  * the order of `nodes`.
  */
-export function groupsOf(
+export function connectedComponents(
   nodes: readonly NodeId[],
   reaches: (from: NodeId, to: NodeId) => boolean,
 ): readonly (readonly NodeId[])[] {

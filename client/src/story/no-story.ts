@@ -1,18 +1,18 @@
-import type { Story } from './story.js';
+import type { Narration } from './story.js';
 
 /**
  * The narration of a run in which nothing has happened yet. It has its own module so that a page can use it
  * before the narration code has loaded.
  */
-export const noStory: Story = {
+export const emptyNarration: Narration = {
   members: new Map(),
   cuts: new Map(),
   cut: [],
-  waiting: new Map(),
-  decided: new Map(),
+  uncommitted: new Map(),
+  committed: new Map(),
   proposals: new Map(),
   votes: new Map(),
   leaseReads: new Map(),
   broadcasts: new Map(),
-  moments: [],
+  events: [],
 };

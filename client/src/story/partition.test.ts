@@ -1,17 +1,17 @@
 import { majority } from '@quorate/shared/core';
 import { parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { islandsOf } from './islands.js';
-import { partition } from './partition.js';
+import { findPartitions } from './islands.js';
+import { partitionFaults } from './partition.js';
 
 test('divides the clients between the two sides in proportion to the voters, within the limit on cuts', () => {
   const nodes = ['a', 'b', 'c', 'd', 'e'];
   const sizes = (count: number): readonly number[] => {
     const clients = Array.from({ length: count }, (_, i) => `client ${i}`);
-    const faults = partition(['a', 'b'], ['c', 'd', 'e'], clients).map(parseFault);
+    const faults = partitionFaults(['a', 'b'], ['c', 'd', 'e'], clients).map(parseFault);
     expect(faults.length).toBeLessThanOrEqual(100);
     const sides = { nodes, clients, faults, isUp: () => true };
-    return islandsOf(sides, { voters: nodes, needed: majority(5) }).map((island) => island.clients.length);
+    return findPartitions(sides, { voters: nodes, needed: majority(5) }).map((partition) => partition.clients.length);
   };
   expect(sizes(0)).toEqual([0, 0]);
   expect(sizes(20)).toEqual([8, 12]);

@@ -1,7 +1,7 @@
 import type { FaultInput } from '@quorate/shared/faults';
 
 /** Maximum number of cuts in one partition, a little below the room's limit on active faults. */
-const cutsMax = 100;
+const maxCuts = 100;
 
 /** Returns the faults that cut every link between two groups of nodes, in both directions. */
 export function cutsBetween(left: readonly string[], right: readonly string[]): readonly FaultInput[] {
@@ -13,7 +13,7 @@ export function cutsBetween(left: readonly string[], right: readonly string[]): 
  * client reaches only its own side, so that users can see a command wait in the minority. Clients that would
  * exceed `maxCuts` stay connected to both sides.
  */
-export function partition(
+export function partitionFaults(
   left: readonly string[],
   right: readonly string[],
   clients: readonly string[],
@@ -23,7 +23,7 @@ export function partition(
   for (const [i, client] of clients.entries()) {
     const isLeft = Math.floor((i + 1) * share) > Math.floor(i * share);
     const away = (isLeft ? right : left).map((node) => cut(client, node));
-    if (cuts.length + away.length <= cutsMax) cuts.push(...away);
+    if (cuts.length + away.length <= maxCuts) cuts.push(...away);
   }
   return cuts;
 }

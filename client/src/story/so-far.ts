@@ -1,48 +1,48 @@
-import { areSame } from './cuts.js';
-import { isSo, leadersOf, livesIn } from './headline.js';
-import type { Moment } from './moments.js';
-import type { Story } from './story.js';
+import { areSameLinks } from './cuts.js';
+import { isEventCurrent, leadersOf, statusChangeOf } from './headline.js';
+import type { TimelineEvent } from './moments.js';
+import type { Narration } from './story.js';
 
 /** The event kinds of each recap topic: leadership, faults and outcomes. */
-const topics: readonly (readonly Moment['kind'][])[] = [
+const topics: readonly (readonly TimelineEvent['kind'][])[] = [
   ['leads', 'proposes'],
-  ['crashed', 'cut', 'two-stories'],
-  ['decided', 'chosen', 'said', 'all-have'],
+  ['crashed', 'cut', 'equivocation'],
+  ['decided', 'chosen', 'said', 'delivered-by-all'],
 ];
 
 /** Maximum delay with which an event from just before the user joined may be reported, in ms. */
-const toldWithinMs = 3_000;
+const maxReportDelayMs = 3_000;
 
 /**
  * Returns a recap for a user who joins mid-run: the latest relevant event of each topic, in chronological
  * order. Returns an empty list for a single event, which the headline already shows. Events after `joinedMs`
  * (on this tab's clock) are left out.
  */
-export function soFar(story: Story, cameMs: number): readonly Moment[] {
-  const before = story.moments.filter(({ seenMs }) => seenMs <= cameMs + toldWithinMs);
-  const told = new Set(
+export function recapForLateJoiner(narration: Narration, joinedMs: number): readonly TimelineEvent[] {
+  const before = narration.events.filter(({ seenMs }) => seenMs <= joinedMs + maxReportDelayMs);
+  const selected = new Set(
     topics.map((kinds) =>
-      before.findLast((moment) => kinds.includes(moment.kind) && stillCounts(story, moment)),
+      before.findLast((event) => kinds.includes(event.kind) && isStillRelevant(narration, event)),
     ),
   );
-  const inOrder = before.filter((moment) => told.has(moment));
+  const inOrder = before.filter((event) => selected.has(event));
   if (inOrder.length < 2) return [];
   // Some of the crashed nodes may have restarted since.
-  return inOrder.map((moment) =>
-    moment.kind === 'crashed' ? { ...moment, nodes: livesIn(story, moment)?.nodes ?? [] } : moment,
+  return inOrder.map((event) =>
+    event.kind === 'crashed' ? { ...event, nodes: statusChangeOf(narration, event)?.nodes ?? [] } : event,
   );
 }
 
-function stillCounts(story: Story, moment: Moment): boolean {
-  switch (moment.kind) {
+function isStillRelevant(narration: Narration, event: TimelineEvent): boolean {
+  switch (event.kind) {
     case 'cut':
-      return moment.links.length > 0 && areSame(moment.links, story.cut);
+      return event.links.length > 0 && areSameLinks(event.links, narration.cut);
     case 'proposes':
     case 'chosen':
     case 'said':
-    case 'all-have':
+    case 'delivered-by-all':
       return true;
     default:
-      return isSo(story, leadersOf(story), moment);
+      return isEventCurrent(narration, leadersOf(narration), event);
   }
 }

@@ -1,56 +1,56 @@
-import type { Moment } from './moments.js';
-import { placeOf } from './steps.js';
+import type { TimelineEvent } from './moments.js';
+import { timelinePositionAt } from './steps.js';
 
 /**
  * A range of timeline positions with the epochs of its leaders, newest first. There are two epochs until an
  * old leader learns of the new one. In leaderless Paxos, the epoch is the highest ballot so far.
  */
-export type Stretch = { readonly from: number; readonly to: number; readonly reigns: readonly number[] };
+export type LeadershipSpan = { readonly from: number; readonly to: number; readonly epochs: readonly number[] };
 
 /**
  * A gap between two leaders that is shorter than this counts as a handover and is not drawn, because the
  * evenly spaced timeline would exaggerate it.
  */
-const handoverMs = 50;
+const maxHandoverMs = 50;
 
 /**
  * Splits the timeline between positions `first` and `end` into spans that each have a constant set of
  * leaders.
  */
-export function stretchesOf(
-  moments: readonly Moment[],
+export function leadershipSpansOf(
+  events: readonly TimelineEvent[],
   nowMs: number,
   first: number,
   end: number,
-): readonly Stretch[] {
-  const led = moments.flatMap((moment, from) => {
-    if (moment.kind !== 'leads' && moment.kind !== 'asks') return [];
+): readonly LeadershipSpan[] {
+  const led = events.flatMap((event, from) => {
+    if (event.kind !== 'leads' && event.kind !== 'asks') return [];
     const to =
-      moment.kind === 'leads'
-        ? endOf(moments, moment.untilMs, nowMs)
-        : overtakenAt(moments, from, moment.reign);
-    return to <= first || from >= end ? [] : [{ from, to, reign: moment.reign }];
+      event.kind === 'leads'
+        ? endOf(events, event.untilMs, nowMs)
+        : preemptedAt(events, from, event.epoch);
+    return to <= first || from >= end ? [] : [{ from, to, epoch: event.epoch }];
   });
-  const within = (place: number): number => Math.min(end, Math.max(first, place));
-  const places = [first, end, ...led.flatMap(({ from, to }) => [within(from), within(to)])];
-  const borders = [...new Set(places)].sort((a, b) => a - b);
+  const within = (position: number): number => Math.min(end, Math.max(first, position));
+  const positions = [first, end, ...led.flatMap(({ from, to }) => [within(from), within(to)])];
+  const borders = [...new Set(positions)].sort((a, b) => a - b);
   return borders.slice(1).map((to, i) => {
     const from = borders[i] ?? first;
     const there = led.filter((each) => each.from <= from && each.to >= to);
-    return { from, to, reigns: there.map(({ reign }) => reign).sort((a, b) => b - a) };
+    return { from, to, epochs: there.map(({ epoch }) => epoch).sort((a, b) => b - a) };
   });
 }
 
 /** Returns the timeline position at which a higher ballot began. */
-function overtakenAt(moments: readonly Moment[], from: number, ballot: number): number {
-  const next = moments.findIndex((each, i) => i > from && each.kind === 'asks' && each.reign > ballot);
-  return next < 0 ? moments.length : next;
+function preemptedAt(events: readonly TimelineEvent[], from: number, ballot: number): number {
+  const next = events.findIndex((each, i) => i > from && each.kind === 'asks' && each.epoch > ballot);
+  return next < 0 ? events.length : next;
 }
 
 /** Returns the timeline position at which a leadership ended. */
-function endOf(moments: readonly Moment[], untilMs: number | null, nowMs: number): number {
-  if (untilMs === null) return moments.length;
-  const next = moments.findIndex(({ kind, atMs }) => kind === 'leads' && atMs >= untilMs);
-  const isHandedOver = (moments[next]?.atMs ?? Infinity) - untilMs < handoverMs;
-  return isHandedOver ? next : placeOf(moments, untilMs, nowMs);
+function endOf(events: readonly TimelineEvent[], untilMs: number | null, nowMs: number): number {
+  if (untilMs === null) return events.length;
+  const next = events.findIndex(({ kind, atMs }) => kind === 'leads' && atMs >= untilMs);
+  const isHandedOver = (events[next]?.atMs ?? Infinity) - untilMs < maxHandoverMs;
+  return isHandedOver ? next : timelinePositionAt(events, untilMs, nowMs);
 }

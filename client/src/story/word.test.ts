@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortOf } from './word.js';
+import { summarizeCommand } from './word.js';
 
 test.each([
   ['put /lunch pizza', 'pizza'],
@@ -7,6 +7,6 @@ test.each([
   ['put /class/count 7', 'count = 7'],
   ['delete /lunch', 'delete /lunch'],
   ['cas /lunch pizza tea', 'cas /lunch pizza tea'],
-])('shortens the command “%s” to “%s”', (command, words) => {
-  expect(shortOf(command)).toBe(words);
+])('shortens the command “%s” to “%s”', (command, summary) => {
+  expect(summarizeCommand(command)).toBe(summary);
 });

@@ -1,8 +1,8 @@
-import { type Index, type NodeId, type Observation, type Reign, reignAt } from '@quorate/shared/core';
-import { readValue } from '@quorate/shared/store';
+import { type Index, type NodeId, type Observation, type Epoch, epochAt } from '@quorate/shared/core';
+import { parseValueText } from '@quorate/shared/store';
 
 /** A command that a client has submitted. */
-export type Said = {
+export type SubmittedCommand = {
   readonly author: NodeId;
   readonly text: string;
   /** Identifies the request among all requests from this author. */
@@ -10,48 +10,48 @@ export type Said = {
 };
 
 /** A submitted command together with the log index and epoch that a leader assigned to it. */
-export type Word = Said & {
+export type CommandEntry = SubmittedCommand & {
   /** The path that a `put` command writes to, without the leading slash. Absent for other commands. */
   readonly path?: string | undefined;
   readonly index: Index;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   /** When this tab first saw the entry, on its own clock. */
   readonly seenMs: number;
 };
 
 /** Returns whether two entries come from the same client request, which happens when a client retries. */
-export function isSameRequest(a: Said, b: Said): boolean {
+export function isSameRequest(a: SubmittedCommand, b: SubmittedCommand): boolean {
   return a.author === b.author && a.request === b.request;
 }
 
-const putting = /^put \/(\S*[^/\s]) (.+)$/s;
+const putPattern = /^put \/(\S*[^/\s]) (.+)$/s;
 
 /**
  * Shortens a command for display: `put /lunch pizza` becomes `pizza`. A non-string value keeps its key, as in
  * `count = 3`. Commands other than `put` are unchanged.
  */
-export function shortOf(command: string): string {
-  const [, path = '', value = ''] = putting.exec(command) ?? [];
+export function summarizeCommand(command: string): string {
+  const [, path = '', value = ''] = putPattern.exec(command) ?? [];
   if (value === '') return command;
-  return typeof readValue(value) === 'string' ? value : `${path.split('/').at(-1)} = ${value}`;
+  return typeof parseValueText(value) === 'string' ? value : `${path.split('/').at(-1)} = ${value}`;
 }
 
 /** Returns the path of a `put` command without the leading slash, or undefined for other commands. */
-export function pathOf(command: string): string | undefined {
-  return putting.exec(command)?.[1];
+export function pathOfPut(command: string): string | undefined {
+  return putPattern.exec(command)?.[1];
 }
 
 /**
  * Returns whether a node's log contains the entry with this index and epoch, which together identify an
  * entry. Returns null if a snapshot covers the index.
  */
-export function hasWord(
+export function hasEntry(
   observation: Observation,
-  { index, reign }: Pick<Word, 'index' | 'reign'>,
+  { index, epoch }: Pick<CommandEntry, 'index' | 'epoch'>,
 ): boolean | null {
   const accepted = observation.accepted?.find(([slot]) => slot === index);
-  if (accepted !== undefined) return accepted[1] === reign;
+  if (accepted !== undefined) return accepted[1] === epoch;
   if (index > observation.lastIndex) return false;
   if (index < observation.firstIndex) return null;
-  return reignAt(observation, index) === reign;
+  return epochAt(observation, index) === epoch;
 }

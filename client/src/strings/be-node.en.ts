@@ -1,25 +1,25 @@
-import type { PaxosStop, RaftStop, WordStop } from '../be-node/index.js';
+import type { PaxosAcceptorQuestion, RaftQuestion, PaxosProposerQuestion } from '../be-node/index.js';
 
 /**
  * Explains Raft's answer in each quiz scene. `who` is the message's sender, and `votedFor` is the candidate
  * that the learner's node has voted for.
  */
-type RaftBecause = { readonly [scene in RaftStop['scene']]: (who: string, votedFor: string) => string };
+type RaftBecause = { readonly [scene in RaftQuestion['scenario']]: (who: string, votedFor: string) => string };
 /** Explains Paxos's answer in each quiz scene. `word` is the value that the learner's node has accepted. */
-type PaxosBecause = { readonly [scene in PaxosStop['scene']]: (who: string, word: string) => string };
+type PaxosBecause = { readonly [scene in PaxosAcceptorQuestion['scenario']]: (who: string, word: string) => string };
 
 /** English text for the quiz, in which the learner answers messages in a node's place. */
-export const beNodeEn = {
+export const quizEn = {
   title: 'Quiz: be the node',
   buttonTitle: 'Answer incoming messages in a node’s place',
-  plays: 'One moment…',
-  toExercises: 'Challenges',
-  stop: (n: number, of: number) => `${n} of ${of}`,
+  loading: 'One moment…',
+  toChallenges: 'Challenges',
+  progress: (n: number, of: number) => `${n} of ${of}`,
   you: 'You',
   yourself: 'yourself',
   answered: 'You have already answered.',
   accept: 'Accept',
-  refuse: 'Reject',
+  reject: 'Reject',
   right: {
     yes: (protocol: string) => `Correct. ${protocol} also says yes.`,
     no: (protocol: string) => `Correct. ${protocol} also says no.`,
@@ -33,15 +33,15 @@ export const beNodeEn = {
   next: 'Next',
   result: (right: number, of: number, protocol: string) =>
     `${right} of ${of} answers matched ${protocol}`,
-  readAgain: 'Review these rules:',
+  review: 'Review these rules:',
   again: 'Try again',
   raft: {
-    words: 'What are terms, logs and leaders?',
+    glossaryTitle: 'What are terms, logs and leaders?',
     task: 'You are one of five Raft nodes. Answer each message as Raft would.',
     asksForVote: (who: string, term: number) => `Candidate ${who} sends RequestVote for term ${term}.`,
     leads: (who: string, term: number) => `${who} sends AppendEntries as the leader of term ${term}.`,
-    sends: (who: string, term: number, words: string) =>
-      `${who} sends AppendEntries with ${words}, as the leader of term ${term}.`,
+    sends: (who: string, term: number, glossaryTitle: string) =>
+      `${who} sends AppendEntries with ${glossaryTitle}, as the leader of term ${term}.`,
     voted: (term: number, who: string) => `You are in term ${term} and have voted for ${who}.`,
     notVoted: (term: number) => `You are in term ${term} and have not voted yet.`,
     youLead: (term: number) => `You are the leader of term ${term}.`,
@@ -58,7 +58,7 @@ export const beNodeEn = {
       'one-vote': 'One vote per term (Raft paper, §5.2)',
       'log-matching': 'Log matching (Raft paper, §5.3)',
       'election-restriction': 'Election restriction (Raft paper, §5.4.1)',
-    } satisfies { readonly [rule in RaftStop['rule']]: string },
+    } satisfies { readonly [rule in RaftQuestion['rule']]: string },
     because: {
       newTerm: (who) => `You have not voted in this new term, and ${who}’s log is as up to date as yours.`,
       askedTwice: (who) =>
@@ -85,7 +85,7 @@ export const beNodeEn = {
     } satisfies RaftBecause as RaftBecause,
   },
   paxos: {
-    words: 'What are ballots and promises?',
+    glossaryTitle: 'What are ballots and promises?',
     task: 'You are one of five Paxos nodes. Each question is a new instance. Answer as Paxos would.',
     asksPromise: (who: string, number: number) => `Phase 1: ${who} sends Prepare for ballot ${number}.`,
     proposes: (who: string, number: number, word: string) =>
@@ -94,19 +94,19 @@ export const beNodeEn = {
       number === 0 ? 'You have made no promise yet.' : `You have promised to reject ballots below ${number}.`,
     accepted: (number: number, word: string) => `You accepted “${word}” in ballot ${number}.`,
     promise: 'Promise',
-    whichWord: (wanted: string, number: number) =>
+    whichValue: (wanted: string, number: number) =>
       `You want “${wanted}” and have three promises for ballot ${number}. Which value do you propose?`,
-    told: (who: string, number: number, word: string) =>
+    reported: (who: string, number: number, word: string) =>
       `${who} accepted “${word}” in ballot ${number}.`,
     propose: (word: string) => `Propose “${word}”`,
-    highestWord: (word: string) =>
+    highestValue: (word: string) =>
       `Of the values in the promises, “${word}” has the highest ballot. It may already be chosen, so you must not propose your own.`,
     glossary: ['A proposer proposes a value. Once a quorum (three of five acceptors) accepts it, it is chosen and never changes.', 'Proposers can compete, so each first picks a ballot number that is higher than any it has seen.', 'In phase 1 it asks the acceptors to promise to reject lower ballots. With three promises, it proposes a value in phase 2.'],
     rules: {
       promise: 'Promise, unless you have promised a higher ballot (Paxos Made Simple, phase 1)',
       accept: 'Accept, unless you have promised a higher ballot (Paxos Made Simple, phase 2)',
       propose: 'Propose the accepted value with the highest ballot (Paxos Made Simple, phase 2)',
-    } satisfies { readonly [rule in (PaxosStop | WordStop)['rule']]: string },
+    } satisfies { readonly [rule in (PaxosAcceptorQuestion | PaxosProposerQuestion)['rule']]: string },
     because: {
       newerNumber: () => 'A promise rules out only lower ballots, so you can still promise a higher one.',
       tellsWord: (who, word) =>

@@ -1,18 +1,18 @@
-import type { beNodeEn } from './be-node.en.js';
+import type { quizEn } from './be-node.en.js';
 import { josa } from './josa.js';
 
 /** Korean text for the quiz, in which the learner answers messages in a node's place. */
-export const beNodeKo: typeof beNodeEn = {
+export const quizKo: typeof quizEn = {
   title: '퀴즈: 노드가 되어 보기',
   buttonTitle: '노드 대신 메시지에 직접 응답해 봅니다',
-  plays: '잠시만요…',
-  toExercises: '도전 과제',
-  stop: (n, of) => `${of}개 중 ${n}번째`,
+  loading: '잠시만요…',
+  toChallenges: '도전 과제',
+  progress: (n, of) => `${of}개 중 ${n}번째`,
   you: '나',
   yourself: '자신',
   answered: '이미 답했습니다.',
   accept: '수락',
-  refuse: '거절',
+  reject: '거절',
   right: {
     yes: (protocol) => `정답입니다. ${protocol}의 응답도 “예”입니다.`,
     no: (protocol) => `정답입니다. ${protocol}의 응답도 “아니요”입니다.`,
@@ -25,10 +25,10 @@ export const beNodeKo: typeof beNodeEn = {
   },
   next: '다음',
   result: (right, of, protocol) => `${protocol} 퀴즈 ${of}문제 중 ${right}문제를 맞혔습니다`,
-  readAgain: '다음 규칙을 복습해 보세요.',
+  review: '다음 규칙을 복습해 보세요.',
   again: '다시 해 보기',
   raft: {
-    words: '임기, 로그, 리더란?',
+    glossaryTitle: '임기, 로그, 리더란?',
     task: 'Raft 노드 5개 중 하나를 맡았습니다. Raft라면 어떻게 응답할까요?',
     asksForVote: (who, term) => `후보 ${josa(who, '이/가')} 임기 ${term}의 투표를 요청합니다(RequestVote).`,
     leads: (who, term) => `${josa(who, '이/가')} 임기 ${term}의 리더로서 AppendEntries를 보냈습니다.`,
@@ -81,7 +81,7 @@ export const beNodeKo: typeof beNodeEn = {
     },
   },
   paxos: {
-    words: '제안 번호와 약속이란?',
+    glossaryTitle: '제안 번호와 약속이란?',
     task: 'Paxos 노드 5개 중 하나를 맡았습니다. 문제마다 값을 새로 정합니다. Paxos라면 어떻게 응답할까요?',
     asksPromise: (who, number) =>
       `1단계: ${josa(who, '이/가')} 제안 번호 ${josa(String(number), '으로/로')} Prepare를 보냈습니다.`,
@@ -91,12 +91,12 @@ export const beNodeKo: typeof beNodeEn = {
       number === 0 ? '아직 아무 약속도 하지 않았습니다.' : `${number}보다 작은 제안 번호는 거절하기로 약속했습니다.`,
     accepted: (number, word) => `제안 번호 ${number}의 ${josa(`“${word}”`, '을/를')} 수락했습니다.`,
     promise: '약속',
-    whichWord: (wanted, number) =>
+    whichValue: (wanted, number) =>
       `${josa(`“${wanted}”`, '을/를')} 제안하려고 제안 번호 ${josa(String(number), '으로/로')} 약속 3개를 받았습니다. 어느 값을 제안해야 할까요?`,
-    told: (who, number, word) =>
+    reported: (who, number, word) =>
       `${josa(who, '은/는')} 제안 번호 ${number}의 ${josa(`“${word}”`, '을/를')} 수락했습니다.`,
     propose: (word) => `“${word}” 제안하기`,
-    highestWord: (word) =>
+    highestValue: (word) =>
       `약속에 담긴 값 중 “${word}”의 제안 번호가 가장 큽니다. 이미 선택되었을 수 있으므로 내 값은 제안할 수 없습니다.`,
     glossary: ['제안자(proposer)가 값을 제안합니다. 정족수(수락자 5개 중 3개)가 수락하면 그 값이 선택되고, 다시는 바뀌지 않습니다.', '제안자가 여럿일 수 있으므로, 먼저 지금까지 본 것보다 큰 제안 번호(ballot)를 고릅니다.', '1단계에서는 더 작은 제안 번호를 거절하겠다는 약속(promise)을 받습니다. 약속이 3개 모이면 2단계에서 값을 제안합니다.'],
     rules: {

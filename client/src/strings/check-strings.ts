@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
-import { checkEn } from './check.en.js';
-import { checkKo } from './check.ko.js';
+import { networkCheckEn } from './check.en.js';
+import { networkCheckKo } from './check.ko.js';
 import { language } from './language.js';
 
 /** The text of the network check page in the current language. No other page loads it. */
-export const checkStrings = /* @__PURE__ */ computed(() => (language.value === 'ko' ? checkKo : checkEn));
+export const networkCheckStrings = /* @__PURE__ */ computed(() => (language.value === 'ko' ? networkCheckKo : networkCheckEn));

@@ -1,16 +1,16 @@
-import type { Advice, Check, Findings, Rule, Trouble, Verdict } from '../check/index.js';
+import type { NetworkAdvice, CheckName, CheckResults, FirewallRule, NetworkCheckError, PhoneVerdict } from '../check/index.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };
 /** The text for each result of a check: one word for the host's table, and one sentence for the phone. */
 type Outcomes<Key extends string> = { readonly [key in Key]: readonly [word: string, line: string] };
 
 const outcomes: {
-  readonly server: Outcomes<Findings['server']>;
-  readonly direct: Outcomes<Findings['direct'] | 'all' | 'host-only'>;
-  readonly turn: Outcomes<Findings['turn']>;
-  readonly relay: Outcomes<Findings['relay']>;
-  readonly disk: Outcomes<Findings['disk']>;
-  readonly screen: Outcomes<Findings['screen']>;
+  readonly server: Outcomes<CheckResults['server']>;
+  readonly direct: Outcomes<CheckResults['direct'] | 'all' | 'host-only'>;
+  readonly turn: Outcomes<CheckResults['turn']>;
+  readonly relay: Outcomes<CheckResults['relay']>;
+  readonly disk: Outcomes<CheckResults['disk']>;
+  readonly screen: Outcomes<CheckResults['screen']>;
 } = {
   server: {
     websocket: ['yes', 'Connected by WebSocket.'],
@@ -48,7 +48,7 @@ const outcomes: {
   },
 };
 
-const names: Texts<Check> = {
+const names: Texts<CheckName> = {
   page: 'Page loads',
   server: 'Server reached',
   direct: 'Direct',
@@ -59,7 +59,7 @@ const names: Texts<Check> = {
   screen: 'Screen lock',
 };
 
-const troubles: { readonly [trouble in Trouble]: readonly [headline: string, whatToDo: string] } = {
+const errors: { readonly [trouble in NetworkCheckError]: readonly [headline: string, whatToDo: string] } = {
   'no-server': [
     'The server is not responding',
     'Check that the server is running. If it is, the connection is being blocked: turn off any VPN, or try another network.',
@@ -74,14 +74,14 @@ const troubles: { readonly [trouble in Trouble]: readonly [headline: string, wha
   'no-host': ['The teacher’s check is not responding', 'Ask the teacher to open it, and scan its code again.'],
 };
 
-const headlines: Texts<Verdict['way']> = {
+const headlines: Texts<PhoneVerdict['path']> = {
   direct: 'Ready for class',
   turn: 'Ready, via TURN',
   relayed: 'Ready, via the server',
   out: 'This device can’t join yet',
 };
 
-const phoneAdvice: Texts<Advice> = {
+const phoneAdvice: Texts<NetworkAdvice> = {
   'relay-off':
     'This network isolates devices. Ask the teacher to turn on the server’s relay or a hotspot.',
   'no-way': 'This device can’t reach the others. Turn off any VPN, or ask the teacher for a hotspot.',
@@ -96,7 +96,7 @@ const phoneAdvice: Texts<Advice> = {
   nothing: 'No action is needed.',
 };
 
-const hostAdvice: Texts<Advice> = {
+const hostAdvice: Texts<NetworkAdvice> = {
   'relay-off':
     'This network isolates devices, and the relay is off. Start the server without `--relay off`, or move everyone to a hotspot.',
   'no-way':
@@ -114,14 +114,14 @@ const hostAdvice: Texts<Advice> = {
   nothing: 'The lesson will work. No action is needed.',
 };
 
-const ways: Texts<Verdict['way']> = {
+const ways: Texts<PhoneVerdict['path']> = {
   direct: 'ready',
   turn: 'ready, via TURN',
   relayed: 'ready, relayed',
   out: 'can’t join',
 };
 
-const purposes: Texts<Rule['purpose']> = {
+const purposes: Texts<FirewallRule['purpose']> = {
   server: 'Server: HTTP(S) and a long-lived WebSocket',
   page: 'Page: HTTP(S)',
   direct: 'WebRTC data channels: client isolation must be off',
@@ -131,10 +131,10 @@ const purposes: Texts<Rule['purpose']> = {
 };
 
 /** English text for the network check before class. Text in backticks is rendered as code. */
-export const checkEn = {
+export const networkCheckEn = {
   title: 'Network check',
   what: 'Find out in a minute whether phones can join on this classroom’s network.',
-  doors: {
+  entry: {
     phoneTitle: 'Check this device',
     phoneText: 'Enter the code on the teacher’s screen.',
     code: 'Code',
@@ -145,7 +145,7 @@ export const checkEn = {
   },
   names,
   outcomes,
-  troubles,
+  errors,
   trying: 'testing…',
   loaded: ['yes', 'This page has loaded.'] as readonly [string, string],
   clockRight: ['in sync', 'Matches the teacher’s clock.'] as readonly [string, string],
@@ -201,10 +201,10 @@ export const checkEn = {
     title: 'Network requirements for Quorate',
     what: 'Quorate is a web page for teaching. In a lesson, the phones and laptops of one class load it from a server and send each other small messages. Nothing is installed, and no camera or microphone is used.',
     found: 'Results',
-    nobody:
+    noDevices:
       'No device has finished the check. Any that tried could not reach the server: see rule 1.',
     checked: (devices: number) => `Devices that reached the server and were checked: ${devices}.`,
-    apart: 'Some devices can’t reach each other. The usual causes are client isolation and UDP filtering.',
+    someIsolated: 'Some devices can’t reach each other. The usual causes are client isolation and UDP filtering.',
     unseen: 'Devices that can’t load the page are not counted. Number of such devices, if any:',
     tried: 'Test',
     works: 'Works',

@@ -1,10 +1,10 @@
-import type { checkEn } from './check.en.js';
+import type { networkCheckEn } from './check.en.js';
 
 /** Korean text for the network check before class. */
-export const checkKo: typeof checkEn = {
+export const networkCheckKo: typeof networkCheckEn = {
   title: '네트워크 점검',
   what: '이 교실의 네트워크에서 휴대폰이 참여할 수 있는지 1분 만에 알아봅니다.',
-  doors: {
+  entry: {
     phoneTitle: '이 기기 점검하기',
     phoneText: '선생님의 점검 화면에 있는 코드를 입력하세요.',
     code: '코드',
@@ -59,7 +59,7 @@ export const checkKo: typeof checkEn = {
       'needs-https': ['꺼질 수 있음', 'https가 아니라서 화면을 직접 켜 두어야 합니다.'],
     },
   },
-  troubles: {
+  errors: {
     'no-server': [
       '서버가 응답하지 않습니다',
       '서버가 켜져 있는지 확인하세요. 켜져 있다면 중간에서 연결이 막힌 것이니 VPN을 끄거나 다른 네트워크를 써 보세요.',
@@ -156,9 +156,9 @@ export const checkKo: typeof checkEn = {
     title: 'Quorate 수업에 필요한 네트워크 설정',
     what: 'Quorate는 수업용 웹 페이지입니다. 수업 중에 한 반의 휴대폰과 노트북이 서버에서 페이지를 받아 서로 작은 메시지를 주고받습니다. 설치하는 것은 없고, 카메라와 마이크도 쓰지 않습니다.',
     found: '점검 결과',
-    nobody: '점검을 마친 기기가 없습니다. 시도한 기기가 있다면 서버에 연결하지 못한 것입니다. 규칙 1을 보세요.',
+    noDevices: '점검을 마친 기기가 없습니다. 시도한 기기가 있다면 서버에 연결하지 못한 것입니다. 규칙 1을 보세요.',
     checked: (devices) => `서버에 연결해 점검한 기기는 ${devices}대입니다.`,
-    apart: '서로 연결되지 않는 기기가 있습니다. 대개 단말 간 격리나 UDP 차단이 원인입니다.',
+    someIsolated: '서로 연결되지 않는 기기가 있습니다. 대개 단말 간 격리나 UDP 차단이 원인입니다.',
     unseen: '페이지를 열지 못한 기기는 세지 않았습니다. 그런 기기의 수:',
     tried: '항목',
     works: '됨',

@@ -1,15 +1,15 @@
-import { num } from './sentence.js';
+import { formatNumber } from './sentence.js';
 
 /** English text for room permissions, the host's identity and rejected changes to the room. */
-export const controlEn = {
+export const roomControlEn = {
   title: 'Permissions',
   /**
    * The default topic and preset commands of a new room. The host's language determines which set is used.
    */
   words: {
-    about: 'What is for lunch?',
-    ready: ['kimbap', 'bulgogi', 'pizza', 'noodles'],
-    typing: false,
+    topic: 'What is for lunch?',
+    values: ['kimbap', 'bulgogi', 'pizza', 'noodles'],
+    allowFreeText: false,
   },
   /** Describes what this tab is permitted to do. */
   own: {
@@ -40,19 +40,19 @@ export const controlEn = {
     'first-use':
       'You joined with the code only, so this tab trusted the first host key it received. Compare it with the host’s screen.',
   },
-  lied: 'Host key mismatch',
-  liedText: (code: string) =>
+  hostMismatch: 'Host key mismatch',
+  hostMismatchText: (code: string) =>
     `For ${code}, the server offered a room whose host differs from the one in your link. This tab has not joined it.`,
-  liedNext: 'Ask the host for the link again. If the real room appears, this page joins it.',
+  hostMismatchAdvice: 'Ask the host for the link again. If the real room appears, this page joins it.',
   reopened: (time: string) => `You have reopened a room from ${time}. No other tabs are here.`,
-  goOn: 'Continue',
+  continueRoom: 'Continue',
   openNew: 'Open a new room',
-  refused: (n: number) => `${num(n)} rejected`,
+  refused: (n: number) => `${formatNumber(n)} rejected`,
   refusedText: 'These changes to the room were not applied here.',
 };
 
 /** English text for the control that turns signaling off and on. */
-export const introductionsEn = {
+export const signalingEn = {
   stop: 'Disconnect server',
   resume: 'Reconnect server',
   stopped: 'Signaling is off, so new tabs can’t connect. The cluster keeps running.',

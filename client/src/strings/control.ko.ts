@@ -1,10 +1,10 @@
-import type { controlEn, introductionsEn } from './control.en.js';
-import { num } from './sentence.js';
+import type { roomControlEn, signalingEn } from './control.en.js';
+import { formatNumber } from './sentence.js';
 
 /** Korean text for room permissions, the host's identity and rejected changes to the room. */
-export const controlKo: typeof controlEn = {
+export const roomControlKo: typeof roomControlEn = {
   title: '권한',
-  words: { about: '점심은 무엇으로 할까요?', ready: ['김밥', '불고기', '피자', '국수'], typing: false },
+  words: { topic: '점심은 무엇으로 할까요?', values: ['김밥', '불고기', '피자', '국수'], allowFreeText: false },
   own: {
     host: '이 방의 호스트입니다.',
     coHost: '공동 호스트입니다. 공동 호스트 지정과 방 종료를 빼고 모두 할 수 있습니다.',
@@ -32,19 +32,19 @@ export const controlKo: typeof controlEn = {
     'first-use':
       '코드만으로 들어와서 처음 받은 호스트 키를 신뢰했습니다. 호스트 화면의 키와 같은지 확인하세요.',
   },
-  lied: '호스트 키가 다릅니다',
-  liedText: (code) =>
+  hostMismatch: '호스트 키가 다릅니다',
+  hostMismatchText: (code) =>
     `서버가 연결해 준 ${code} 방의 호스트가 링크의 호스트와 달라서 들어가지 않았습니다.`,
-  liedNext: '호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
+  hostMismatchAdvice: '호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
   reopened: (time) => `${time}에 쓰던 방을 다시 열었습니다. 다른 탭은 없습니다.`,
-  goOn: '이어서 하기',
+  continueRoom: '이어서 하기',
   openNew: '새 방 열기',
-  refused: (n) => `거부 ${num(n)}건`,
+  refused: (n) => `거부 ${formatNumber(n)}건`,
   refusedText: '이 탭에 반영되지 않은 방 변경입니다.',
 };
 
 /** Korean text for the control that turns signaling off and on. */
-export const introductionsKo: typeof introductionsEn = {
+export const signalingKo: typeof signalingEn = {
   stop: '서버 연결 끊기',
   resume: '서버 다시 연결',
   stopped: '시그널링 서버가 꺼져 새로 연결할 수 없습니다. 클러스터는 계속 동작합니다.',

@@ -1,22 +1,22 @@
-import type { decisionStoryEn } from './decision-story.en.js';
+import type { paxosNarrationEn } from './decision-story.en.js';
 import { josa } from './josa.js';
-import { num } from './sentence.js';
+import { formatNumber } from './sentence.js';
 
 /** Korean text for the narration of single-decree Paxos. */
-export const decisionStoryKo: typeof decisionStoryEn = {
-  moments: {
-    asks: (node) => `${node} 준비 요청`,
+export const paxosNarrationKo: typeof paxosNarrationEn = {
+  timeline: {
+    prepares: (node) => `${node} 준비 요청`,
     proposes: (value) => `${value} 제안됨`,
     bound: (value) => `${value} 이어받음`,
     chosen: (value) => `${value} 선택됨`,
   },
   nothing: '아직 선택된 값이 없습니다.',
   nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
-  tooFew: '정족수가 안 되어 값을 선택할 수 없습니다.',
-  asks: (node) => `1단계: ${josa(node, '이/가')} Prepare를 보냅니다.`,
-  over: (node, older) => `1단계: ${josa(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
-  asksWhy: (promises, of, ballot) =>
-    `수락자 ${of}개 중 ${promises}개가 ${num(ballot)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+  noQuorum: '정족수가 안 되어 값을 선택할 수 없습니다.',
+  prepares: (node) => `1단계: ${josa(node, '이/가')} Prepare를 보냅니다.`,
+  preparesHigher: (node, older) => `1단계: ${josa(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
+  preparesWhy: (promises, of, ballot) =>
+    `수락자 ${of}개 중 ${promises}개가 ${formatNumber(ballot)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
   proposes: (node, value) => `2단계: ${josa(node, '이/가')} ${josa(`“${value}”`, '을/를')} 제안합니다.`,
   proposesWhy: (votes, of, needed) =>
     votes < needed ? `수락자 ${of}개 중 ${votes}개가 수락(accept)했습니다. 정족수는 ${needed}개입니다.` : `수락자 ${of}개 중 ${votes}개가 수락해 정족수를 채웠지만, 아직 이를 학습한 노드는 없습니다.`,

@@ -1,15 +1,15 @@
-import { controlEn, introductionsEn } from './control.en.js';
+import { roomControlEn, signalingEn } from './control.en.js';
 import { errorsEn } from './errors.en.js';
 import { groupsEn } from './groups.en.js';
 import { protocolNamesEn } from './protocol-names.en.js';
-import { counted, num } from './sentence.js';
+import { counted, formatNumber } from './sentence.js';
 
 /**
  * English text for the pages outside a run. The text for the screens of a run is in `run.en.ts`. Other
  * languages must have the same keys in order to compile.
  */
 export const en = {
-  other: '한국어',
+  otherLanguage: '한국어',
   tagline: 'Every tab is a node.',
 
   theme: { dark: 'Dark', light: 'Light', title: 'Switch between dark and light' },
@@ -35,7 +35,7 @@ export const en = {
   },
 
   front: {
-    what: 'Turn a classroom’s browser tabs into a cluster, and watch real nodes reach consensus.',
+    intro: 'Turn a classroom’s browser tabs into a cluster, and watch real nodes reach consensus.',
     hostTitle: 'Open a room',
     hostText: 'You choose the protocol, the voters and the speed.',
     name: 'Your name',
@@ -46,14 +46,14 @@ export const en = {
     codeHint: 'maple-otter-42',
     joinButton: 'Join',
     watchButton: 'Watch only',
-    keptTitle: 'Rejoin',
-    keptText: 'These nodes are stored in this browser. Rejoin under the same name to get the same disk.',
+    rejoinTitle: 'Rejoin',
+    rejoinText: 'These nodes are stored in this browser. Rejoin under the same name to get the same disk.',
     inUse: (name: string) => `${name} is open in another tab of this browser.`,
-    keptButton: (name: string, room: string) => `${name} in ${room}`,
+    rejoinButton: (name: string, room: string) => `${name} in ${room}`,
     needName: 'Enter your name first.',
     needCode: 'Enter the code first.',
     check: 'Before class: check the network',
-    alone: 'On your own? Try a simulated cluster',
+    simulatedRoom: 'On your own? Try a simulated cluster',
     working: 'One moment…',
   },
 
@@ -62,7 +62,7 @@ export const en = {
     leave: 'Cancel',
     waiting: (name: string, seconds: number) =>
       `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
-    succeeded: 'Another tab took over this node while this tab was asleep. Use that tab.',
+    takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
     slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
     noServer:
       'The server is not responding. Still trying… Check your network, and that the server is running.',
@@ -90,11 +90,11 @@ export const en = {
 
   problem: {
     title: 'Something went wrong',
-    overTitles: {
+    closedTitles: {
       ended: 'This room has ended',
       removed: 'This tab was removed',
     },
-    again: 'Home page',
+    home: 'Home page',
     retry: 'Try again',
     openNew: 'Open a new room',
     endedAt: (time: string) =>
@@ -111,7 +111,7 @@ export const en = {
     orOpen: 'or open',
     andType: 'and enter',
     copy: 'Copy link',
-    wholeScreen: 'Enlarge the code',
+    enlargeCode: 'Enlarge the code',
     openTabs: 'Open 5 tabs here',
     openTabsTitle: 'Opens five more tabs in this browser, each with its own node',
     blocked: 'The browser blocked some tabs. Allow pop-ups for this page.',
@@ -120,7 +120,7 @@ export const en = {
     serverOffline: 'The server is offline. The room keeps running, but new tabs can’t join with the code.',
     serverConnecting: 'Connecting to the server…',
     check: 'Check the network',
-    warns: 'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
+    certificateWarning: 'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
     changeAddress: 'Change address',
     changeAddressTitle: 'This computer is on several networks. Choose the one that the class uses.',
     noLan: 'This address works only on this computer.',
@@ -135,16 +135,16 @@ export const en = {
     votes: 'voter',
     watches: 'non-voter',
     willVote: (name: string) => `${name} is a voter`,
-    what: 'Choose a protocol',
+    chooseProtocol: 'Choose a protocol',
     voters: 'Voters',
-    survives: (k: number | null) =>
+    crashTolerance: (k: number | null) =>
       k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : counted(k, 'crash', 'crashes')}`,
-    bears: (liars: number, crashes: number) =>
-      liars > 0 ? `tolerates f = ${counted(liars, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}` : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
+    byzantineTolerance: (byzantineNodes: number, crashes: number) =>
+      byzantineNodes > 0 ? `tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}` : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
     suggest: 'Suggest',
-    handRound: 'Rotate voters',
-    youAreIn: 'You have joined.',
-    keepOn: 'Keep this screen on: your node is offline while it is locked.',
+    rotateVoters: 'Rotate voters',
+    joined: 'You have joined.',
+    keepScreenOn: 'Keep this screen on: your node is offline while it is locked.',
     electionTakes: (time: string) => `an election takes about ${time}`,
     start: (protocol: string) => `Start ${protocol}`,
     willStart: (host: string) => `Waiting for ${host} to start.`,
@@ -153,15 +153,15 @@ export const en = {
       min === 3 ? 'Two voters tolerate no crashes. Choose one, or at least three.' : `${protocol} needs at least ${min} voters, or one for a test.`,
     votersMany: 'Choose at most nine voters.',
     running: (protocol: string) => `${protocol} is running.`,
-    toStage: 'View cluster',
+    viewCluster: 'View cluster',
     stop: 'Stop',
   },
 
   groups: groupsEn,
 
-  control: controlEn,
+  control: roomControlEn,
 
-  introductions: introductionsEn,
+  signaling: signalingEn,
 
   protocols: protocolNamesEn,
 
@@ -196,16 +196,16 @@ export const en = {
 
   bar: {
     more: 'Language, theme, shortcuts',
-    wall: 'Projector',
-    wallTitle:
+    projector: 'Projector',
+    projectorTitle:
       'Opens the projector view: the headline, polls and the room code, without controls. Or press w here',
     code: 'Show the code and the QR code',
     voters: (n: number) => counted(n, 'voter'),
     watching: (n: number) => `${n} watching`,
     clients: (n: number) => counted(n, 'client'),
     realTime: 'real time',
-    slower: (times: number) => `${num(times)}× slower`,
-    pace: 'Speed',
+    slower: (times: number) => `${formatNumber(times)}× slower`,
+    speed: 'Speed',
     pause: 'Pause',
     resume: 'Resume',
     paused: 'paused',
@@ -213,9 +213,9 @@ export const en = {
     keys: 'Shortcuts',
     leave: 'Leave',
     leaveTitle: 'Leave the room permanently. Closing the tab counts as a crash instead.',
-    calm: 'Heal all',
-    calmTitle: 'Heal the network, clear all faults, restart crashed nodes and resume',
-    openAgain: (names: string) =>
+    clearFaults: 'Heal all',
+    clearFaultsTitle: 'Heal the network, clear all faults, restart crashed nodes and resume',
+    offlineHint: (names: string) =>
       `Offline: ${names}. Unlock the phone, or reopen the tab with its link or the same name.`,
   },
 

@@ -4,12 +4,12 @@ export const errorsEn = {
   'not-allowed': 'The host does not allow this.',
   removed: 'The host removed this tab from the room. Ask to be readmitted, then try again.',
   ended: 'The host has ended this room.',
-  'is-check':
+  'network-check-room':
     'This code is for a network check. Add /check to the address, and enter the code there.',
   'bad-link': 'The host key in this link is incomplete. Copy the link again.',
   'no-server': 'This copy of the page has no usable server. Contact the person who set it up.',
-  'no-question': 'That poll has closed.',
-  'question-stands': 'Wait until the poll has closed.',
+  'no-poll': 'That poll has closed.',
+  'poll-open': 'Wait until the poll has closed.',
   'not-running': 'Nothing is running. Start a protocol first.',
   'already-running': 'A protocol is already running. Stop it first.',
   'in-another-group': 'That tab is already in another group.',
@@ -19,7 +19,7 @@ export const errorsEn = {
   timeout: 'The request timed out. It may or may not have taken effect.',
   busy: 'Too many commands are pending. Try again in a moment.',
   stopped: 'The run was stopped.',
-  'majority-here': 'A majority of the voters is still online.',
+  'majority-present': 'A majority of the voters is still online.',
   'session-expired': 'The session has expired. The command may or may not have taken effect.',
   'too-large': 'That is too large.',
   'bad-command': 'That is not a valid command.',
@@ -43,7 +43,7 @@ export const errorsEn = {
   'name-taken': 'Another node already has that name. Choose a different one.',
   unreachable: 'The server or that tab is unreachable.',
   'version-mismatch': 'This page and the server run different versions. Reload the page.',
-  succeeded: 'Another tab has taken over this node, so this tab has stopped.',
+  superseded: 'Another tab has taken over this node, so this tab has stopped.',
   'browser-refused':
     'This browser refuses to store data for this page. Allow site data (cookies) for this address, free some disk space, or try a window that is not private. Then reload. Watching works without storage.',
   'worker-failed': 'This tab’s node could not start. Reload the tab, or try another browser.',

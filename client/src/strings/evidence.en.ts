@@ -1,25 +1,25 @@
-import type { SlotKind } from '@quorate/shared/core';
-import { list } from './names.en.js';
-import { num, plural } from './sentence.js';
+import type { ClaimSlotKind } from '@quorate/shared/core';
+import { joinNames } from './names.en.js';
+import { formatNumber, plural } from './sentence.js';
 
 /**
- * Describes the subject of two conflicting messages, for each `SlotKind`. `a` and `b` are the two numbers
+ * Describes the subject of two conflicting messages, for each `ClaimSlotKind`. `a` and `b` are the two numbers
  * that identify the slot, such as the view and the sequence number.
  */
-const places: { readonly [Kind in SlotKind]: (a: number, b: number) => string } = {
+const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) =>
-    `its PRE-PREPARE for sequence number ${num(sequence)} in view ${num(view)}`,
-  prepare: (view, sequence) => `its PREPARE for sequence number ${num(sequence)} in view ${num(view)}`,
-  checkpoint: (sequence) => `its checkpoint at sequence number ${num(sequence)}`,
-  'new-view': (view) => `its NEW-VIEW for view ${num(view)}`,
-  entry: (term, index) => `entry ${num(index)} of term ${num(term)}`,
-  vote: (term) => `its vote in term ${num(term)}`,
-  broadcast: (_incarnation, sequence) => `the content of its broadcast ${num(sequence)}`,
-  accept: (ballot) => `the value of ballot ${num(ballot)}`,
-  accepted: (ballot) => `the value it accepted in ballot ${num(ballot)}`,
-  value: (ballot, slot) => `slot ${num(slot)} in ballot ${num(ballot)}`,
-  transaction: (epoch, counter) => `transaction ${num(counter)} of epoch ${num(epoch)}`,
-  promise: (epoch) => `its promise for epoch ${num(epoch)}`,
+    `its PRE-PREPARE for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}`,
+  prepare: (view, sequence) => `its PREPARE for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}`,
+  checkpoint: (sequence) => `its checkpoint at sequence number ${formatNumber(sequence)}`,
+  'new-view': (view) => `its NEW-VIEW for view ${formatNumber(view)}`,
+  entry: (term, index) => `entry ${formatNumber(index)} of term ${formatNumber(term)}`,
+  vote: (term) => `its vote in term ${formatNumber(term)}`,
+  broadcast: (_incarnation, sequence) => `the content of its broadcast ${formatNumber(sequence)}`,
+  accept: (ballot) => `the value of ballot ${formatNumber(ballot)}`,
+  accepted: (ballot) => `the value it accepted in ballot ${formatNumber(ballot)}`,
+  value: (ballot, slot) => `slot ${formatNumber(slot)} in ballot ${formatNumber(ballot)}`,
+  transaction: (epoch, counter) => `transaction ${formatNumber(counter)} of epoch ${formatNumber(epoch)}`,
+  promise: (epoch) => `its promise for epoch ${formatNumber(epoch)}`,
 };
 
 /** Labels for those fields of signed messages whose own names are unclear. */
@@ -36,24 +36,24 @@ export const evidenceEn = {
   title: 'Evidence',
   /** One-line summaries. `names` is null while the accused nodes must stay anonymous. */
   summaries: {
-    signed: (names: readonly string[] | null, count: number) => `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : list(names)} ${plural(count, 'is', 'are')} Byzantine`,
-    unsigned: (names: readonly string[] | null, count: number) => `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : list(names)} reportedly sent conflicting messages`,
+    signed: (names: readonly string[] | null, count: number) => `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${plural(count, 'is', 'are')} Byzantine`,
+    unsigned: (names: readonly string[] | null, count: number) => `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : joinNames(names)} reportedly sent conflicting messages`,
   },
   showWho: 'Show who',
   show: 'Show',
   none: 'No evidence in this run.',
   field: (name: string) => fields[name] ?? name,
-  says: (name: string, place: string) => `Conflicting messages from ${name}: ${place}`,
+  equivocates: (name: string, place: string) => `Conflicting messages from ${name}: ${place}`,
   conflicting: (name: string, message: string, view: number, sequence: number) =>
-    `${name} signed two conflicting ${message}s for sequence number ${num(sequence)} in view ${num(view)}.`,
+    `${name} signed two conflicting ${message}s for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}.`,
   request: 'request',
   commands: (commands: readonly string[]) =>
     commands.length === 0 ? 'a null request' : commands.map((command) => `“${command}”`).join(', '),
   place: (kind: string, a: number, b: number) =>
-    Object.hasOwn(places, kind) ? places[kind as SlotKind](a, b) : kind,
+    Object.hasOwn(places, kind) ? places[kind as ClaimSlotKind](a, b) : kind,
   statement: (which: number) => `Message ${which}`,
   passedOn: (name: string) => `forwarded by ${name}`,
-  wasTold: (name: string) => `${name} received`,
+  receivedBy: (name: string) => `${name} received`,
   signature: 'signature',
   signed: (name: string) => `${name} signed both, so any node can verify this.`,
   unsigned: 'Unsigned: these are only the receivers’ claims, and prove nothing.',

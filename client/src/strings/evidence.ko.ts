@@ -1,21 +1,21 @@
-import type { SlotKind } from '@quorate/shared/core';
+import type { ClaimSlotKind } from '@quorate/shared/core';
 import type { evidenceEn } from './evidence.en.js';
 import { josa } from './josa.js';
-import { num } from './sentence.js';
+import { formatNumber } from './sentence.js';
 
-const places: { readonly [Kind in SlotKind]: (a: number, b: number) => string } = {
-  'pre-prepare': (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}의 PRE-PREPARE`,
-  prepare: (view, sequence) => `뷰 ${num(view)}, 순번 ${num(sequence)}의 PREPARE`,
-  checkpoint: (sequence) => `순번 ${num(sequence)}의 체크포인트`,
-  'new-view': (view) => `뷰 ${num(view)}의 NEW-VIEW`,
-  entry: (term, index) => `임기 ${num(term)}의 ${num(index)}번 엔트리`,
-  vote: (term) => `임기 ${num(term)}의 투표`,
-  broadcast: (_incarnation, sequence) => `${num(sequence)}번 메시지의 내용`,
-  accept: (ballot) => `제안 번호 ${num(ballot)}의 값`,
-  accepted: (ballot) => `제안 번호 ${num(ballot)}에서 수락한 값`,
-  value: (ballot, slot) => `제안 번호 ${num(ballot)}, ${num(slot)}번 슬롯의 값`,
-  transaction: (epoch, counter) => `에포크 ${num(epoch)}의 ${num(counter)}번 트랜잭션`,
-  promise: (epoch) => `에포크 ${num(epoch)}의 약속`,
+const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
+  'pre-prepare': (view, sequence) => `뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}의 PRE-PREPARE`,
+  prepare: (view, sequence) => `뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}의 PREPARE`,
+  checkpoint: (sequence) => `순번 ${formatNumber(sequence)}의 체크포인트`,
+  'new-view': (view) => `뷰 ${formatNumber(view)}의 NEW-VIEW`,
+  entry: (term, index) => `임기 ${formatNumber(term)}의 ${formatNumber(index)}번 엔트리`,
+  vote: (term) => `임기 ${formatNumber(term)}의 투표`,
+  broadcast: (_incarnation, sequence) => `${formatNumber(sequence)}번 메시지의 내용`,
+  accept: (ballot) => `제안 번호 ${formatNumber(ballot)}의 값`,
+  accepted: (ballot) => `제안 번호 ${formatNumber(ballot)}에서 수락한 값`,
+  value: (ballot, slot) => `제안 번호 ${formatNumber(ballot)}, ${formatNumber(slot)}번 슬롯의 값`,
+  transaction: (epoch, counter) => `에포크 ${formatNumber(epoch)}의 ${formatNumber(counter)}번 트랜잭션`,
+  promise: (epoch) => `에포크 ${formatNumber(epoch)}의 약속`,
 };
 
 const fields: { readonly [field: string]: string } = {
@@ -39,16 +39,16 @@ export const evidenceKo: typeof evidenceEn = {
   show: '보기',
   none: '이 실행에는 증거가 없습니다.',
   field: (name) => fields[name] ?? name,
-  says: (name, place) => `${name}의 모순된 메시지: ${place}`,
+  equivocates: (name, place) => `${name}의 모순된 메시지: ${place}`,
   conflicting: (name, message, view, sequence) =>
-    `${josa(name, '이/가')} 뷰 ${num(view)}, 순번 ${num(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
+    `${josa(name, '이/가')} 뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}에서 서로 모순되는 ${message} 두 개에 서명했습니다.`,
   request: '요청',
   commands: (commands) =>
     commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', '),
-  place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as SlotKind](a, b) : kind),
+  place: (kind, a, b) => (Object.hasOwn(places, kind) ? places[kind as ClaimSlotKind](a, b) : kind),
   statement: (which) => `메시지 ${which}`,
   passedOn: (name) => `${name} 경유`,
-  wasTold: (name) => `${josa(name, '이/가')} 받은 내용`,
+  receivedBy: (name) => `${josa(name, '이/가')} 받은 내용`,
   signature: '서명',
   signed: (name) => `둘 다 ${josa(name, '이/가')} 서명했으므로 어느 노드든 검증할 수 있습니다.`,
   unsigned: '서명이 없습니다. 수신자의 주장일 뿐이어서 증명할 수 없습니다.',

@@ -4,7 +4,7 @@ import { plural } from './sentence.js';
  * The text of one challenge. `cast` holds the names of the nodes involved, in the order that the challenge
  * defines, already marked with `isolated`.
  */
-export type ExerciseWords = {
+export type ChallengeText = {
   readonly goal: (cast: readonly string[]) => string;
   /** Describes the starting situation. */
   readonly now: (cast: readonly string[]) => string;
@@ -17,14 +17,14 @@ export type ExerciseWords = {
 };
 
 /** English text for the challenges, in which the learner must reach a goal in a simulated cluster. */
-export const exercisesEn = {
+export const challengesEn = {
   title: 'Challenges',
   goal: 'Goal',
   moves: 'Actions',
   done: 'Your actions',
-  heard: 'Commands executed by each node, in order',
+  delivered: 'Commands executed by each node, in order',
   nothingDone: 'none yet',
-  plays: 'Watch what happens.',
+  watch: 'Watch what happens.',
   solved: 'Solved.',
   lost: 'The goal can no longer be reached.',
   undo: 'Undo',
@@ -47,11 +47,11 @@ export const exercisesEn = {
   isGone: 'The server is offline, so this page can’t be reloaded. Open your offline copy instead.',
   handIn: 'Hand in',
   handInFirst: 'First explain why it worked.',
-  classOf: (name: string) => `${name}’s cluster`,
+  clusterOf: (name: string) => `${name}’s cluster`,
   otherName: 'Change name',
   nameFirst: 'Enter your name.',
   playAs: 'Start',
-  ownBeginning: 'Needed to hand in answers: each name gets its own arrangement of nodes.',
+  nameHint: 'Needed to hand in answers: each name gets its own arrangement of nodes.',
   ownFirst: 'To hand it in, solve it under your own name.',
   showTurn: 'See what happened',
   why: 'Why did it work? One sentence',
@@ -61,13 +61,13 @@ export const exercisesEn = {
   paste: 'Paste all the lines that your students sent:',
   columns: ['Name', 'Challenge', 'Result', 'Why it worked'],
   isSolved: 'solved',
-  freePlay: 'Playground',
-  ownClass: 'Simulated room',
-  ownClassText: 'The other tabs are simulated, and you control them all from here.',
+  playground: 'Playground',
+  simulatedRoom: 'Simulated room',
+  simulatedRoomText: 'The other tabs are simulated, and you control them all from here.',
   tabs: 'Tabs',
   tabsRange: (most: number) => `Enter a number from 1 to ${most}.`,
-  toExercises: 'Challenges',
-  freePlayTitle: 'Experiment freely with a simulated cluster',
+  toChallenges: 'Challenges',
+  playgroundTitle: 'Experiment freely with a simulated cluster',
   number: (n: number, of: number) => `Challenge ${n} of ${of}`,
   titles: {
     halfTheClass: 'Partial delivery',
@@ -92,7 +92,7 @@ export const exercisesEn = {
         repair: () => 'Heal network',
       },
       because: {
-        allHave: ([who]) => `Every node delivered it: ${who} was up and could reach them all.`,
+        allDelivered: ([who]) => `Every node delivered it: ${who} was up and could reach them all.`,
         repeats: ([who]) => `Some nodes are missing it, but ${who} is still up and will retransmit.`,
         nobodyHas: ([who]) => `${who} crashed before reaching any node.`,
         isGone: ([who]) => `Only ${who} could have sent it to the rest. Best-effort broadcast guarantees delivery only if the sender is correct.`,
@@ -110,7 +110,7 @@ export const exercisesEn = {
       },
       because: {
         tookVote: (_, [winner, voter]) => `${winner} got ${voter}’s vote first and reached a quorum.`,
-        heardFirst: (_, [winner, voter]) =>
+        requestArrivedFirst: (_, [winner, voter]) =>
           `${voter} has one vote per term and received ${winner}’s RequestVote first. That completed a quorum.`,
       },
       hint: () => 'What counts is whose RequestVote arrives first, not who sends it first.',
@@ -120,8 +120,8 @@ export const exercisesEn = {
       now: () =>
         'Raft: the leader has crashed. The first node to time out becomes a candidate and requests votes.',
       moves: {
-        oneStands: ([a]) => `Time out ${a} now`,
-        otherStands: ([, b]) => `Time out ${b} now`,
+        firstTimesOut: ([a]) => `Time out ${a} now`,
+        otherTimesOut: ([, b]) => `Time out ${b} now`,
         crossed: ([a, b, c, d]) => `Delay messages from ${a} to ${c} and from ${b} to ${d}`,
         goOn: () => 'Resume',
       },
@@ -136,10 +136,10 @@ export const exercisesEn = {
       goal: ([who]) => `Remove ${who}’s “pizza” from every log, with all five nodes up at the end.`,
       now: ([who]) => `Raft: the leader, ${who}, has appended “pizza”. Its AppendEntries messages are in flight.`,
       moves: {
-        cutOff: ([who]) => `Isolate ${who}`,
+        isolate: ([who]) => `Isolate ${who}`,
         crash: ([who]) => `Crash ${who}`,
         repair: () => 'Heal network',
-        openAgain: ([who]) => `Restart ${who}`,
+        offlineHint: ([who]) => `Restart ${who}`,
       },
       because: {
         decided: () => '“pizza” is committed, and a committed entry is never lost.',
@@ -155,7 +155,7 @@ export const exercisesEn = {
       now: ([who]) =>
         `ZAB: the leader, ${who}, logged “pizza”, was isolated before replicating it, and crashed. The others are about to start a new epoch without it.`,
       moves: {
-        openAgain: ([who]) => `Restart ${who}`,
+        offlineHint: ([who]) => `Restart ${who}`,
         cutOne: ([, one]) => `Isolate ${one}`,
         cutOther: ([, , other]) => `Isolate ${other}`,
         repair: () => 'Heal network',
@@ -173,12 +173,12 @@ export const exercisesEn = {
         `Paxos: only ${asker} and ${holder} have accepted “red”. Both are isolated and down. Even on a healed network, ${holder}’s replies arrive last.`,
       moves: {
         asksBlue: ([, one]) => `${one} proposes “blue”`,
-        openAgain: ([holder]) => `Restart ${holder}`,
-        cutOff: ([, , other]) => `Isolate ${other}`,
+        offlineHint: ([holder]) => `Restart ${holder}`,
+        isolate: ([, , other]) => `Isolate ${other}`,
         repair: () => 'Heal network',
       },
       because: {
-        tooFew: () => 'No proposer has a quorum of three promises yet: too many nodes are down or isolated.',
+        noQuorum: () => 'No proposer has a quorum of three promises yet: too many nodes are down or isolated.',
         free: ([holder], [who]) => `${who} got three promises without ${holder}’s, so it was free to propose its own value.`,
         bound: ([holder], [who]) =>
           `${who} needed ${holder}’s promise, which reported “red”. It then had to propose “red” in phase 2.`,
@@ -195,7 +195,7 @@ export const exercisesEn = {
       },
       because: {
         nobodyMisses: () => 'A view change starts only when a pending request times out.',
-        bearsOne: () => 'One of four is down, and the other three are exactly a quorum.',
+        toleratesOne: () => 'One of four is down, and the other three are exactly a quorum.',
         otherLed: ([, , , last]) => `“tea” is committed, but ${last} was not the primary.`,
         twoAreDown: () => 'Two of four are down, so there is no quorum to commit anything.',
         byTurns: ([, , , last]) =>
@@ -209,12 +209,12 @@ export const exercisesEn = {
         `Multi-Paxos: the leader, ${who}, holds a lease. Until it expires, ${who} serves reads without contacting a quorum.`,
       moves: {
         slowClock: ([who]) => `Slow ${who}’s clock`,
-        cutOff: ([who]) => `Isolate ${who}`,
+        isolate: ([who]) => `Isolate ${who}`,
         changes: ([, other]) => `${other} changes lunch to “bulgogi”`,
         reads: ([who]) => `${who} reads lunch`,
       },
       because: {
-        noAnswer: ([who]) => `No reply: ${who} knows that its lease has expired.`,
+        noReply: ([who]) => `No reply: ${who} knows that its lease has expired.`,
         stillTrue: ([who]) => `${who} read “pizza”, but “bulgogi” was not chosen yet.`,
         isTrue: ([who]) => `${who} read “bulgogi”, the current value.`,
         believed: ([who]) =>
@@ -228,9 +228,9 @@ export const exercisesEn = {
         `Raft: ${leader} is the leader again and is replicating “pizza” from an old term. ${last} is down, and has an entry from a newer term.`,
       moves: {
         crash: ([leader]) => `Crash ${leader}`,
-        openAgain: ([, last]) => `Restart ${last}`,
-        lastStands: ([, last]) => `Time out ${last} now`,
-        otherStands: ([, , other]) => `Time out ${other} now`,
+        offlineHint: ([, last]) => `Restart ${last}`,
+        lastTimesOut: ([, last]) => `Time out ${last} now`,
+        otherTimesOut: ([, , other]) => `Time out ${other} now`,
       },
       because: {
         decided: () => '“pizza” is committed, and a committed entry is never lost.',
@@ -247,9 +247,9 @@ export const exercisesEn = {
       now: ([leader, other]) =>
         `PBFT: ${leader} is the primary, and ${other} is down. Four replicas (3f + 1) tolerate f = 1 crashed or Byzantine replica.`,
       moves: {
-        leaderLies: ([leader]) => `Make ${leader} equivocate`,
-        otherLies: ([, other]) => `Make ${other} equivocate`,
-        openAgain: ([, other]) => `Restart ${other}`,
+        leaderEquivocates: ([leader]) => `Make ${leader} equivocate`,
+        otherEquivocates: ([, other]) => `Make ${other} equivocate`,
+        offlineHint: ([, other]) => `Restart ${other}`,
         twoWords: ([, , one, two]) => `${one} submits “tea”, ${two} submits “pizza”`,
       },
       because: {
@@ -264,5 +264,5 @@ export const exercisesEn = {
       },
       hint: () => 'You need f + 1 = 2 Byzantine replicas, and both must be up. A crashed replica can’t be made Byzantine.',
     },
-  } as { readonly [name: string]: ExerciseWords },
+  } as { readonly [name: string]: ChallengeText },
 };

@@ -1,15 +1,15 @@
-import type { exercisesEn } from './exercises.en.js';
+import type { challengesEn } from './exercises.en.js';
 import { josa } from './josa.js';
 
 /** Korean text for the challenges, in which the learner must reach a goal in a simulated cluster. */
-export const exercisesKo: typeof exercisesEn = {
+export const challengesKo: typeof challengesEn = {
   title: '도전 과제',
   goal: '목표',
   moves: '할 수 있는 동작',
   done: '지금까지의 동작',
-  heard: '노드별로 실행한 명령 순서',
+  delivered: '노드별로 실행한 명령 순서',
   nothingDone: '아직 없음',
-  plays: '어떻게 되는지 보세요.',
+  watch: '어떻게 되는지 보세요.',
   solved: '성공했습니다.',
   lost: '이제는 목표를 달성할 수 없습니다.',
   undo: '실행 취소',
@@ -32,11 +32,11 @@ export const exercisesKo: typeof exercisesEn = {
     '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
   handIn: '제출하기',
   handInFirst: '먼저 성공한 이유를 쓰세요.',
-  classOf: (name) => `${name}의 클러스터`,
+  clusterOf: (name) => `${name}의 클러스터`,
   otherName: '이름 바꾸기',
   nameFirst: '이름을 입력하세요.',
   playAs: '시작',
-  ownBeginning: '답을 제출하려면 필요합니다. 이름에 따라 노드 배치가 달라집니다.',
+  nameHint: '답을 제출하려면 필요합니다. 이름에 따라 노드 배치가 달라집니다.',
   ownFirst: '제출하려면 자기 이름으로 풀어야 합니다.',
   showTurn: '어떻게 되었는지 보기',
   why: '왜 성공했나요? 한 문장으로',
@@ -46,13 +46,13 @@ export const exercisesKo: typeof exercisesEn = {
   paste: '학생들이 보낸 답을 한꺼번에 붙여 넣으세요.',
   columns: ['이름', '과제', '결과', '성공한 이유'],
   isSolved: '성공',
-  freePlay: '자유 실험',
-  ownClass: '시뮬레이션 방',
-  ownClassText: '다른 탭은 모두 시뮬레이션이며 여기서 조작합니다.',
+  playground: '자유 실험',
+  simulatedRoom: '시뮬레이션 방',
+  simulatedRoomText: '다른 탭은 모두 시뮬레이션이며 여기서 조작합니다.',
   tabs: '탭 수',
   tabsRange: (most) => `1부터 ${most}까지의 수를 입력하세요.`,
-  toExercises: '도전 과제',
-  freePlayTitle: '시뮬레이션 클러스터로 자유롭게 실험합니다',
+  toChallenges: '도전 과제',
+  playgroundTitle: '시뮬레이션 클러스터로 자유롭게 실험합니다',
   number: (n, of) => `도전 과제 ${n} / ${of}`,
   titles: {
     halfTheClass: '일부에만 전달',
@@ -79,7 +79,7 @@ export const exercisesKo: typeof exercisesEn = {
         repair: () => '네트워크 복구',
       },
       because: {
-        allHave: ([who = '']) =>
+        allDelivered: ([who = '']) =>
           `모든 노드에 전달되었습니다. ${josa(who, '이/가')} 동작 중이었고 모두와 통신할 수 있었습니다.`,
         repeats: ([who = '']) =>
           `받지 못한 노드가 있지만, ${josa(who, '이/가')} 동작 중이라 연결되는 대로 재전송합니다.`,
@@ -101,7 +101,7 @@ export const exercisesKo: typeof exercisesEn = {
       because: {
         tookVote: (_, [winner = '', voter = '']) =>
           `${josa(winner, '이/가')} ${voter}의 표를 먼저 얻어 정족수를 채웠습니다.`,
-        heardFirst: (_, [winner = '', voter = '']) =>
+        requestArrivedFirst: (_, [winner = '', voter = '']) =>
           `${josa(voter, '은/는')} ${winner}의 RequestVote를 먼저 받았고, 표는 임기마다 하나뿐입니다. 그 표로 정족수가 되었습니다.`,
       },
       hint: () => 'RequestVote를 먼저 보낸 쪽이 아니라 먼저 도착한 쪽이 표를 얻습니다.',
@@ -110,8 +110,8 @@ export const exercisesKo: typeof exercisesEn = {
       goal: () => '어느 후보도 선출되지 않는 표 분산(split vote)을 일으키세요.',
       now: () => 'Raft: 리더가 다운되었습니다. 먼저 타임아웃된 노드가 후보가 되어 투표를 요청합니다.',
       moves: {
-        oneStands: ([a = '']) => `${josa(a, '을/를')} 지금 후보로 만들기`,
-        otherStands: ([, b = '']) => `${josa(b, '을/를')} 지금 후보로 만들기`,
+        firstTimesOut: ([a = '']) => `${josa(a, '을/를')} 지금 후보로 만들기`,
+        otherTimesOut: ([, b = '']) => `${josa(b, '을/를')} 지금 후보로 만들기`,
         crossed: ([a = '', b = '', c = '', d = '']) => `${a}→${c}, ${b}→${d} 메시지 지연시키기`,
         goOn: () => '재개',
       },
@@ -128,10 +128,10 @@ export const exercisesKo: typeof exercisesEn = {
       now: ([who = '']) =>
         `Raft: 리더 ${josa(who, '이/가')} “pizza”를 로그에 추가했습니다. AppendEntries는 아직 전송 중입니다.`,
       moves: {
-        cutOff: ([who = '']) => `${who} 고립시키기`,
+        isolate: ([who = '']) => `${who} 고립시키기`,
         crash: ([who = '']) => `${who} 다운시키기`,
         repair: () => '네트워크 복구',
-        openAgain: ([who = '']) => `${who} 재시작`,
+        offlineHint: ([who = '']) => `${who} 재시작`,
       },
       because: {
         decided: () => '“pizza”가 커밋되었습니다. 커밋된 엔트리는 사라지지 않습니다.',
@@ -147,7 +147,7 @@ export const exercisesKo: typeof exercisesEn = {
       now: ([who = '']) =>
         `ZAB: 리더 ${josa(who, '이/가')} “pizza”를 기록했지만 복제하기 전에 고립되고 다운되었습니다. 나머지는 이 엔트리 없이 새 에포크를 시작하려 합니다.`,
       moves: {
-        openAgain: ([who = '']) => `${who} 재시작`,
+        offlineHint: ([who = '']) => `${who} 재시작`,
         cutOne: ([, one = '']) => `${one} 고립시키기`,
         cutOther: ([, , other = '']) => `${other} 고립시키기`,
         repair: () => '네트워크 복구',
@@ -166,12 +166,12 @@ export const exercisesKo: typeof exercisesEn = {
         `Paxos: “red”를 수락한 노드는 ${josa(asker, '과/와')} ${holder}뿐인데, 둘 다 고립된 채 다운되었습니다. 네트워크를 복구해도 ${holder}의 응답이 가장 늦게 도착합니다.`,
       moves: {
         asksBlue: ([, one = '']) => `${one} 노드에서 “blue” 제안`,
-        openAgain: ([holder = '']) => `${holder} 재시작`,
-        cutOff: ([, , other = '']) => `${other} 고립시키기`,
+        offlineHint: ([holder = '']) => `${holder} 재시작`,
+        isolate: ([, , other = '']) => `${other} 고립시키기`,
         repair: () => '네트워크 복구',
       },
       because: {
-        tooFew: () => '아직 정족수인 약속 3개를 받은 제안자가 없습니다. 다운되거나 고립된 노드가 너무 많습니다.',
+        noQuorum: () => '아직 정족수인 약속 3개를 받은 제안자가 없습니다. 다운되거나 고립된 노드가 너무 많습니다.',
         free: ([holder = ''], [who = '']) =>
           `${josa(who, '은/는')} ${holder} 없이 약속 3개를 받아 자기 값을 제안할 수 있었습니다.`,
         bound: ([holder = ''], [who = '']) =>
@@ -189,7 +189,7 @@ export const exercisesKo: typeof exercisesEn = {
       },
       because: {
         nobodyMisses: () => '대기 중인 요청이 타임아웃되어야 뷰 변경(view change)이 시작됩니다.',
-        bearsOne: () => '4개 중 하나가 다운되었고, 남은 3개가 딱 정족수입니다.',
+        toleratesOne: () => '4개 중 하나가 다운되었고, 남은 3개가 딱 정족수입니다.',
         otherLed: ([, , , last = '']) =>
           `“tea”가 커밋되었지만, 그때 프라이머리는 ${josa(last, '이/가')} 아니었습니다.`,
         twoAreDown: () => '4개 중 2개가 다운되어 정족수 미달로 커밋할 수 없습니다.',
@@ -204,12 +204,12 @@ export const exercisesKo: typeof exercisesEn = {
         `Multi-Paxos: 리더 ${josa(who, '은/는')} 리스(lease)가 만료될 때까지 정족수 확인 없이 읽기에 응답합니다.`,
       moves: {
         slowClock: ([who = '']) => `${who}의 시계 늦추기`,
-        cutOff: ([who = '']) => `${who} 고립시키기`,
+        isolate: ([who = '']) => `${who} 고립시키기`,
         changes: ([, other = '']) => `${other} 노드에서 점심을 “bulgogi”로 바꾸기`,
         reads: ([who = '']) => `${who} 노드에서 점심 읽기`,
       },
       because: {
-        noAnswer: ([who = '']) => `응답이 없습니다. ${josa(who, '은/는')} 리스가 만료된 것을 압니다.`,
+        noReply: ([who = '']) => `응답이 없습니다. ${josa(who, '은/는')} 리스가 만료된 것을 압니다.`,
         stillTrue: ([who = '']) =>
           `${josa(who, '은/는')} “pizza”를 읽었지만, 그때는 “bulgogi”가 아직 선택되지 않았습니다.`,
         isTrue: ([who = '']) => `${josa(who, '은/는')} 최신 값인 “bulgogi”를 읽었습니다.`,
@@ -224,9 +224,9 @@ export const exercisesKo: typeof exercisesEn = {
         `Raft: 다시 리더가 된 ${josa(leader, '이/가')} 이전 임기의 “pizza”를 복제하고 있습니다. 다운된 ${last}에게는 더 높은 임기의 엔트리가 있습니다.`,
       moves: {
         crash: ([leader = '']) => `${leader} 다운시키기`,
-        openAgain: ([, last = '']) => `${last} 재시작`,
-        lastStands: ([, last = '']) => `${josa(last, '을/를')} 지금 후보로 만들기`,
-        otherStands: ([, , other = '']) => `${josa(other, '을/를')} 지금 후보로 만들기`,
+        offlineHint: ([, last = '']) => `${last} 재시작`,
+        lastTimesOut: ([, last = '']) => `${josa(last, '을/를')} 지금 후보로 만들기`,
+        otherTimesOut: ([, , other = '']) => `${josa(other, '을/를')} 지금 후보로 만들기`,
       },
       because: {
         decided: () => '“pizza”가 커밋되었습니다. 커밋된 엔트리는 사라지지 않습니다.',
@@ -244,9 +244,9 @@ export const exercisesKo: typeof exercisesEn = {
       now: ([leader = '', other = '']) =>
         `PBFT: 프라이머리는 ${leader}이고, ${josa(other, '은/는')} 다운되어 있습니다. 레플리카 4개(3f + 1)는 다운되거나 비잔틴인 노드를 f = 1개까지 견딥니다.`,
       moves: {
-        leaderLies: ([leader = '']) => `${josa(leader, '이/가')} 노드마다 다른 값 보내기`,
-        otherLies: ([, other = '']) => `${josa(other, '이/가')} 노드마다 다른 값 보내기`,
-        openAgain: ([, other = '']) => `${other} 재시작`,
+        leaderEquivocates: ([leader = '']) => `${josa(leader, '이/가')} 노드마다 다른 값 보내기`,
+        otherEquivocates: ([, other = '']) => `${josa(other, '이/가')} 노드마다 다른 값 보내기`,
+        offlineHint: ([, other = '']) => `${other} 재시작`,
         twoWords: ([, , one = '', two = '']) =>
           `${josa(one, '은/는')} “tea”, ${josa(two, '은/는')} “pizza” 보내기`,
       },

@@ -1,4 +1,4 @@
-import { counted, num } from './sentence.js';
+import { counted, formatNumber } from './sentence.js';
 
 /** English text for groups, which are separate clusters that run side by side in one room. */
 export const groupsEn = {
@@ -9,7 +9,7 @@ export const groupsEn = {
   one: 'One cluster',
   of: (size: number) => `Groups of ${size}`,
   needs: (size: number) => `A group needs ${size} tabs.`,
-  plan: (groups: number, rest: number) => `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${num(rest)} watching`}`,
+  plan: (groups: number, rest: number) => `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
   each: (survives: string) => `each group ${survives}`,
   watch: 'Watch',
   byHand: 'To move a tab, choose another group in the list of tabs.',
@@ -27,13 +27,13 @@ export const groupsEn = {
   stopAll: 'Stop all',
   overview: 'Overview',
   yours: 'yours',
-  leads: (name: string, reign: string) => `leader ${name}, ${reign}`,
-  noLeader: (reign: string) => (reign === '' ? 'no leader yet' : `no leader, ${reign}`),
+  leads: (name: string, epoch: string) => `leader ${name}, ${epoch}`,
+  noLeader: (epoch: string) => (epoch === '' ? 'no leader yet' : `no leader, ${epoch}`),
   committed: (committed: number, last: number) =>
-    committed === last ? `${num(committed)} committed` : `${num(committed)} of ${num(last)} committed`,
-  delivered: (n: number) => `${num(n)} delivered`,
+    committed === last ? `${formatNumber(committed)} committed` : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
+  delivered: (n: number) => `${formatNumber(n)} delivered`,
   faults: (n: number) => counted(n, 'fault'),
-  gone: (n: number) => `${num(n)} offline`,
+  offline: (n: number) => `${formatNumber(n)} offline`,
   pauseAll: 'Pause all',
   resumeAll: 'Resume all',
   watching: (n: number) => `${counted(n, 'tab')} watching`,

@@ -1,6 +1,6 @@
 import type { groupsEn } from './groups.en.js';
 import { josa } from './josa.js';
-import { num } from './sentence.js';
+import { formatNumber } from './sentence.js';
 
 /** Korean text for groups, which are separate clusters that run side by side in one room. */
 export const groupsKo: typeof groupsEn = {
@@ -11,34 +11,34 @@ export const groupsKo: typeof groupsEn = {
   of: (size) => `${size}개씩`,
   needs: (size) => `한 그룹을 만들려면 탭이 ${size}개 필요합니다.`,
   plan: (groups, rest) =>
-    rest === 0 ? `그룹 ${num(groups)}개, 남는 탭 없음` : `그룹 ${num(groups)}개, 관람 ${num(rest)}`,
+    rest === 0 ? `그룹 ${formatNumber(groups)}개, 남는 탭 없음` : `그룹 ${formatNumber(groups)}개, 관람 ${formatNumber(rest)}`,
   each: (survives) => `그룹마다 ${survives}`,
   watch: '관람',
   byHand: '다른 그룹으로 옮기려면 탭 목록에서 그룹을 고르세요.',
   groupOf: (name) => `${name}의 그룹`,
   newGroup: '새 그룹',
   watches: '관람',
-  start: (protocol, groups) => `그룹 ${num(groups)}개로 ${protocol} 시작`,
+  start: (protocol, groups) => `그룹 ${formatNumber(groups)}개로 ${protocol} 시작`,
   none: '이 크기의 그룹을 만들기에는 탭이 모자랍니다.',
   few: (group, min) =>
     min === 3 ? `${josa(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.` : `${josa(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
   many: (group) => `${group}의 투표 노드가 9개를 넘습니다.`,
-  running: (groups) => `그룹 ${num(groups)}개가 실행 중입니다.`,
+  running: (groups) => `그룹 ${formatNumber(groups)}개가 실행 중입니다.`,
   stop: '종료',
   stopAll: '모두 종료',
   overview: '전체 보기',
   yours: '내 그룹',
-  leads: (name, reign) => `리더 ${name}, ${reign}`,
-  noLeader: (reign) => (reign === '' ? '아직 리더 없음' : `리더 없음, ${reign}`),
+  leads: (name, epoch) => `리더 ${name}, ${epoch}`,
+  noLeader: (epoch) => (epoch === '' ? '아직 리더 없음' : `리더 없음, ${epoch}`),
   committed: (committed, last) =>
-    committed === last ? `커밋 ${num(committed)}` : `${num(last)}개 중 ${num(committed)}개 커밋`,
-  delivered: (n) => `전달 ${num(n)}`,
-  faults: (n) => `장애 ${num(n)}`,
-  gone: (n) => `오프라인 ${num(n)}`,
+    committed === last ? `커밋 ${formatNumber(committed)}` : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
+  delivered: (n) => `전달 ${formatNumber(n)}`,
+  faults: (n) => `장애 ${formatNumber(n)}`,
+  offline: (n) => `오프라인 ${formatNumber(n)}`,
   pauseAll: '모두 일시정지',
   resumeAll: '모두 재개',
-  watching: (n) => `탭 ${num(n)}개 관람`,
-  count: (n) => `그룹 ${num(n)}개`,
+  watching: (n) => `탭 ${formatNumber(n)}개 관람`,
+  count: (n) => `그룹 ${formatNumber(n)}개`,
   elsewhere: (group) => `내 노드는 ${group}에 있습니다. 명령을 보내려면 그 그룹으로 전환하세요.`,
   onlyWatches: '이 탭은 그룹에 속하지 않아 관람만 할 수 있습니다.',
   outside: '관람 중입니다',

@@ -1,11 +1,11 @@
-import { counted, num } from './sentence.js';
+import { counted, formatNumber } from './sentence.js';
 
 /** English labels for the network partitions in the cluster view. */
-export const islandsEn = {
-  count: (up: number, of: number) => `${num(up)} of ${num(of)}`,
-  decides: 'has quorum',
-  waits: 'no quorum',
+export const partitionsEn = {
+  count: (up: number, of: number) => `${formatNumber(up)} of ${formatNumber(of)}`,
+  hasQuorum: 'has quorum',
+  noQuorum: 'no quorum',
   clients: (count: number) => `+ ${counted(count, 'client')}`,
-  stuck: (needed: number, largest: number) =>
-    `The quorum is ${num(needed)}, but the largest partition has ${counted(largest, 'node')} up.`,
+  noQuorumWhy: (needed: number, largest: number) =>
+    `The quorum is ${formatNumber(needed)}, but the largest partition has ${counted(largest, 'node')} up.`,
 };

@@ -1,14 +1,14 @@
-import { controlKo, introductionsKo } from './control.ko.js';
+import { roomControlKo, signalingKo } from './control.ko.js';
 import type { Strings } from './en.js';
 import { errorsKo } from './errors.ko.js';
 import { groupsKo } from './groups.ko.js';
 import { josa } from './josa.js';
 import { protocolNamesKo } from './protocol-names.ko.js';
-import { num } from './sentence.js';
+import { formatNumber } from './sentence.js';
 
 /** Korean text for the pages outside a run. */
 export const ko: Strings = {
-  other: 'English',
+  otherLanguage: 'English',
   tagline: '탭 하나가 노드 하나입니다.',
 
   theme: { dark: '어둡게', light: '밝게', title: '어두운 화면과 밝은 화면을 바꿉니다' },
@@ -34,7 +34,7 @@ export const ko: Strings = {
   },
 
   front: {
-    what: '교실의 브라우저 탭으로 클러스터를 만들고, 실제 노드들이 합의(consensus)하는 과정을 함께 봅니다.',
+    intro: '교실의 브라우저 탭으로 클러스터를 만들고, 실제 노드들이 합의(consensus)하는 과정을 함께 봅니다.',
     hostTitle: '방 열기',
     hostText: '프로토콜과 투표 노드, 속도를 정합니다.',
     name: '이름',
@@ -45,14 +45,14 @@ export const ko: Strings = {
     codeHint: 'maple-otter-42',
     joinButton: '들어가기',
     watchButton: '관람만 하기',
-    keptTitle: '다시 들어가기',
-    keptText: '이 브라우저에 저장된 노드입니다. 같은 이름으로 들어가면 디스크도 그대로입니다.',
+    rejoinTitle: '다시 들어가기',
+    rejoinText: '이 브라우저에 저장된 노드입니다. 같은 이름으로 들어가면 디스크도 그대로입니다.',
     inUse: (name) => `이 브라우저의 다른 탭에서 ${name} 노드를 쓰고 있습니다.`,
-    keptButton: (name, room) => `${room}의 ${name}`,
+    rejoinButton: (name, room) => `${room}의 ${name}`,
     needName: '먼저 이름을 입력하세요.',
     needCode: '먼저 코드를 입력하세요.',
     check: '수업 전에 교실 네트워크 점검하기',
-    alone: '혼자라면 시뮬레이션으로 해 보세요',
+    simulatedRoom: '혼자라면 시뮬레이션으로 해 보세요',
     working: '잠시만요…',
   },
 
@@ -61,7 +61,7 @@ export const ko: Strings = {
     leave: '취소',
     waiting: (name, seconds) =>
       `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
-    succeeded: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
+    takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
     slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
     noServer: '서버가 응답하지 않아 다시 시도하는 중입니다… 네트워크 연결과 서버가 켜져 있는지 확인하세요.',
   },
@@ -88,11 +88,11 @@ export const ko: Strings = {
 
   problem: {
     title: '문제가 발생했습니다',
-    overTitles: {
+    closedTitles: {
       ended: '종료된 방입니다',
       removed: '호스트가 이 탭을 내보냈습니다',
     },
-    again: '첫 화면으로',
+    home: '첫 화면으로',
     retry: '다시 시도',
     openNew: '새 방 열기',
     endedAt: (time) =>
@@ -108,7 +108,7 @@ export const ko: Strings = {
     orOpen: '또는 이 주소에서',
     andType: '이 코드를 입력하세요',
     copy: '링크 복사',
-    wholeScreen: '코드 크게 보기',
+    enlargeCode: '코드 크게 보기',
     openTabs: '여기서 탭 5개 열기',
     openTabsTitle: '이 브라우저에 탭 다섯 개를 더 엽니다. 탭마다 노드가 됩니다',
     blocked: '브라우저가 일부 탭을 막았습니다. 이 페이지의 팝업을 허용하세요.',
@@ -117,7 +117,7 @@ export const ko: Strings = {
     serverOffline: '서버가 오프라인입니다. 방은 유지되지만 코드로 새로 들어올 수는 없습니다.',
     serverConnecting: '서버에 연결하는 중…',
     check: '네트워크 점검',
-    warns: '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
+    certificateWarning: '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
     changeAddress: '주소 바꾸기',
     changeAddressTitle:
       '이 컴퓨터는 여러 네트워크에 연결되어 있습니다. 학생들이 접속한 네트워크의 주소를 고르세요.',
@@ -133,16 +133,16 @@ export const ko: Strings = {
     votes: '투표',
     watches: '비투표',
     willVote: (name) => `${name} 투표 노드`,
-    what: '프로토콜을 고르세요',
+    chooseProtocol: '프로토콜을 고르세요',
     voters: '투표 노드',
-    survives: (k) =>
+    crashTolerance: (k) =>
       k === null ? '아직 없음' : k === 0 ? '하나만 다운되어도 멈춤' : `다운 ${k}개까지 허용`,
-    bears: (liars, crashes) =>
-      liars > 0 ? `비잔틴 노드 f = ${liars}개(n ≥ 3f + 1) 또는 다운 ${crashes}개까지 허용` : crashes === 0 ? '비잔틴 노드도 다운도 견디지 못함' : `다운 ${crashes}개까지 허용, 비잔틴 노드는 견디지 못함`,
+    byzantineTolerance: (byzantineNodes, crashes) =>
+      byzantineNodes > 0 ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 다운 ${crashes}개까지 허용` : crashes === 0 ? '비잔틴 노드도 다운도 견디지 못함' : `다운 ${crashes}개까지 허용, 비잔틴 노드는 견디지 못함`,
     suggest: '추천',
-    handRound: '투표 노드 교대',
-    youAreIn: '방에 들어왔습니다.',
-    keepOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
+    rotateVoters: '투표 노드 교대',
+    joined: '방에 들어왔습니다.',
+    keepScreenOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
     electionTakes: (time) => `리더 선출에 약 ${time}`,
     start: (protocol) => `${protocol} 시작`,
     willStart: (host) => `${josa(host, '이/가')} 시작하기를 기다립니다.`,
@@ -151,15 +151,15 @@ export const ko: Strings = {
       min === 3 ? '투표 노드가 2개면 하나만 다운되어도 멈춥니다. 1개나 3개 이상을 고르세요.' : `${protocol}에는 투표 노드가 ${min}개 이상(시험용은 1개) 필요합니다.`,
     votersMany: '투표 노드는 최대 9개입니다.',
     running: (protocol) => `${josa(protocol, '이/가')} 실행 중입니다.`,
-    toStage: '클러스터 보기',
+    viewCluster: '클러스터 보기',
     stop: '종료',
   },
 
   groups: groupsKo,
 
-  control: controlKo,
+  control: roomControlKo,
 
-  introductions: introductionsKo,
+  signaling: signalingKo,
 
   protocols: protocolNamesKo,
 
@@ -193,15 +193,15 @@ export const ko: Strings = {
 
   bar: {
     more: '언어, 테마, 단축키',
-    wall: '프로젝터',
-    wallTitle: '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
+    projector: '프로젝터',
+    projectorTitle: '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
     code: '코드와 QR 코드 보기',
     voters: (n) => `투표 노드 ${n}개`,
     watching: (n) => `관람 ${n}`,
     clients: (n) => `클라이언트 ${n}개`,
     realTime: '실시간',
-    slower: (times) => `${num(times)}배 느리게`,
-    pace: '속도',
+    slower: (times) => `${formatNumber(times)}배 느리게`,
+    speed: '속도',
     pause: '일시정지',
     resume: '재개',
     paused: '일시정지',
@@ -209,9 +209,9 @@ export const ko: Strings = {
     keys: '단축키',
     leave: '나가기',
     leaveTitle: '방에서 완전히 나갑니다. 탭만 닫으면 노드가 다운된 것으로 처리됩니다.',
-    calm: '모두 복구',
-    calmTitle: '네트워크를 복구하고, 모든 장애를 해제하고, 다운된 노드를 재시작한 뒤 재개합니다',
-    openAgain: (names) => `오프라인: ${names}. 휴대폰 잠금을 풀거나, 링크나 같은 이름으로 탭을 다시 여세요.`,
+    clearFaults: '모두 복구',
+    clearFaultsTitle: '네트워크를 복구하고, 모든 장애를 해제하고, 다운된 노드를 재시작한 뒤 재개합니다',
+    offlineHint: (names) => `오프라인: ${names}. 휴대폰 잠금을 풀거나, 링크나 같은 이름으로 탭을 다시 여세요.`,
   },
 
   look: {

@@ -1,7 +1,7 @@
-import { counted, num } from './sentence.js';
+import { counted, formatNumber } from './sentence.js';
 
 /** English labels for the switch between the views of the log. */
-export const recordEn = {
+export const logViewsEn = {
   title: 'Log',
   history: 'Replicated log',
   nodes: 'Logs by node',
@@ -11,7 +11,7 @@ export const recordEn = {
 
 /** English labels for the buttons that open the side panels. The safety button's label is in `safetyEn`. */
 export const panelsEn = {
-  halves: 'View',
+  viewSwitch: 'View',
   messages: 'Messages',
   events: 'Events',
   votes: 'Membership',
@@ -30,10 +30,10 @@ export const deliveriesEn = {
     const lost = missing === 0 ? '' : `${missing} not delivered`;
     return [order, lost].filter((part) => part !== '').join(' · ');
   },
-  deliveredOf: (name: string) => `delivered from ${name}`,
+  deliveredFrom: (name: string) => `delivered from ${name}`,
   moved: 'in a different order here',
   repeated: 'delivered again after restart',
-  repeatedCount: (count: number) => `↻ ${num(count)} delivered again after restart`,
+  repeatedCount: (count: number) => `↻ ${formatNumber(count)} delivered again after restart`,
   notHere: 'not delivered here',
   missing: (name: string) => `Not delivered by ${name}`,
   from: (name: string) => `from ${name}`,
@@ -61,7 +61,7 @@ export const broadcastDetailEn = {
 } as { readonly [field: string]: string };
 
 /** English text for gaps in the trace. */
-export const notShownEn = {
+export const traceGapsEn = {
   events: (count: number) => `${counted(count, 'event')} not shown`,
   hint: 'Nodes skipped these events under load, or they occurred before this page opened. Each node’s state is still complete.',
   verdict: 'This screen missed some events, so its check is incomplete.',
@@ -78,8 +78,8 @@ export const chatEn = {
 /** English text for single-stepping and breakpoints. */
 export const stepEn = {
   title: 'Single step',
-  stopWhen: 'Pause when…',
-  ruleBreaks: 'an invariant is violated',
+  pauseWhen: 'Pause when…',
+  invariantViolated: 'an invariant is violated',
   stops: (what: string) => `Pauses when ${what}`,
   stopped: (what: string) => `Paused: ${what}`,
   reasons: {
@@ -87,9 +87,9 @@ export const stepEn = {
     words: 'Paused: submit a command on each side',
   },
   milestones: { stand: 'an election starts', lead: 'a leader is elected', commit: 'a command commits' },
-  oneMoreKnows: 'a node learns the chosen value',
+  valueLearned: 'a node learns the chosen value',
   choose: 'Select a pending timer or message below to run only that step.',
   deliver: (kind: string) => `Deliver this ${kind} now`,
-  lose: (kind: string) => `Drop this ${kind}`,
+  drop: (kind: string) => `Drop this ${kind}`,
   fire: (timer: string) => `Fire the ${timer} now`,
 };

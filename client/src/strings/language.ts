@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { recall, remember } from '../choices.js';
+import { loadPreference, savePreference } from '../choices.js';
 
 export type Language = 'en' | 'ko';
 
@@ -13,22 +13,22 @@ export const language = computed<Language>(() => (korean.value === null ? 'en' :
 
 /** Selects the UI language and stores the choice. The page switches once the text has loaded. */
 export async function setLanguage(next: Language): Promise<void> {
-  remember(storageKey, next);
-  await show(next);
+  savePreference(storageKey, next);
+  await applyLanguage(next);
 }
 
 /** Applies the stored language choice, or the browser's language if none is stored. */
 export async function restoreLanguage(): Promise<void> {
-  const kept = recall(storageKey);
-  const isKorean = kept === null ? navigator.language.toLowerCase().startsWith('ko') : kept === 'ko';
-  await show(isKorean ? 'ko' : 'en');
+  const stored = loadPreference(storageKey);
+  const isKorean = stored === null ? navigator.language.toLowerCase().startsWith('ko') : stored === 'ko';
+  await applyLanguage(isKorean ? 'ko' : 'en');
 }
 
 export function loadKorean(): Promise<typeof import('./korean.js')> {
   return import('./korean.js');
 }
 
-async function show(next: Language): Promise<void> {
+async function applyLanguage(next: Language): Promise<void> {
   try {
     korean.value = next === 'ko' ? await loadKorean() : null;
   } catch (cause) {

@@ -1,21 +1,21 @@
 import { counted } from './sentence.js';
 
 /** English text for Byzantine behaviours and the controls that enable and reveal them. */
-export const liesEn = {
+export const byzantineEn = {
   own: 'Become Byzantine…',
   /**
    * Scenario buttons on the host's screen. Only the selected nodes' own tabs show that they are Byzantine.
    */
-  draw: { liar: 'Secret Byzantine node', silent: 'Secret silent node', conspiracy: 'Colluding Byzantine nodes' },
+  scenarios: { liar: 'Secret Byzantine node', silent: 'Secret silent node', conspiracy: 'Colluding Byzantine nodes' },
   scenarioActive: {
     silent: 'One Byzantine node is secretly silent. Submit a command and watch the messages to find it.',
     conspiracy: 'Some Byzantine nodes are secretly colluding. Submit a command to see the effect.',
   },
   holdToRead: 'Hold to see if you are Byzantine',
-  youAreHonest: 'Your node is correct. Who isn’t?',
-  youLie: (how: string) => `You are Byzantine: ${how}.`,
-  alone: 'Make Byzantine…',
-  others: 'Make Byzantine… (hide this screen first)',
+  youAreCorrect: 'Your node is correct. Who isn’t?',
+  youAreByzantine: (how: string) => `You are Byzantine: ${how}.`,
+  makeByzantine: 'Make Byzantine…',
+  makeByzantineInClass: 'Make Byzantine… (hide this screen first)',
   strategies: {
     silent: { name: 'Stay silent', text: 'Sends no messages.' },
     delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
@@ -56,11 +56,11 @@ export const liesEn = {
   state: (how: string) => `Byzantine: ${how}`,
   byzantine: 'Byzantine',
   was: (how: string) => `was Byzantine: ${how}`,
-  liedBefore: 'was Byzantine',
+  wasByzantine: 'was Byzantine',
   choose: 'Select one or more behaviours. They stay secret until revealed.',
   more: (count: number) => counted(count, 'more behaviour'),
-  honest: 'This node follows the protocol.',
-  honestHere: 'As far as this tab knows, this node follows the protocol.',
+  correct: 'This node follows the protocol.',
+  correctAsFarAsKnown: 'As far as this tab knows, this node follows the protocol.',
   now: (how: string) => `This node is Byzantine (${how}).`,
   secret: 'This is still secret.',
   revealed: 'This is visible to everyone.',
@@ -72,7 +72,7 @@ export const liesEn = {
     'Two nodes claim that this node sent them conflicting messages. Press Reveal to ask its tab whether it is Byzantine.',
   stop: 'Follow protocol',
   reveal: 'Reveal',
-  hostsWish: 'The host or a co-host made this node Byzantine. Only they can undo that.',
+  setByHost: 'The host or a co-host made this node Byzantine. Only they can undo that.',
   notAllowed: 'The host does not allow students to make their nodes Byzantine.',
   isRevealed: 'Already revealed.',
   nothingToReveal: 'As far as this tab knows, this node follows the protocol.',

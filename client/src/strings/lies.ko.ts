@@ -1,18 +1,18 @@
-import type { liesEn } from './lies.en.js';
+import type { byzantineEn } from './lies.en.js';
 
 /** Korean text for Byzantine behaviours and the controls that enable and reveal them. */
-export const liesKo: typeof liesEn = {
+export const byzantineKo: typeof byzantineEn = {
   own: '비잔틴 노드 되기…',
-  draw: { liar: '비밀 비잔틴 노드', silent: '몰래 침묵하는 노드', conspiracy: '공모하는 비잔틴 노드' },
+  scenarios: { liar: '비밀 비잔틴 노드', silent: '몰래 침묵하는 노드', conspiracy: '공모하는 비잔틴 노드' },
   scenarioActive: {
     silent: '비잔틴 노드 하나가 몰래 침묵하고 있습니다. 명령을 보낸 뒤 메시지를 보고 찾아보세요.',
     conspiracy: '비잔틴 노드들이 몰래 공모하고 있습니다. 명령을 보내 어떻게 되는지 확인해 보세요.',
   },
   holdToRead: '길게 눌러 비잔틴 여부 확인',
-  youAreHonest: '정상 노드입니다. 누가 의심스러운가요?',
-  youLie: (how) => `비잔틴 노드입니다: ${how}`,
-  alone: '비잔틴 노드로 만들기…',
-  others: '비잔틴 노드로 만들기… (화면 공유 주의)',
+  youAreCorrect: '정상 노드입니다. 누가 의심스러운가요?',
+  youAreByzantine: (how) => `비잔틴 노드입니다: ${how}`,
+  makeByzantine: '비잔틴 노드로 만들기…',
+  makeByzantineInClass: '비잔틴 노드로 만들기… (화면 공유 주의)',
   strategies: {
     silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
     delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
@@ -48,11 +48,11 @@ export const liesKo: typeof liesEn = {
   state: (how) => `비잔틴: ${how}`,
   byzantine: '비잔틴',
   was: (how) => `비잔틴이었음: ${how}`,
-  liedBefore: '비잔틴이었음',
+  wasByzantine: '비잔틴이었음',
   choose: '동작을 하나 이상 고르세요. 공개하기 전까지는 비밀입니다.',
   more: (count) => `다른 동작 ${count}가지`,
-  honest: '프로토콜을 따르는 정상 노드입니다.',
-  honestHere: '이 탭이 아는 한 정상 노드입니다.',
+  correct: '프로토콜을 따르는 정상 노드입니다.',
+  correctAsFarAsKnown: '이 탭이 아는 한 정상 노드입니다.',
   now: (how) => `비잔틴 노드입니다(${how}).`,
   secret: '아직 비밀입니다.',
   revealed: '모두에게 공개되었습니다.',
@@ -63,7 +63,7 @@ export const liesKo: typeof liesEn = {
     '두 노드가 이 노드에게서 모순된 메시지를 받았다고 주장합니다. 공개를 누르면 그 탭에 비잔틴 여부를 확인합니다.',
   stop: '정상으로 되돌리기',
   reveal: '공개',
-  hostsWish: '호스트나 공동 호스트가 설정한 비잔틴 동작이라 그쪽에서만 해제할 수 있습니다.',
+  setByHost: '호스트나 공동 호스트가 설정한 비잔틴 동작이라 그쪽에서만 해제할 수 있습니다.',
   notAllowed: '호스트가 비잔틴 노드가 되는 것을 허용하지 않았습니다.',
   isRevealed: '이미 공개되었습니다.',
   nothingToReveal: '이 탭이 아는 한 정상 노드입니다.',

@@ -1,6 +1,6 @@
-const namesMost = 4;
+const maxNames = 4;
 
 /** Joins up to four names with commas. A longer list becomes a count, such as `노드 5개`. */
-export function and(names: readonly string[]): string {
-  return names.length > namesMost ? `노드 ${names.length}개` : names.join(', ');
+export function summarizeNames(names: readonly string[]): string {
+  return names.length > maxNames ? `노드 ${names.length}개` : names.join(', ');
 }

@@ -1,22 +1,22 @@
 import { josa } from './josa.js';
-import { and } from './names.ko.js';
+import { summarizeNames } from './names.ko.js';
 import type { NoteTable } from './notes.en.js';
 import { paxosNotesKo } from './paxos.ko.js';
 import { pbftNotesKo } from './pbft-notes.ko.js';
-import { entries } from './run.ko.js';
-import { list, namesIn, num, reason, refusal, sayers, text, whom } from './sentence.js';
+import { formatEntryRange } from './run.ko.js';
+import { formatRange, namesIn, formatNumber, reasonText, rejectionReason, emitterNames, text, nodeNameIn } from './sentence.js';
 import { zabNotesKo } from './zab.ko.js';
 
-const because: { readonly [reason: string]: (to: string) => string } = {
+const voteRejections: { readonly [reason: string]: (to: string) => string } = {
   'older-term': (to) => `${to}의 임기가 더 낮습니다`,
   'already-voted': () => '이번 임기에 이미 투표했습니다',
-  'leader-heard': () => '현재 리더가 아직 동작 중입니다',
+  'leader-active': () => '현재 리더가 아직 동작 중입니다',
   'log-older': (to) => `${to}의 마지막 엔트리 임기가 더 낮습니다`,
   'log-shorter': (to) => `${to}의 로그가 더 짧습니다`,
 };
 
 const broadcasts = (first: number, last: number): string =>
-  first === last ? `${num(last)}번` : `${num(first)}–${num(last)}번`;
+  first === last ? `${formatNumber(last)}번` : `${formatNumber(first)}–${formatNumber(last)}번`;
 
 const neighbourDown: { readonly [why: string]: string } = {
   failed: '응답이 없습니다',
@@ -40,17 +40,17 @@ const roles: { readonly [role: string]: string } = {
 /** Korean sentence for each protocol note code. */
 export const notesKo: NoteTable = {
   committed: (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(list(d, 'first', 'last', entries), '을/를')} 커밋했습니다: 정족수(${and(namesIn(d, 'holders', name))})가 저장했습니다.`,
+    `${josa(me, '이/가')} ${josa(formatRange(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수(${summarizeNames(namesIn(d, 'holders', name))})가 저장했습니다.`,
   'vote-granted': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 임기 ${text(d, 'term')}에서 ${whom(d, 'to', name)}에게 투표했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 임기 ${text(d, 'term')}에서 ${nodeNameIn(d, 'to', name)}에게 투표했습니다.`,
   'vote-refused': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '은/는')} ${whom(d, 'to', name)}에게 투표하지 않았습니다: ${refusal(because, d, name)}.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '은/는')} ${nodeNameIn(d, 'to', name)}에게 투표하지 않았습니다: ${rejectionReason(voteRejections, d, name)}.`,
   'pre-vote-granted': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 임기 ${text(d, 'term')}의 사전 투표에서 ${whom(d, 'to', name)}에게 찬성했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 임기 ${text(d, 'term')}의 사전 투표에서 ${nodeNameIn(d, 'to', name)}에게 찬성했습니다.`,
   'pre-vote-refused': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}의 사전 투표를 거절했습니다: ${refusal(because, d, name)}.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'to', name)}의 사전 투표를 거절했습니다: ${rejectionReason(voteRejections, d, name)}.`,
   'read-by-lease': (me, d, name) => {
-    const client = whom(d, 'client', name);
+    const client = nodeNameIn(d, 'client', name);
     return `${josa(me, '이/가')} 정족수 확인 없이 리스로 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${text(d, 'index')}번 엔트리 기준).`;
   },
   'pre-vote-not-won': (me, d) =>
@@ -58,67 +58,67 @@ export const notesKo: NoteTable = {
   'election-not-won': (me, d) =>
     `${josa(me, '은/는')} 임기 ${text(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${text(d, 'yes')}, 반대 ${text(d, 'no')}).`,
   'stepped-down': (me, d) =>
-    `${josa(me, '이/가')} ${roles[text(d, 'was')] ?? text(d, 'was')}에서 물러났습니다: ${reason(steppedDown, d)}.`,
+    `${josa(me, '이/가')} ${roles[text(d, 'was')] ?? text(d, 'was')}에서 물러났습니다: ${reasonText(steppedDown, d)}.`,
   'term-raised': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'from', name)}의 메시지를 받고 임기를 ${josa(text(d, 'term'), '으로/로')} 올렸습니다.`,
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}의 메시지를 받고 임기를 ${josa(text(d, 'term'), '으로/로')} 올렸습니다.`,
   'second-leader': (me, d, name) =>
-    `임기 ${text(d, 'term')}의 리더는 ${me}인데 ${whom(d, 'from', name)}도 리더라고 주장합니다.`,
+    `임기 ${text(d, 'term')}의 리더는 ${me}인데 ${nodeNameIn(d, 'from', name)}도 리더라고 주장합니다.`,
   'log-truncated': (me, d) =>
-    `${josa(me, '이/가')} 리더의 로그와 충돌하는 ${josa(list(d, 'from', 'to', entries), '을/를')} 삭제했습니다.`,
+    `${josa(me, '이/가')} 리더의 로그와 충돌하는 ${josa(formatRange(d, 'from', 'to', formatEntryRange), '을/를')} 삭제했습니다.`,
   'append-rejected': (me, d, name) =>
-    `${whom(d, 'from', name)}의 로그가 ${text(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${josa(me, '이/가')} ${text(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
+    `${nodeNameIn(d, 'from', name)}의 로그가 ${text(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${josa(me, '이/가')} ${text(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
   'snapshot-sent': (me, d, name) =>
-    `${whom(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅숏을 보냅니다(InstallSnapshot).`,
+    `${nodeNameIn(d, 'to', name)}에게 필요한 ${text(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅숏을 보냅니다(InstallSnapshot).`,
   'learners-added': (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(and(namesIn(d, 'learners', name)), '을/를')} 학습자로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
+    `${josa(me, '이/가')} ${josa(summarizeNames(namesIn(d, 'learners', name)), '을/를')} 학습자로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
   'learner-caught-up': (me, d, name) =>
-    `${josa(whom(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
+    `${josa(nodeNameIn(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
   'learner-too-slow': (me, d, name) =>
-    `${josa(and(namesIn(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${josa(me, '이/가')} 멤버십 변경을 취소했습니다.`,
+    `${josa(summarizeNames(namesIn(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${josa(me, '이/가')} 멤버십 변경을 취소했습니다.`,
   'joint-entered': (me, d, name) =>
-    `${josa(me, '이/가')} 공동 합의(joint consensus)를 시작했습니다: 이전 구성(${and(namesIn(d, 'voters', name))})과 새 구성(${and(namesIn(d, 'incoming', name))})의 과반수가 모두 필요합니다.`,
+    `${josa(me, '이/가')} 공동 합의(joint consensus)를 시작했습니다: 이전 구성(${summarizeNames(namesIn(d, 'voters', name))})과 새 구성(${summarizeNames(namesIn(d, 'incoming', name))})의 과반수가 모두 필요합니다.`,
   'configuration-entered': (me, d, name) =>
-    `${josa(me, '이/가')} 새 구성으로 전환했습니다. 투표 노드: ${and(namesIn(d, 'voters', name))}.`,
+    `${josa(me, '이/가')} 새 구성으로 전환했습니다. 투표 노드: ${summarizeNames(namesIn(d, 'voters', name))}.`,
   'configuration-rolled-back': (me, d, name) =>
-    `${josa(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${and(namesIn(d, 'voters', name))}.`,
+    `${josa(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${summarizeNames(namesIn(d, 'voters', name))}.`,
   'transfer-began': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 리더를 이양합니다. 그동안 명령을 받지 않습니다.`,
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'to', name)}에게 리더를 이양합니다. 그동안 명령을 받지 않습니다.`,
   'transfer-given-up': (me, d, name) =>
-    `${josa(whom(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${josa(me, '이/가')} 리더로 남습니다.`,
+    `${josa(nodeNameIn(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${josa(me, '이/가')} 리더로 남습니다.`,
   'no-term-left': (me) =>
     `${josa(me, '은/는')} 후보가 될 수 없습니다. 비잔틴 노드가 임기를 최댓값까지 올렸습니다. 새로 시작하세요.`,
   'timeout-now': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
   'snapshot-stale': (me, d, name) =>
-    `${whom(d, 'from', name)}의 스냅숏은 ${josa(me, '이/가')} 이미 가진 내용입니다.`,
+    `${nodeNameIn(d, 'from', name)}의 스냅숏은 ${josa(me, '이/가')} 이미 가진 내용입니다.`,
   'broadcast-given-up': (me, d, name) =>
-    `${josa(me, '이/가')} ${whom(d, 'to', name)}에게 보낼 ${text(d, 'sequence')}번 메시지의 재전송을 중단했습니다: ACK를 받지 못한 메시지가 너무 많습니다.`,
+    `${josa(me, '이/가')} ${nodeNameIn(d, 'to', name)}에게 보낼 ${text(d, 'sequence')}번 메시지의 재전송을 중단했습니다: ACK를 받지 못한 메시지가 너무 많습니다.`,
   'relays-for-suspected': (me, d, name) =>
-    `${whom(d, 'origin', name)}의 다운이 의심되어 ${josa(and(sayers(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
+    `${nodeNameIn(d, 'origin', name)}의 다운이 의심되어 ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
   'broadcast-missed': (me, d, name) =>
-    `${whom(d, 'origin', name)}의 메시지 ${list(d, 'first', 'last', broadcasts)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
+    `${nodeNameIn(d, 'origin', name)}의 메시지 ${formatRange(d, 'first', 'last', broadcasts)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true ? `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.` : `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
+    d['hearsay'] === true ? `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.` : `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
   'node-trusted': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'node', name)}에 대한 의심을 해제했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}에 대한 의심을 해제했습니다.`,
   'node-confirmed': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${josa(whom(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
   'accusation-refuted': (me, d) =>
     `${josa(me, '이/가')} 인카네이션 ${josa(text(d, 'incarnation'), '을/를')} 알려 다운 의심을 반박했습니다.`,
   'neighbour-down': (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(whom(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
+    `${josa(me, '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 이웃에서 제외했습니다: ${neighbourDown[text(d, 'why')] ?? text(d, 'why')}.`,
   'candidate-failed': (me, d, name) =>
-    `${josa(me, '이/가')} ${josa(whom(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
+    `${josa(me, '이/가')} ${josa(nodeNameIn(d, 'node', name), '을/를')} 이웃으로 추가하지 못했습니다: 응답이 없습니다.`,
   graft: (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 ID만 받아 ${whom(d, 'to', name)}에게 요청합니다(GRAFT).`,
+    `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 ID만 받아 ${nodeNameIn(d, 'to', name)}에게 요청합니다(GRAFT).`,
   'message-given-up': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 더 요청할 이웃이 없어 안티 엔트로피(anti-entropy)를 기다립니다.`,
+    `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 ${text(d, 'sequence')}번 메시지를 더 요청할 이웃이 없어 안티 엔트로피(anti-entropy)를 기다립니다.`,
   'tree-optimized': (me, d, name) =>
-    `${josa(me, '은/는')} 이제 ${whom(d, 'from', name)} 대신 ${whom(d, 'to', name)}에게서 메시지를 받습니다: ${text(d, 'fewer')}홉 더 짧습니다.`,
+    `${josa(me, '은/는')} 이제 ${nodeNameIn(d, 'from', name)} 대신 ${nodeNameIn(d, 'to', name)}에게서 메시지를 받습니다: ${text(d, 'fewer')}홉 더 짧습니다.`,
   'gap-given-up': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지 ${list(d, 'from', 'to', broadcasts)}을 더는 기다리지 않습니다.`,
+    `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 메시지 ${formatRange(d, 'from', 'to', broadcasts)}을 더는 기다리지 않습니다.`,
   'origin-refused': (me, d, name) =>
-    `${josa(me, '은/는')} ${whom(d, 'origin', name)}의 메시지를 받지 않습니다: 추적 중인 송신자가 너무 많습니다.`,
+    `${josa(me, '은/는')} ${nodeNameIn(d, 'origin', name)}의 메시지를 받지 않습니다: 추적 중인 송신자가 너무 많습니다.`,
   ...paxosNotesKo,
   ...pbftNotesKo,
   ...zabNotesKo,

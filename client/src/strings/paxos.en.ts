@@ -1,5 +1,5 @@
-import { and } from './names.en.js';
-import { counted, type Notes, num, plural, sayers, text, whom } from './sentence.js';
+import { summarizeNames } from './names.en.js';
+import { counted, type Notes, formatNumber, plural, emitterNames, text, nodeNameIn } from './sentence.js';
 
 /** English text for the table of Paxos ballots. */
 export const ballotsEn = {
@@ -8,25 +8,25 @@ export const ballotsEn = {
   chosen: 'learned',
   /** The status label under a node in the cluster view. */
   state: (promised: number, accepted: string | null) =>
-    accepted === null ? `promised ${num(promised)}` : `accepted ${accepted} · promised ${num(promised)}`,
-  knows: (value: string) => `learned ${value}`,
+    accepted === null ? `promised ${formatNumber(promised)}` : `accepted ${accepted} · promised ${formatNumber(promised)}`,
+  learned: (value: string) => `learned ${value}`,
   nothingChosen: 'Nothing chosen yet',
   nothing: 'No value has been accepted yet.',
   progress: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” has ${counted(votes, 'acceptance')} in ballot ${num(ballot)}. The quorum is ${quorum}.`,
+    `“${value}” has ${counted(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
   again: (value: string, votes: number, quorum: number, ballot: number) =>
-    `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${num(ballot)}.`,
-  unknown: (value: string, votes: number, ballot: number) =>
-    `“${value}” is chosen, with ${counted(votes, 'acceptance')} in ballot ${num(ballot)}, but no node has learned that yet.`,
+    `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${formatNumber(ballot)}.`,
+  notLearned: (value: string, votes: number, ballot: number) =>
+    `“${value}” is chosen, with ${counted(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
   isChosen: (value: string, by: string, known: number, all: number) =>
     `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${plural(known, 'has', 'have')}`} learned it.`,
-  two: (one: string, other: string) => `Nodes have learned two different values: “${one}” and “${other}”.`,
+  conflict: (one: string, other: string) => `Nodes have learned two different values: “${one}” and “${other}”.`,
   of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
-  halfWay: 'Crash proposer in phase 2',
-  halfWayTitle:
+  crashMidProposal: 'Crash proposer in phase 2',
+  crashMidProposalTitle:
     'Your node proposes a value and crashes after one other node accepts it. Exactly a quorum stays up',
-  halfWayValue: 'red',
-  isBegun: 'A value has already been proposed. Start a new run.',
+  crashMidProposalValue: 'red',
+  alreadyProposed: 'A value has already been proposed. Start a new run.',
   needsFive: 'This needs five or seven voters, including this tab.',
   /** Labels for Paxos's state fields in the inspector. */
   detail: {
@@ -48,7 +48,7 @@ export const proposeEn = {
   title: (name: string) => `Propose a value via ${name}`,
   placeholder: 'pizza',
   help: 'Only one of the proposed values is chosen.',
-  waits: (value: string) => `Proposing “${value}”…`,
+  pending: (value: string) => `Proposing “${value}”…`,
   own: (value: string) => `“${value}” is chosen.`,
   same: (value: string, by: string) => `“${value}” is chosen. ${by} proposed the same value.`,
   another: (own: string, value: string, by: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
@@ -58,21 +58,21 @@ export const proposeEn = {
 export const paxosNotesEn = {
   'ballot-begun': (me, d) => `Phase 1: ${me} sent Prepare for ballot ${text(d, 'ballot')}.`,
   promised: (me, d, name) =>
-    `${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to reject ballots below ${text(d, 'ballot')}.`,
+    `${summarizeNames(emitterNames(me, d, name))} promised ${nodeNameIn(d, 'to', name)} to reject ballots below ${text(d, 'ballot')}.`,
   'ballot-refused': (me, d, name) =>
-    `${and(sayers(me, d, name))} rejected ${whom(d, 'to', name)}’s ballot ${text(d, 'ballot')}, having promised ballot ${text(d, 'promised')}.`,
+    `${summarizeNames(emitterNames(me, d, name))} rejected ${nodeNameIn(d, 'to', name)}’s ballot ${text(d, 'ballot')}, having promised ballot ${text(d, 'promised')}.`,
   'ballot-won': (me, d) =>
     `${me} completed phase 1 and is the leader: a quorum promised ballot ${text(d, 'ballot')} for all later slots.`,
   'value-free': (me, d) =>
     `Phase 2: no promise for ballot ${text(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${text(d, 'value')}”.`,
   'value-bound': (me, d, name) =>
-    `Phase 2: ${me} must propose ${whom(d, 'by', name)}’s “${text(d, 'value')}” in ballot ${text(d, 'ballot')}, because it was accepted in ballot ${text(d, 'earlier')}.`,
+    `Phase 2: ${me} must propose ${nodeNameIn(d, 'by', name)}’s “${text(d, 'value')}” in ballot ${text(d, 'ballot')}, because it was accepted in ballot ${text(d, 'earlier')}.`,
   'pre-empted': (me, d, name) =>
-    `${me} abandoned ballot ${text(d, 'ballot')}: ${whom(d, 'from', name) === me ? 'it has itself' : `${whom(d, 'from', name)} has`} promised ballot ${text(d, 'promised')}.`,
+    `${me} abandoned ballot ${text(d, 'ballot')}: ${nodeNameIn(d, 'from', name) === me ? 'it has itself' : `${nodeNameIn(d, 'from', name)} has`} promised ballot ${text(d, 'promised')}.`,
   'no-ballot-left': (me) =>
     `${me} can’t propose: a Byzantine node used the highest possible ballot. Start a new run.`,
   accepted: (me, d, name) =>
-    `${and(sayers(me, d, name))} accepted “${text(d, 'value')}” in ballot ${text(d, 'ballot')}.`,
+    `${summarizeNames(emitterNames(me, d, name))} accepted “${text(d, 'value')}” in ballot ${text(d, 'ballot')}.`,
   chosen: (me, d, name) =>
-    `${and(sayers(me, d, name))} learned that ${whom(d, 'by', name)}’s “${text(d, 'value')}” is chosen.`,
+    `${summarizeNames(emitterNames(me, d, name))} learned that ${nodeNameIn(d, 'by', name)}’s “${text(d, 'value')}” is chosen.`,
 } as const satisfies Notes;

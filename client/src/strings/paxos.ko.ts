@@ -1,7 +1,7 @@
 import { josa } from './josa.js';
-import { and } from './names.ko.js';
+import { summarizeNames } from './names.ko.js';
 import type { ballotsEn, paxosNotesEn, proposeEn } from './paxos.en.js';
-import { num, sayers, text, whom } from './sentence.js';
+import { formatNumber, emitterNames, text, nodeNameIn } from './sentence.js';
 
 /** Korean text for the table of Paxos ballots. */
 export const ballotsKo: typeof ballotsEn = {
@@ -9,24 +9,24 @@ export const ballotsKo: typeof ballotsEn = {
   accepted: '수락',
   chosen: '학습한 값',
   state: (promised, accepted) =>
-    accepted === null ? `${num(promised)}번 약속` : `${accepted} 수락 · ${num(promised)}번 약속`,
-  knows: (value) => `${value} 학습`,
+    accepted === null ? `${formatNumber(promised)}번 약속` : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
+  learned: (value) => `${value} 학습`,
   nothingChosen: '아직 선택된 값 없음',
   nothing: '아직 수락된 값이 없습니다.',
   progress: (value, votes, quorum, ballot) =>
-    `“${value}”: 제안 번호 ${num(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
   again: (value, votes, quorum, ballot) =>
-    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${num(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
-  unknown: (value, votes, ballot) =>
-    `“${value}”: 제안 번호 ${num(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
+    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+  notLearned: (value, votes, ballot) =>
+    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
   isChosen: (value, by, known, all) =>
     `${josa(by, '이/가')} 제안한 ${josa(`“${value}”`, '이/가')} 선택되었습니다. ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
-  two: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
+  conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
   of: (value, by) => `“${value}”, ${by}의 제안`,
-  halfWay: '2단계 도중 제안자 다운시키기',
-  halfWayTitle: '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
-  halfWayValue: '빨강',
-  isBegun: '이미 제안된 값이 있습니다. 새로 시작하세요.',
+  crashMidProposal: '2단계 도중 제안자 다운시키기',
+  crashMidProposalTitle: '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
+  crashMidProposalValue: '빨강',
+  alreadyProposed: '이미 제안된 값이 있습니다. 새로 시작하세요.',
   needsFive: '이 탭을 포함해 투표 노드가 5개나 7개여야 합니다.',
   detail: {
     promised: '약속한 제안 번호',
@@ -47,7 +47,7 @@ export const proposeKo: typeof proposeEn = {
   title: (name) => `${name} 노드에서 값 제안`,
   placeholder: '피자',
   help: '제안된 값 중 하나만 선택됩니다.',
-  waits: (value) => `${josa(`“${value}”`, '을/를')} 제안하는 중입니다.`,
+  pending: (value) => `${josa(`“${value}”`, '을/를')} 제안하는 중입니다.`,
   own: (value) => `${josa(`“${value}”`, '이/가')} 선택되었습니다.`,
   same: (value, by) => `${josa(`“${value}”`, '이/가')} 선택되었습니다. ${by}도 같은 값을 제안했습니다.`,
   another: (own, value, by) =>
@@ -58,21 +58,21 @@ export const proposeKo: typeof proposeEn = {
 export const paxosNotesKo: typeof paxosNotesEn = {
   'ballot-begun': (me, d) => `1단계: ${josa(me, '이/가')} 제안 번호 ${josa(text(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,
   promised: (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${text(d, 'ballot')}보다 작은 제안 번호는 거절하겠다고 ${whom(d, 'to', name)}에게 약속했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${text(d, 'ballot')}보다 작은 제안 번호는 거절하겠다고 ${nodeNameIn(d, 'to', name)}에게 약속했습니다.`,
   'ballot-refused': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}의 제안 번호 ${josa(text(d, 'ballot'), '을/를')} 거절했습니다: 이미 ${text(d, 'promised')}번에 약속했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'to', name)}의 제안 번호 ${josa(text(d, 'ballot'), '을/를')} 거절했습니다: 이미 ${text(d, 'promised')}번에 약속했습니다.`,
   'ballot-won': (me, d) =>
     `${josa(me, '이/가')} 1단계를 마치고 리더가 되었습니다: 정족수가 이후 모든 슬롯에 대해 제안 번호 ${text(d, 'ballot')}에 약속했습니다.`,
   'value-free': (me, d) =>
     `2단계: 제안 번호 ${text(d, 'ballot')}의 약속에 수락된 값이 없어 ${josa(me, '이/가')} ${josa(`“${text(d, 'value')}”`, '을/를')} 제안합니다.`,
   'value-bound': (me, d, name) =>
-    `2단계: ${josa(me, '은/는')} 제안 번호 ${text(d, 'ballot')}에서 ${whom(d, 'by', name)}의 ${josa(`“${text(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${text(d, 'earlier')}에서 이미 수락된 값입니다.`,
+    `2단계: ${josa(me, '은/는')} 제안 번호 ${text(d, 'ballot')}에서 ${nodeNameIn(d, 'by', name)}의 ${josa(`“${text(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${text(d, 'earlier')}에서 이미 수락된 값입니다.`,
   'pre-empted': (me, d, name) =>
-    `${josa(me, '이/가')} 제안 번호 ${josa(text(d, 'ballot'), '을/를')} 포기했습니다: ${whom(d, 'from', name) === me ? '자신이' : josa(whom(d, 'from', name), '이/가')} 이미 ${text(d, 'promised')}번에 약속했습니다.`,
+    `${josa(me, '이/가')} 제안 번호 ${josa(text(d, 'ballot'), '을/를')} 포기했습니다: ${nodeNameIn(d, 'from', name) === me ? '자신이' : josa(nodeNameIn(d, 'from', name), '이/가')} 이미 ${text(d, 'promised')}번에 약속했습니다.`,
   'no-ballot-left': (me) =>
     `${josa(me, '은/는')} 더 제안할 수 없습니다. 비잔틴 노드가 제안 번호를 최댓값까지 올렸습니다. 새로 시작하세요.`,
   accepted: (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 제안 번호 ${text(d, 'ballot')}에서 ${josa(`“${text(d, 'value')}”`, '을/를')} 수락했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 제안 번호 ${text(d, 'ballot')}에서 ${josa(`“${text(d, 'value')}”`, '을/를')} 수락했습니다.`,
   chosen: (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'by', name)}의 ${josa(`“${text(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'by', name)}의 ${josa(`“${text(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
 };

@@ -1,7 +1,7 @@
-import { and } from './names.en.js';
-import { counted, type Notes, reason, sayers, text, whom } from './sentence.js';
+import { summarizeNames } from './names.en.js';
+import { counted, type Notes, reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
 
-const leaves: { readonly [reason: string]: string } = {
+const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': 'a request timed out',
   'no-new-view': 'the previous view did not start in time',
   'others-left': 'enough other replicas have requested one',
@@ -9,40 +9,40 @@ const leaves: { readonly [reason: string]: string } = {
   'new-view-refused': 'the previous primary sent an invalid NEW-VIEW',
 };
 
-const takenOver = (proposals: number): string =>
+const carriedOver = (proposals: number): string =>
   proposals === 0 ? 'no proposals carried over' : `${counted(proposals, 'proposal')} carried over`;
 
 /** English sentence for each PBFT note code. */
 export const pbftNotesEn = {
   'view-change': (me, d, name) =>
-    `${and(sayers(me, d, name))} requested a view change to view ${text(d, 'view')}: ${reason(leaves, d)}.`,
+    `${summarizeNames(emitterNames(me, d, name))} requested a view change to view ${text(d, 'view')}: ${reasonText(viewChangeReasons, d)}.`,
   'view-entered': (me, d, name) =>
-    `${and(sayers(me, d, name))} entered view ${text(d, 'view')}, with ${takenOver(Number(d['prePrepares']))}.`,
+    `${summarizeNames(emitterNames(me, d, name))} entered view ${text(d, 'view')}, with ${carriedOver(Number(d['prePrepares']))}.`,
   // These sentences do not name the primary, so that the class can work out which node is Byzantine.
   'conflicting-pre-prepare': (me, d) =>
     `${me} has two conflicting PRE-PREPAREs for sequence number ${text(d, 'sequence')}, both signed by the primary of view ${text(d, 'view')}.`,
   'wrong-digest': (me, d, name) =>
-    `${me} rejected ${whom(d, 'from', name)}’s proposal for sequence number ${text(d, 'sequence')}: the digest does not match the batch.`,
+    `${me} rejected ${nodeNameIn(d, 'from', name)}’s proposal for sequence number ${text(d, 'sequence')}: the digest does not match the batch.`,
   'batch-missing': (me, d) =>
     `${me} has only the digest for sequence number ${text(d, 'sequence')} and requests the batch.`,
   'view-change-refused': (me, d, name) =>
-    `${me} rejected ${whom(d, 'from', name)}’s VIEW-CHANGE for view ${text(d, 'view')}: its certificates are invalid.`,
+    `${me} rejected ${nodeNameIn(d, 'from', name)}’s VIEW-CHANGE for view ${text(d, 'view')}: its certificates are invalid.`,
   'new-view-incomplete': (me, d, name) =>
-    `${me} can’t verify ${whom(d, 'from', name)}’s NEW-VIEW for view ${text(d, 'view')} yet: a VIEW-CHANGE is missing.`,
+    `${me} can’t verify ${nodeNameIn(d, 'from', name)}’s NEW-VIEW for view ${text(d, 'view')} yet: a VIEW-CHANGE is missing.`,
   'new-view-refused': (me, d) =>
     `${me} left view ${text(d, 'view')}: the primary’s NEW-VIEW contradicts the certificates.`,
   'checkpoint-stable': (me, d, name) =>
-    `The checkpoint at sequence number ${text(d, 'sequence')} is stable on ${and(sayers(me, d, name))}: a quorum has the same state.`,
+    `The checkpoint at sequence number ${text(d, 'sequence')} is stable on ${summarizeNames(emitterNames(me, d, name))}: a quorum has the same state.`,
   'state-diverged': (me, d) =>
     `${me}’s state at sequence number ${text(d, 'sequence')} differs from a quorum’s: more than f replicas are Byzantine.`,
   'state-asked': (me, d, name) =>
-    `${me} is behind and requests the state at sequence number ${text(d, 'sequence')} from ${whom(d, 'from', name)}.`,
+    `${me} is behind and requests the state at sequence number ${text(d, 'sequence')} from ${nodeNameIn(d, 'from', name)}.`,
   'state-sent': (me, d, name) =>
-    `${me} sent the state at sequence number ${text(d, 'sequence')} to ${whom(d, 'to', name)}.`,
+    `${me} sent the state at sequence number ${text(d, 'sequence')} to ${nodeNameIn(d, 'to', name)}.`,
   'state-refused': (me, d, name) =>
-    `${me} rejected the state from ${whom(d, 'from', name)}: it does not match the checkpoint’s proof.`,
+    `${me} rejected the state from ${nodeNameIn(d, 'from', name)}: it does not match the checkpoint’s proof.`,
   'request-refused': (me, d, name) =>
-    `${me} rejected a request from ${whom(d, 'client', name)}: too many are pending.`,
+    `${me} rejected a request from ${nodeNameIn(d, 'client', name)}: too many are pending.`,
   'read-refused': (me, d, name) =>
-    `${me} rejected a read from ${whom(d, 'client', name)}: too many are pending.`,
+    `${me} rejected a read from ${nodeNameIn(d, 'client', name)}: too many are pending.`,
 } as const satisfies Notes;

@@ -1,25 +1,25 @@
 import type { Observation } from '@quorate/shared/core';
-import { counted, num } from './sentence.js';
+import { counted, formatNumber } from './sentence.js';
 
 /** The UI text that differs between protocols, such as the names of roles, messages and epochs. */
-export type ProtocolWords = {
+export type ProtocolText = {
   readonly note: string;
   /** Column headings of the cluster table. */
   readonly columns: readonly string[];
   /** Heading of the view that shows each node's log side by side. */
   readonly record: string;
   readonly leads: string;
-  readonly staleLead: string;
+  readonly staleLeader: string;
   readonly crashLeader: string;
-  readonly cutLeader: string;
+  readonly isolateLeader: string;
   readonly noLeader: string;
   readonly waitsForLeader: string;
-  readonly reign: string;
+  readonly epoch: string;
   readonly leader: string;
   /** Labels for the log indices that every protocol reports. An index without a label is not shown. */
   readonly indices: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
   /** Describes the `vote` breakpoint. It completes the phrase "Pause when…". */
-  readonly atVote: string;
+  readonly voteBreakpoint: string;
   readonly legend: { readonly [kind: string]: string };
   /** Translated message names. A message that is not listed keeps its name from the paper. */
   readonly kinds?: { readonly [kind: string]: string };
@@ -27,65 +27,65 @@ export type ProtocolWords = {
    * Formats the status of a node that is collecting votes for a new epoch, with `yes` of `needed` votes so
    * far.
    */
-  readonly asks: (role: string, reign: number, yes: number, needed: number) => string;
-  readonly mine: {
+  readonly asks: (role: string, epoch: number, yes: number, needed: number) => string;
+  readonly myNode: {
     readonly lead: string;
     readonly follow: string;
     readonly asks: { readonly [role: string]: string };
     /** Explains each role to the node's owner. It is not shown while the node is collecting votes. */
-    readonly parts: { readonly [role: string]: string };
+    readonly roleDescriptions: { readonly [role: string]: string };
     readonly record: string;
     readonly summary: (of: Observation) => string;
-    readonly ofReign: (leader: string, reign: number) => string;
-    readonly reign: (reign: number) => string;
+    readonly ofEpoch: (leader: string, epoch: number) => string;
+    readonly epoch: (epoch: number) => string;
     /**
-     * These describe what the node's running timer will trigger: `ifSilent` under a leader, `ifNobody` without one,
+     * These describe what the node's running timer will trigger: `ifSilent` under a leader, `ifNoLeader` without one,
      * and `leads` on the leader itself.
      */
     readonly ifSilent?: (leader: string, time: string) => string;
-    readonly ifNobody?: (time: string) => string;
+    readonly ifNoLeader?: (time: string) => string;
     readonly leads?: (time: string) => string;
     readonly votesSoFar: (yes: number, needed: number) => string;
   };
 };
 
-export type ProtocolWordsTable = {
-  readonly [table in 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos']: ProtocolWords;
+export type ProtocolTextTable = {
+  readonly [table in 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos']: ProtocolText;
 };
 
 /** English text for each protocol, keyed by the `words` field of its profile in `views/protocols.ts`. */
-export const protocolWordsEn: ProtocolWordsTable = {
+export const protocolTextEn: ProtocolTextTable = {
   raft: {
     note: 'number and colour: term',
     columns: ['Node', 'Role', 'Term', 'Last', 'Committed', 'Applied', 'State'],
     record: 'Logs',
     leads: 'leader',
-    staleLead: 'stale leader',
+    staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Isolate the leader',
+    isolateLeader: 'Isolate the leader',
     noLeader: 'There is no leader.',
     waitsForLeader: 'pending: no leader yet',
-    atVote: 'a candidate receives a vote',
-    reign: 'term',
+    voteBreakpoint: 'a candidate receives a vote',
+    epoch: 'term',
     leader: 'leader',
     indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
     legend: { entries: 'AppendEntries', empty: 'heartbeat', ask: 'RequestVote', yes: 'accepted', no: 'rejected' },
     asks: (role) => role,
-    mine: {
+    myNode: {
       lead: 'You are the leader',
       follow: 'You are a follower',
       asks: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
-      parts: {
+      roleDescriptions: {
         leader: 'You append commands to your log and replicate it. You commit an entry once a quorum stores it.',
         follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
       },
       record: 'My log',
       summary: ({ lastIndex, commitIndex }) =>
-        `${counted(lastIndex, 'entry', 'entries')}, ${num(commitIndex)} committed`,
-      ofReign: (leader, reign) => `leader ${leader}, term ${reign}`,
-      reign: (reign) => `term ${reign}`,
+        `${counted(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
+      ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
+      epoch: (epoch) => `term ${epoch}`,
       ifSilent: (leader, time) => `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
-      ifNobody: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
+      ifNoLeader: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
       leads: (time) => `Your next heartbeat is due in ${time}.`,
       votesSoFar: (yes, needed) => `You have ${counted(yes, 'vote')}. The quorum is ${needed}.`,
     },
@@ -95,31 +95,31 @@ export const protocolWordsEn: ProtocolWordsTable = {
     columns: ['Node', 'Role', 'Ballot', 'Last', 'Chosen', 'Applied', 'State'],
     record: 'Slots',
     leads: 'leader',
-    staleLead: 'stale leader',
+    staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Isolate the leader',
+    isolateLeader: 'Isolate the leader',
     noLeader: 'There is no leader.',
     waitsForLeader: 'pending: no leader yet',
-    atVote: 'a proposer receives a promise',
-    reign: 'ballot',
+    voteBreakpoint: 'a proposer receives a promise',
+    epoch: 'ballot',
     leader: 'leader',
     indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
     legend: { Prepare: 'Prepare', Promise: 'Promise', Accept: 'Accept', Accepted: 'Accepted', Heartbeat: 'heartbeat', Learn: 'Learn' },
     asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
-    mine: {
+    myNode: {
       lead: 'You are the leader',
       follow: 'You are an acceptor',
       asks: { preparing: 'You are in phase 1 (prepare)' },
-      parts: {
+      roleDescriptions: {
         leading: 'You assign each command a slot and ask the acceptors to accept it (phase 2).',
         acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
       },
       record: 'My slots',
       summary: ({ commitIndex }) => `${counted(commitIndex, 'slot', 'slots')} chosen`,
-      ofReign: (leader, reign) => `leader ${leader}, ballot ${reign}`,
-      reign: (reign) => (reign === 0 ? '' : `ballot ${reign}`),
+      ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
+      epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
       ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
-      ifNobody: (time) => `With no leader in ${time}, you start a new ballot.`,
+      ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,
       leads: (time) => `Your next heartbeat is due in ${time}.`,
       votesSoFar: (yes, needed) => `You have ${counted(yes, 'promise')}. The quorum is ${needed}.`,
     },
@@ -129,18 +129,18 @@ export const protocolWordsEn: ProtocolWordsTable = {
     columns: ['Node', 'Role', 'Epoch', 'Last', 'Committed', 'Applied', 'State'],
     record: 'Histories',
     leads: 'leader',
-    staleLead: 'stale leader',
+    staleLeader: 'stale leader',
     crashLeader: 'Crash the leader',
-    cutLeader: 'Isolate the leader',
+    isolateLeader: 'Isolate the leader',
     noLeader: 'There is no leader.',
     waitsForLeader: 'pending: no leader yet',
-    atVote: 'a prospective leader receives a vote or acknowledgement',
-    reign: 'epoch',
+    voteBreakpoint: 'a prospective leader receives a vote or acknowledgement',
+    epoch: 'epoch',
     leader: 'leader',
     indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
     legend: { Propose: 'PROPOSAL', Ack: 'ACK', Commit: 'COMMIT', Notification: 'election', LeaderInfo: 'discovery', Diff: 'synchronization', Ping: 'heartbeat' },
     asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
-    mine: {
+    myNode: {
       lead: 'You are the leader',
       follow: 'You are a follower',
       asks: {
@@ -148,16 +148,16 @@ export const protocolWordsEn: ProtocolWordsTable = {
         'prospective-leader': 'You are the prospective leader',
         observing: 'You are an observer',
       },
-      parts: {
+      roleDescriptions: {
         leading: 'Broadcast phase: you order the transactions, and commit each one that a quorum acknowledges.',
         following: 'You log and acknowledge the leader’s proposals. A quorum of ACKs commits one.',
         observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
       },
       record: 'My history',
       summary: ({ lastIndex, commitIndex }) =>
-        `${counted(lastIndex, 'transaction', 'transactions')}, ${num(commitIndex)} committed`,
-      ofReign: (leader, reign) => `leader ${leader}, epoch ${reign}`,
-      reign: (reign) => (reign === 0 ? '' : `epoch ${reign}`),
+        `${counted(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
+      ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
+      epoch: (epoch) => (epoch === 0 ? '' : `epoch ${epoch}`),
       votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
     },
   },
@@ -166,22 +166,22 @@ export const protocolWordsEn: ProtocolWordsTable = {
     columns: ['Node', 'Role', 'View', 'Low watermark', 'Executed', 'High watermark', 'State'],
     record: 'Sequence numbers',
     leads: 'primary',
-    staleLead: 'stale primary',
+    staleLeader: 'stale primary',
     crashLeader: 'Crash the primary',
-    cutLeader: 'Isolate the primary',
+    isolateLeader: 'Isolate the primary',
     noLeader: 'There is no primary.',
     waitsForLeader: 'pending: no primary yet',
-    atVote: 'a VIEW-CHANGE is counted',
-    reign: 'view',
+    voteBreakpoint: 'a VIEW-CHANGE is counted',
+    epoch: 'view',
     leader: 'primary',
     indices: { appliedIndex: 'commands executed' },
     legend: { PrePrepare: 'PRE-PREPARE', Prepare: 'PREPARE', Commit: 'COMMIT', ViewChange: 'VIEW-CHANGE', NewView: 'NEW-VIEW', Checkpoint: 'CHECKPOINT', Request: 'REQUEST', Reply: 'REPLY', Status: 'status, fetch' },
-    asks: (_, reign, yes, needed) => `change to view ${reign} · ${yes}/${needed}`,
-    mine: {
+    asks: (_, epoch, yes, needed) => `change to view ${epoch} · ${yes}/${needed}`,
+    myNode: {
       lead: 'You are the primary',
       follow: 'You are a backup',
       asks: { 'view-change': 'You are requesting a view change' },
-      parts: {
+      roleDescriptions: {
         primary: 'You order requests with PRE-PREPARE. The backups cross-check, in case you are Byzantine.',
         backup: 'You confirm the primary’s order with PREPARE and COMMIT. With 3f + 1 replicas, a quorum is 2f + 1.',
       },
@@ -189,12 +189,12 @@ export const protocolWordsEn: ProtocolWordsTable = {
       summary: ({ slots }) =>
         slots === undefined
           ? ''
-          : `executed up to ${num(slots.executed)}, stable checkpoint ${num(slots.low)}, high watermark ${num(slots.high)}`,
-      ofReign: (leader, reign) => `primary ${leader}, view ${reign}`,
-      reign: (reign) => `view ${reign}`,
+          : `executed up to ${formatNumber(slots.executed)}, stable checkpoint ${formatNumber(slots.low)}, high watermark ${formatNumber(slots.high)}`,
+      ofEpoch: (leader, epoch) => `primary ${leader}, view ${epoch}`,
+      epoch: (epoch) => `view ${epoch}`,
       ifSilent: (leader, time) =>
         `If ${leader} gets no request executed within ${time}, you start a view change.`,
-      ifNobody: (time) => `If the view does not start within ${time}, you move to the next one.`,
+      ifNoLeader: (time) => `If the view does not start within ${time}, you move to the next one.`,
       votesSoFar: (yes, needed) => `${counted(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
     },
   },
@@ -203,18 +203,18 @@ export const protocolWordsEn: ProtocolWordsTable = {
     columns: ['Node', 'Role', 'Ballot', 'Promised', 'Accepted', 'State'],
     record: 'Ballots',
     leads: 'proposer',
-    staleLead: 'preempted proposer',
+    staleLeader: 'preempted proposer',
     crashLeader: 'Crash the proposer',
-    cutLeader: 'Isolate the proposer',
+    isolateLeader: 'Isolate the proposer',
     noLeader: 'No node is proposing.',
     waitsForLeader: '',
-    atVote: 'a proposer receives a reply',
-    reign: 'ballot',
+    voteBreakpoint: 'a proposer receives a reply',
+    epoch: 'ballot',
     leader: 'proposer',
     indices: {},
     legend: { Prepare: 'Prepare', Promise: 'Promise', Accept: 'Accept', Accepted: 'Accepted', Refused: 'rejected', Chosen: 'Chosen', Ask: 'query' },
     asks: (role, _, yes, needed) => `${role} · ${yes}/${needed}`,
-    mine: {
+    myNode: {
       lead: 'You are proposing a value',
       follow: 'You are an acceptor',
       asks: {
@@ -223,16 +223,16 @@ export const protocolWordsEn: ProtocolWordsTable = {
         proposer: 'You are a proposer',
         learner: 'You are a learner',
       },
-      parts: {
+      roleDescriptions: {
         acceptor: 'You accept a proposal unless you promised a higher ballot. A value is chosen once a quorum accepts it.',
         proposer: 'You can propose a value. If phase 1 finds an accepted value, you must propose that one.',
         learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
       },
       record: 'My ballots',
       summary: () => '',
-      ofReign: (leader, reign) => `proposer ${leader}, ballot ${reign}`,
-      reign: (reign) => (reign === 0 ? '' : `ballot ${reign}`),
-      ifNobody: (time) => `You retry in ${time}.`,
+      ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
+      epoch: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
+      ifNoLeader: (time) => `You retry in ${time}.`,
       votesSoFar: (yes, needed) => `You have ${counted(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
     },
   },
@@ -245,14 +245,14 @@ export const sequencesEn = {
   executed: 'executed',
   tentative: 'tentative',
   empty: 'No requests yet.',
-  checkpoints: (low: number, high: number) => `stable checkpoint ${num(low)}, high watermark ${num(high)}`,
-  checkpointHere: (low: number) => `low watermark: the checkpoint at ${num(low)} is stable`,
-  windowEnds: (high: number) => `high watermark: sequence numbers above ${num(high)} are rejected`,
+  checkpoints: (low: number, high: number) => `stable checkpoint ${formatNumber(low)}, high watermark ${formatNumber(high)}`,
+  checkpointHere: (low: number) => `low watermark: the checkpoint at ${formatNumber(low)} is stable`,
+  windowEnds: (high: number) => `high watermark: sequence numbers above ${formatNumber(high)} are rejected`,
   isNull: 'null',
   stable: 'in the stable checkpoint',
   outside: 'above the high watermark',
   untold: 'proposed',
-  fold: (first: number, last: number) => `sequence numbers ${num(first)} to ${num(last)} collapsed`,
+  fold: (first: number, last: number) => `sequence numbers ${formatNumber(first)} to ${formatNumber(last)} collapsed`,
   phases: {
     'batch-missing': 'batch missing',
     'pre-prepared': 'pre-prepared',
@@ -262,7 +262,7 @@ export const sequencesEn = {
     executed: 'executed',
   } as { readonly [phase: string]: string },
   cell: (sequence: number, phase: string, view: number, digest: string) =>
-    `sequence number ${num(sequence)}: ${phase} in view ${num(view)}, ${digest}`,
+    `sequence number ${formatNumber(sequence)}: ${phase} in view ${formatNumber(view)}, ${digest}`,
   nullRequest: 'null request',
   counts: (prepares: number, commits: number, quorum: number) =>
     `PREPAREs ${prepares} / ${quorum}, COMMITs ${commits} / ${quorum}`,

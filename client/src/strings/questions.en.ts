@@ -1,16 +1,16 @@
-import { and } from './names.en.js';
-import { num, plural } from './sentence.js';
+import { summarizeNames } from './names.en.js';
+import { formatNumber, plural } from './sentence.js';
 
 /**
  * The outcome of a poll, which is used to explain the correct answer. Names and commands are already marked
  * with `isolated`.
  */
-export type Came = {
+export type PollOutcome = {
   /** The correct choice: the key of a predefined answer, a node ID or a command. */
   readonly choice: string;
   readonly text: string;
-  /** The protocol's key in `ProtocolWordsTable`. */
-  readonly words: string;
+  /** The protocol's key in `ProtocolTextTable`. */
+  readonly protocol: string;
   /**
    * A node that could have won instead but was missing a command that the winner had, or null if there is
    * none.
@@ -22,29 +22,29 @@ export type Came = {
  * The text of one poll topic. `about` holds the names and commands that the poll refers to, already marked
  * with `isolated`.
  */
-export type TopicWords = {
+export type PollTopicText = {
   readonly before: (about: readonly string[]) => string;
   readonly ask: (about: readonly string[]) => string;
-  /** Returns a hint about what to look at on screen, given the protocol's key in `ProtocolWordsTable`. */
+  /** Returns a hint about what to look at on screen, given the protocol's key in `ProtocolTextTable`. */
   readonly hint?: (words: string) => string;
   readonly choices: { readonly [choice: string]: string };
   /** Explains the outcome once the answer is revealed. */
-  readonly why: (came: Came) => string;
+  readonly why: (outcome: PollOutcome) => string;
 };
 
-const patient: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
+const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
 
 /** Explains why a node became the leader, or why no node did. */
-function whyLeads({ choice, text, words, lacking }: Came): string {
+function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
   if (choice === 'nobody') return 'Too few nodes are up to form a quorum.';
-  if (words === 'pbft') return `Each view change rotates the primary, and ${text} was next.`;
-  if (words === 'multi-paxos') return `${text} got promises from a quorum in phase 1.`;
+  if (protocol === 'pbft') return `Each view change rotates the primary, and ${text} was next.`;
+  if (protocol === 'multi-paxos') return `${text} got promises from a quorum in phase 1.`;
   if (lacking !== null) return `${lacking.node}’s log was behind: it lacked ${lacking.word}.`;
-  return words === 'zab' ? `No voter had a newer zxid than ${text}.` : `${text} timed out, became a candidate and won a quorum of votes.`;
+  return protocol === 'zab' ? `No voter had a newer zxid than ${text}.` : `${text} timed out, became a candidate and won a quorum of votes.`;
 }
 
 /** English text for polls, which ask the class to predict what the cluster will do. */
-export const questionsEn = {
+export const pollsEn = {
   topics: {
     'warm-up': {
       before: () => 'While we wait:',
@@ -55,9 +55,9 @@ export const questionsEn = {
     'who-leads': {
       before: ([node]) => `The leader, ${node}, has crashed.`,
       ask: () => 'Who is the next leader?',
-      hint: (words) => (patient.has(words) ? 'The ring is the election timeout. The first node to time out tries to become leader.' : ''),
+      hint: (words) => (protocolsWithElectionTimeout.has(words) ? 'The ring is the election timeout. The first node to time out tries to become leader.' : ''),
       choices: { nobody: 'no leader' },
-      why: whyLeads,
+      why: explainLeader,
     },
     'who-wins': {
       before: () => 'Several candidates are requesting votes in the same term.',
@@ -135,8 +135,8 @@ export const questionsEn = {
       why: () => 'Those entries were on its disk. It gets the rest from the other nodes.',
     },
     'which-value': {
-      before: ([value, node, wishing, wanted]) =>
-        `${node} has accepted ${value}. Now ${wishing} wants to propose ${wanted}.`,
+      before: ([value, node, proposer, wanted]) =>
+        `${node} has accepted ${value}. Now ${proposer} wants to propose ${wanted}.`,
       ask: () => 'Which value is chosen?',
       hint: () => 'Exactly a quorum of acceptors is up.',
       choices: { nothing: 'none' },
@@ -154,14 +154,14 @@ export const questionsEn = {
           'if-back': 'It was still on the sender’s disk.',
         })[choice] ?? '',
     },
-  } as { readonly [topic: string]: TopicWords },
+  } as { readonly [topic: string]: PollTopicText },
   askClass: (question: string) => `Poll: ${question}`,
   ownQuestion: 'Your question',
   ownChoice: (letter: string) => `Option ${letter}`,
   ownMore: 'Add option',
   ownMissing: 'Enter a question and at least two options.',
-  put: 'Start poll',
-  answered: (answered: number, asked: number) => `${num(answered)} of ${num(asked)} answered`,
+  startPoll: 'Start poll',
+  answered: (answered: number, asked: number) => `${formatNumber(answered)} of ${formatNumber(asked)} answered`,
   haveAnswered: 'answered',
   lacks: (word: string) => `lacks “${word}”`,
   crashed: 'crashed',
@@ -169,27 +169,27 @@ export const questionsEn = {
   stillSending:
     'Your answer has not arrived yet. Keep this tab open; it will be sent when the connection is back.',
   canChange: 'You can change your answer until the poll closes. It is not graded.',
-  talkNow: 'Convince your neighbour. You can still change your answer.',
-  talk: 'Discuss',
-  talkTitle: 'Records the first answers, then lets students change theirs.',
-  goOn: 'Resume and reveal',
+  discussNow: 'Convince your neighbour. You can still change your answer.',
+  discuss: 'Discuss',
+  discussTitle: 'Records the first answers, then lets students change theirs.',
+  resumeAndReveal: 'Resume and reveal',
   asleep: (names: readonly string[]) =>
-    `${plural(names.length, 'Tab')} asleep: ${and(names)}. Wait, or resume anyway.`,
+    `${plural(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
   close: 'Close',
-  over: 'Done',
-  takeAway: 'Close poll',
+  done: 'Done',
+  closePoll: 'Close poll',
   showAnswers: 'Show answers',
   hideAnswers: 'Hide answers',
-  lookUp: 'Watch the projector.',
-  youSaid: (choice: string) => `Your answer: ${choice}`,
-  youSaidNothing: 'You did not answer, but watch what happens.',
+  watchProjector: 'Watch the projector.',
+  yourAnswer: (choice: string) => `Your answer: ${choice}`,
+  notAnswered: 'You did not answer, but watch what happens.',
   isRight: 'Correct.',
   isWrong: 'Not this time.',
   answer: 'Correct answer',
   yours: 'Your answer',
   noneIsRight: 'There is no right or wrong answer. Discuss it.',
   isVoid: 'The situation changed in the meantime, so this poll doesn’t count.',
-  told: (last: number, of: number) => `${num(last)} of ${num(of)} answered correctly.`,
-  toldFirst: (first: number) => `Before the discussion: ${num(first)}.`,
+  correctCount: (last: number, of: number) => `${formatNumber(last)} of ${formatNumber(of)} answered correctly.`,
+  correctBeforeDiscussion: (first: number) => `Before the discussion: ${formatNumber(first)}.`,
   back: 'Back to my node',
 };

@@ -1,21 +1,21 @@
 import { josa } from './josa.js';
-import { and } from './names.ko.js';
-import type { Came, questionsEn } from './questions.en.js';
-import { num } from './sentence.js';
+import { summarizeNames } from './names.ko.js';
+import type { PollOutcome, pollsEn } from './questions.en.js';
+import { formatNumber } from './sentence.js';
 
-const patient: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
+const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
 
 /** Explains why a node became the leader, or why no node did. */
-function whyLeads({ choice, text, words, lacking }: Came): string {
+function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
   if (choice === 'nobody') return '동작 중인 노드가 정족수에 못 미칩니다.';
-  if (words === 'pbft') return `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${text}의 차례였습니다.`;
-  if (words === 'multi-paxos') return `${josa(text, '이/가')} 1단계에서 정족수의 약속을 받았습니다.`;
+  if (protocol === 'pbft') return `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${text}의 차례였습니다.`;
+  if (protocol === 'multi-paxos') return `${josa(text, '이/가')} 1단계에서 정족수의 약속을 받았습니다.`;
   if (lacking !== null) return `${lacking.node}의 로그는 ${josa(lacking.word, '이/가')} 없어 뒤처져 있었습니다.`;
-  return words === 'zab' ? `${text}보다 최신 zxid를 가진 노드가 없었습니다.` : `${josa(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수의 표를 얻었습니다.`;
+  return protocol === 'zab' ? `${text}보다 최신 zxid를 가진 노드가 없었습니다.` : `${josa(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수의 표를 얻었습니다.`;
 }
 
 /** Korean text for polls, which ask the class to predict what the cluster will do. */
-export const questionsKo: typeof questionsEn = {
+export const pollsKo: typeof pollsEn = {
   topics: {
     'warm-up': {
       before: () => '기다리는 동안:',
@@ -26,9 +26,9 @@ export const questionsKo: typeof questionsEn = {
     'who-leads': {
       before: ([node = '']) => `리더 ${josa(node, '이/가')} 다운되었습니다.`,
       ask: () => '다음 리더는 누구일까요?',
-      hint: (words) => (patient.has(words) ? '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.' : ''),
+      hint: (words) => (protocolsWithElectionTimeout.has(words) ? '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.' : ''),
       choices: { nobody: '선출되지 않는다' },
-      why: whyLeads,
+      why: explainLeader,
     },
     'who-wins': {
       before: () => '같은 임기에 여러 후보가 투표를 요청합니다.',
@@ -107,8 +107,8 @@ export const questionsKo: typeof questionsEn = {
       why: () => '디스크에 있던 엔트리입니다. 나머지는 다른 노드에서 받습니다.',
     },
     'which-value': {
-      before: ([value = '', node = '', wishing = '', wanted = '']) =>
-        `${josa(node, '이/가')} ${josa(value, '을/를')} 수락했습니다. 이제 ${josa(wishing, '이/가')} ${josa(wanted, '을/를')} 제안하려 합니다.`,
+      before: ([value = '', node = '', proposer = '', wanted = '']) =>
+        `${josa(node, '이/가')} ${josa(value, '을/를')} 수락했습니다. 이제 ${josa(proposer, '이/가')} ${josa(wanted, '을/를')} 제안하려 합니다.`,
       ask: () => '어느 값이 선택될까요?',
       hint: () => '수락자가 딱 정족수만큼 동작 중입니다.',
       choices: { nothing: '선택되지 않는다' },
@@ -133,34 +133,34 @@ export const questionsKo: typeof questionsEn = {
   ownChoice: (letter) => `선택지 ${letter}`,
   ownMore: '선택지 추가',
   ownMissing: '질문과 선택지 두 개 이상을 입력하세요.',
-  put: '설문 시작',
-  answered: (answered, asked) => `${num(asked)}명 중 ${num(answered)}명 응답`,
+  startPoll: '설문 시작',
+  answered: (answered, asked) => `${formatNumber(asked)}명 중 ${formatNumber(answered)}명 응답`,
   haveAnswered: '응답',
   lacks: (word) => `“${word}” 없음`,
   crashed: '다운',
   you: (name) => `${name} (나)`,
   stillSending: '답이 아직 전달되지 않았습니다. 탭을 열어 두면 연결이 복구되는 대로 자동으로 전송됩니다.',
   canChange: '설문이 끝날 때까지 답을 바꿀 수 있습니다. 점수에는 반영되지 않습니다.',
-  talkNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
-  talk: '토론하기',
-  talkTitle: '첫 응답을 기록해 두고, 답을 바꿀 수 있게 합니다.',
-  goOn: '재개하고 정답 확인',
-  asleep: (names) => `절전 중인 탭: ${and(names)}. 기다리거나 그대로 재개하세요.`,
+  discussNow: '옆 사람을 설득해 보세요. 답은 아직 바꿀 수 있습니다.',
+  discuss: '토론하기',
+  discussTitle: '첫 응답을 기록해 두고, 답을 바꿀 수 있게 합니다.',
+  resumeAndReveal: '재개하고 정답 확인',
+  asleep: (names) => `절전 중인 탭: ${summarizeNames(names)}. 기다리거나 그대로 재개하세요.`,
   close: '닫기',
-  over: '마치기',
-  takeAway: '설문 닫기',
+  done: '마치기',
+  closePoll: '설문 닫기',
   showAnswers: '응답 보기',
   hideAnswers: '응답 숨기기',
-  lookUp: '프로젝터 화면을 보세요.',
-  youSaid: (choice) => `내 답: ${choice}`,
-  youSaidNothing: '응답하지 않았습니다. 결과를 함께 보세요.',
+  watchProjector: '프로젝터 화면을 보세요.',
+  yourAnswer: (choice) => `내 답: ${choice}`,
+  notAnswered: '응답하지 않았습니다. 결과를 함께 보세요.',
   isRight: '정답입니다.',
   isWrong: '예상과 다른 결과입니다.',
   answer: '정답',
   yours: '내 답',
   noneIsRight: '정해진 답은 없습니다. 함께 이야기해 보세요.',
   isVoid: '그사이 상황이 바뀌어 이 설문은 무효입니다.',
-  told: (last, of) => `${num(of)}명 중 ${num(last)}명이 맞혔습니다.`,
-  toldFirst: (first) => `토론 전에는 ${num(first)}명이었습니다.`,
+  correctCount: (last, of) => `${formatNumber(of)}명 중 ${formatNumber(last)}명이 맞혔습니다.`,
+  correctBeforeDiscussion: (first) => `토론 전에는 ${formatNumber(first)}명이었습니다.`,
   back: '내 노드로',
 };

@@ -1,4 +1,4 @@
-import type { Unreadable } from '../recordings/index.js';
+import type { RecordingProblem } from '../recordings/index.js';
 import { counted } from './sentence.js';
 
 /** English text for saving a run and for replaying one from a link or a file. */
@@ -9,17 +9,17 @@ export const recordingsEn = {
   choose: 'Open a file',
   drop: 'Or drop it anywhere on this page.',
   another: 'Open another',
-  plays: 'Replaying the run…',
-  broken: (rule: string) => `Invariant violated: ${rule}`,
+  replaying: 'Replaying the run…',
+  violated: (rule: string) => `Invariant violated: ${rule}`,
   unexpected: 'The outcome was not as expected',
-  showBroken: 'Jump to it',
-  replayBroken: 'Replay slowly',
+  showViolation: 'Jump to it',
+  replayViolation: 'Replay slowly',
   whole: 'This concerns the whole run, not a single event.',
   unreported:
     'Only the simulator, which sees every step, can detect this. In the nodes’ own reports, all invariants hold.',
   toEnd: 'Skip to end',
   end: 'End',
-  toLab: 'Playground',
+  toPlayground: 'Playground',
   otherCode: (written: string, here: string) =>
     written === here ? 'This link was made by a different build and gives a different run here. Run the simulator again and open the new link.' : `This link was made by version ${written}. In this version (${here}), the seed gives a different run. Open it in version ${written}.`,
   save: 'Save this run',
@@ -33,7 +33,7 @@ export const recordingsEn = {
   cannotPlay: (why: string) =>
     `This link can’t be replayed: ${why}. Run the simulator again and open the new link.`,
   noScenario: (why: string) => `This file is neither a recording nor a valid scenario: ${why}`,
-  unreadable: (problem: Unreadable): string => {
+  unreadable: (problem: RecordingProblem): string => {
     switch (problem.is) {
       case 'too-large':
         return 'This file is too large to be a recording. Choose another file.';
@@ -47,6 +47,6 @@ export const recordingsEn = {
         return `Line ${problem.line} can’t be read: ${problem.why}. Delete that line, or save the run again.`;
     }
   },
-  passedOver: (lines: number, version: string) =>
+  skippedLines: (lines: number, version: string) =>
     `This run was saved by version ${version}. This page skipped ${counted(lines, 'line')} that it can’t read. Open the file in that version to see everything.`,
 };

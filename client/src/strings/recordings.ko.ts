@@ -8,16 +8,16 @@ export const recordingsKo: typeof recordingsEn = {
   choose: '파일 열기',
   drop: '이 페이지에 끌어다 놓아도 됩니다.',
   another: '다른 파일 열기',
-  plays: '실행을 재생하는 중…',
-  broken: (rule) => `불변식 위반: ${rule}`,
+  replaying: '실행을 재생하는 중…',
+  violated: (rule) => `불변식 위반: ${rule}`,
   unexpected: '예상과 다른 결과입니다',
-  showBroken: '그 시점 보기',
-  replayBroken: '천천히 다시 보기',
+  showViolation: '그 시점 보기',
+  replayViolation: '천천히 다시 보기',
   whole: '특정 시점이 아니라 실행 전체에 대한 결과입니다.',
   unreported: '모든 단계를 보는 시뮬레이터만 감지할 수 있습니다. 노드의 보고로는 모든 불변식이 유지됩니다.',
   toEnd: '끝으로',
   end: '끝',
-  toLab: '자유 실험',
+  toPlayground: '자유 실험',
   otherCode: (written, here) =>
     written === here ? '다른 빌드에서 만든 링크라서 여기서는 실행이 달라집니다. 시뮬레이터를 다시 실행하고 새 링크를 여세요.' : `버전 ${written}에서 만든 링크입니다. 이 버전(${here})에서는 같은 시드로도 실행이 달라집니다. 링크를 만든 버전에서 여세요.`,
   save: '이 실행 저장',
@@ -45,6 +45,6 @@ export const recordingsKo: typeof recordingsEn = {
         return `${problem.line}번째 줄을 읽을 수 없습니다: ${problem.why}. 그 줄을 지우거나 실행을 다시 저장하세요.`;
     }
   },
-  passedOver: (lines, version) =>
+  skippedLines: (lines, version) =>
     `버전 ${version}에서 저장한 실행입니다. 읽을 수 없는 ${lines}줄은 건너뛰었습니다. 모두 보려면 그 버전에서 여세요.`,
 };

@@ -2,19 +2,19 @@
  * English text for the room settings that the host and co-hosts control: permissions, preset words and ending
  * the room.
  */
-export const rulesEn = {
+export const roomSettingsEn = {
   studentsMay: 'Students may',
   students: {
     nothing: 'not control any node',
     'own-node': 'crash their own node, or make it Byzantine in PBFT',
     everything: 'do everything',
   },
-  setWords: 'Preset words…',
-  wordsAbout: 'Topic',
-  wordsReady: 'Words, separated by commas',
-  wordsTyping: 'Students may type their own',
+  editPresets: 'Preset words…',
+  presetTopic: 'Topic',
+  presetList: 'Words, separated by commas',
+  allowTyping: 'Students may type their own',
   end: 'End the room…',
-  endSure: 'This closes the room for everyone and can’t be undone.',
+  endWarning: 'This closes the room for everyone and can’t be undone.',
   endYes: 'End room',
   endNo: 'Cancel',
 };

@@ -1,71 +1,71 @@
-import { apartEn } from './apart.en.js';
-import { beNodeEn } from './be-node.en.js';
+import { divergenceEn } from './apart.en.js';
+import { quizEn } from './be-node.en.js';
 import { branchesEn } from './branches.en.js';
-import { broadcastStoryEn } from './broadcast-story.en.js';
+import { broadcastNarrationEn } from './broadcast-story.en.js';
 import { clockEn, leasesEn } from './clock.en.js';
 import { costsEn } from './costs.en.js';
-import { decisionStoryEn } from './decision-story.en.js';
+import { paxosNarrationEn } from './decision-story.en.js';
 import { evidenceEn } from './evidence.en.js';
-import { exercisesEn } from './exercises.en.js';
-import { goneEn } from './gone.en.js';
-import { islandsEn } from './islands.en.js';
-import { broadcastDetailEn, chatEn, deliveriesEn, notShownEn, panelsEn, recordEn, stepEn } from './lab.en.js';
-import { liesEn } from './lies.en.js';
-import { and } from './names.en.js';
-import { overlayEn } from './overlay.en.js';
+import { challengesEn } from './exercises.en.js';
+import { offlineEn } from './gone.en.js';
+import { partitionsEn } from './islands.en.js';
+import { broadcastDetailEn, chatEn, deliveriesEn, traceGapsEn, panelsEn, logViewsEn, stepEn } from './lab.en.js';
+import { byzantineEn } from './lies.en.js';
+import { summarizeNames } from './names.en.js';
+import { dialogsEn } from './overlay.en.js';
 import { ballotsEn, proposeEn } from './paxos.en.js';
-import { protocolWordsEn, sequencesEn } from './protocol-words.en.js';
-import { questionsEn } from './questions.en.js';
+import { protocolTextEn, sequencesEn } from './protocol-words.en.js';
+import { pollsEn } from './questions.en.js';
 import { recordingsEn } from './recordings.en.js';
-import { rulesEn } from './rules.en.js';
+import { roomSettingsEn } from './rules.en.js';
 import { safetyEn } from './safety.en.js';
-import { sayEn } from './say.en.js';
-import { counted, namesIn, type Notes, num, plural, sayers, text } from './sentence.js';
-import { storyEn } from './story.en.js';
-import { togetherEn } from './together.en.js';
-import { unprovenEn } from './unproven.en.js';
+import { submitEn } from './say.en.js';
+import { counted, namesIn, type Notes, formatNumber, plural, emitterNames, text } from './sentence.js';
+import { narrationEn } from './story.en.js';
+import { coordinationEn } from './together.en.js';
+import { authFailuresEn } from './unproven.en.js';
 
-export const entries = (first: number, last: number): string =>
-  first === last ? `entry ${num(last)}` : `entries ${num(first)} to ${num(last)}`;
+export const formatEntryRange = (first: number, last: number): string =>
+  first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
 
 /** English text that only the screens of a run use. It is loaded together with those screens. */
 export const runEn = {
-  words: protocolWordsEn,
+  protocolText: protocolTextEn,
   sequences: sequencesEn,
   ballots: ballotsEn,
-  lies: liesEn,
+  byzantine: byzantineEn,
   leases: leasesEn,
-  together: togetherEn,
-  story: storyEn,
-  decisionStory: decisionStoryEn,
-  broadcastStory: broadcastStoryEn,
-  questions: questionsEn,
-  say: sayEn,
-  islands: islandsEn,
-  overlay: overlayEn,
-  exercises: exercisesEn,
-  beNode: beNodeEn,
+  coordination: coordinationEn,
+  narration: narrationEn,
+  paxosNarration: paxosNarrationEn,
+  broadcastNarration: broadcastNarrationEn,
+  polls: pollsEn,
+  submit: submitEn,
+  partitions: partitionsEn,
+  overlay: dialogsEn,
+  challenges: challengesEn,
+  quiz: quizEn,
   recordings: recordingsEn,
   branches: branchesEn,
 
-  record: recordEn,
+  record: logViewsEn,
   panels: panelsEn,
   deliveries: deliveriesEn,
   broadcastDetail: broadcastDetailEn,
   evidence: evidenceEn,
-  notShown: notShownEn,
+  notShown: traceGapsEn,
   costs: costsEn,
   safety: safetyEn,
-  apart: apartEn,
-  gone: goneEn,
+  divergence: divergenceEn,
+  offline: offlineEn,
   serverOffline: {
     connected:
       'The server is offline. Connected tabs keep running: leave this tab open and do not reload it.',
     isolated:
       'The server is offline, and this tab cannot reach the others without it. Leave it open: it reconnects when the server is back.',
   },
-  unproven: unprovenEn,
-  rules: rulesEn,
+  authFailures: authFailuresEn,
+  roomSettings: roomSettingsEn,
   chat: chatEn,
   propose: proposeEn,
   step: stepEn,
@@ -91,40 +91,40 @@ export const runEn = {
     following: 'follower',
     observing: 'observer',
   } as { readonly [role: string]: string },
-  standing: { learner: 'learner, no vote yet', joining: 'becoming a voter', leaving: 'leaving the voters' },
+  membershipStatus: { learner: 'learner, no vote yet', joining: 'becoming a voter', leaving: 'leaving the voters' },
   membership: {
     title: 'Membership and leader',
-    letLead: (name: string) => `Make ${name} leader`,
-    takeVote: (name: string) => `Remove voter ${name}`,
-    replace: (gone: string, next: string) => `Replace ${gone} with ${next}`,
-    giveVote: (name: string) => `Add voter ${name}`,
-    leads: (name: string) => `${name} is already the leader.`,
+    transferLeadership: (name: string) => `Make ${name} leader`,
+    removeVoter: (name: string) => `Remove voter ${name}`,
+    replace: (offline: string, next: string) => `Replace ${offline} with ${next}`,
+    addVoter: (name: string) => `Add voter ${name}`,
+    alreadyLeader: (name: string) => `${name} is already the leader.`,
     tooFew: (n: number) => `At least ${n} voters are needed to tolerate a crash.`,
     tooMany: (n: number) => `The maximum is ${n} voters.`,
     changing: 'A membership change is in progress.',
     catchingUp: (names: string) => `Waiting for ${names} to catch up with the log before voting.`,
-    callOff: 'Cancel',
-    overlapping: 'Joint consensus: decisions need a majority of both the old and the new voters.',
+    cancel: 'Cancel',
+    jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
     allVote: 'Every tab is a voter. Tabs that join later are listed here.',
     majorityGone: (here: number, all: number) =>
       `${here} of ${all} voters ${plural(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
-    startAnew: 'Recover from the remaining nodes (unsafe)',
-    salvaged: (name: string, last: number, committed: number) =>
-      `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` + (committed < last ? `, and ${entries(committed + 1, last)} may not have been committed.` : '.'),
+    unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
+    recovered: (name: string, last: number, committed: number) =>
+      `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` + (committed < last ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.` : '.'),
   },
 
   cluster: {
     title: 'Cluster',
     noteBroadcast: 'number: messages delivered',
-    halfWay: 'Crash sender mid-broadcast',
-    halfWayTitle: 'Your node broadcasts a message and crashes after reaching only some of the others',
-    halfWaySaid: 'hello',
-    comeBack: 'Restart',
-    perSecond: (n: number) => `${num(n)} messages/s`,
+    crashMidBroadcast: 'Crash sender mid-broadcast',
+    crashMidBroadcastTitle: 'Your node broadcasts a message and crashes after reaching only some of the others',
+    crashMidBroadcastMessage: 'hello',
+    restart: 'Restart',
+    perSecond: (n: number) => `${formatNumber(n)} messages/s`,
     summarised: 'too many to draw individually',
-    setUp: 'Scenarios',
+    scenarios: 'Scenarios',
     more: 'Scenarios',
-    cutMajority: 'Partition the leader into a minority',
+    partitionMinority: 'Partition the leader into a minority',
     splitVote: 'Cause a split vote',
     tooFew: 'This needs at least three nodes.',
     links: 'Links',
@@ -138,7 +138,7 @@ export const runEn = {
       yes: 'accepted',
       no: 'rejected',
       lost: 'dropped',
-      lies: 'Byzantine',
+      byzantine: 'Byzantine',
     },
     lost: {
       cut: 'link cut',
@@ -156,8 +156,8 @@ export const runEn = {
   },
 
   logs: {
-    promised: (ballot: number) => `≥ ${num(ballot)}`,
-    promisedLong: (ballot: number) => `promised to reject ballots below ${num(ballot)}`,
+    promised: (ballot: number) => `≥ ${formatNumber(ballot)}`,
+    promisedLong: (ballot: number) => `promised to reject ballots below ${formatNumber(ballot)}`,
     promises: '≥ promised ballot',
     solid: 'solid: committed',
     dashed: 'dashed: uncommitted',
@@ -165,42 +165,42 @@ export const runEn = {
     matches: 'match index',
     next: 'next index',
     own: 'this tab’s command',
-    entry: (index: number, reign: string) => `Entry ${num(index)}, ${reign}`,
-    held: (n: number, of: number) => `in ${num(n)} of ${num(of)} logs`,
+    entry: (index: number, epoch: string) => `Entry ${formatNumber(index)}, ${epoch}`,
+    held: (n: number, of: number) => `in ${formatNumber(n)} of ${formatNumber(of)} logs`,
     command: (command: string) => `${command} (this tab’s command)`,
     unknown: 'not this tab’s command',
     choose: 'Click an index to follow that entry.',
-    follow: (index: number) => `Follow entry ${num(index)}`,
+    follow: (index: number) => `Follow entry ${formatNumber(index)}`,
     empty: 'No entries yet.',
-    fold: (first: number, last: number) => `${entries(first, last)} collapsed`,
+    fold: (first: number, last: number) => `${formatEntryRange(first, last)} collapsed`,
     compacted: 'in the snapshot',
-    cell: (index: number, reign: string, state: string) => `entry ${index}, ${reign}, ${state}`,
+    cell: (index: number, epoch: string, state: string) => `entry ${index}, ${epoch}, ${state}`,
     committed: 'committed',
     uncommitted: 'uncommitted',
   },
 
-  happened: {
+  events: {
     title: 'Events',
     empty: 'No events yet.',
     times: (n: number) => counted(n, 'time'),
-    said: {
-      'role:leader': (me, d) => `${me} became the leader of term ${text(d, 'reign')}.`,
-      'role:candidate': (me, d) => `${me} became a candidate in term ${text(d, 'reign')} and sent RequestVote.`,
+    sentences: {
+      'role:leader': (me, d) => `${me} became the leader of term ${text(d, 'epoch')}.`,
+      'role:candidate': (me, d) => `${me} became a candidate in term ${text(d, 'epoch')} and sent RequestVote.`,
       'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
       'role:follower': (_, d, name) => {
         const names = namesIn(d, 'nodes', name);
         const follow = plural(names.length, 'follows', 'follow');
-        return `${and(names)} ${follow} ${name(text(d, 'leader'))} in term ${text(d, 'reign')}.`;
+        return `${summarizeNames(names)} ${follow} ${name(text(d, 'leader'))} in term ${text(d, 'epoch')}.`;
       },
-      'role:primary': (me, d) => `${me} is the primary of view ${text(d, 'reign')}.`,
+      'role:primary': (me, d) => `${me} is the primary of view ${text(d, 'epoch')}.`,
       'role:backup': (_, d, name) =>
-        `${and(namesIn(d, 'nodes', name))}: ${name(text(d, 'leader'))} is the primary of view ${text(d, 'reign')}.`,
+        `${summarizeNames(namesIn(d, 'nodes', name))}: ${name(text(d, 'leader'))} is the primary of view ${text(d, 'epoch')}.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${and(sayers(me, d, name))} accepted the PRE-PREPARE for sequence number ${text(d, 'sequence')}, digest ${text(d, 'digest')}.`,
+        `${summarizeNames(emitterNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${text(d, 'sequence')}, digest ${text(d, 'digest')}.`,
       'slot:prepared': (me, d, name) =>
-        `Sequence number ${text(d, 'sequence')} is prepared on ${and(sayers(me, d, name))}: a quorum of ${text(d, 'quorum')} agrees on digest ${text(d, 'digest')}.`,
+        `Sequence number ${text(d, 'sequence')} is prepared on ${summarizeNames(emitterNames(me, d, name))}: a quorum of ${text(d, 'quorum')} agrees on digest ${text(d, 'digest')}.`,
       'slot:executed': (me, d, name) =>
-        `${and(sayers(me, d, name))} committed and executed sequence number ${text(d, 'sequence')}, with ${counted(Number(d['quorum']), 'COMMIT')}.`,
+        `${summarizeNames(emitterNames(me, d, name))} committed and executed sequence number ${text(d, 'sequence')}, with ${counted(Number(d['quorum']), 'COMMIT')}.`,
       crashed: (me) => `${me} crashed. Its disk is intact.`,
       started: (me) => `${me} started with an empty disk.`,
       restarted: (me) => `${me} restarted and recovered from its disk.`,
@@ -217,7 +217,7 @@ export const runEn = {
   time: {
     clock: (pace: string) => `cluster time, ${pace}`,
     now: 'now',
-    sampled: (shown: number, all: number) => `${num(shown)} of ${num(all)} shown`,
+    sampled: (shown: number, all: number) => `${formatNumber(shown)} of ${formatNumber(all)} shown`,
     label: 'Recent messages between the nodes; time runs downwards',
     legend: '① = events at this time',
     hint: 'Point at a line to read its message. A circled number counts the node’s events at that time.',
@@ -235,14 +235,14 @@ export const runEn = {
       pendingRequests: 'pending requests',
     } as { readonly [field: string]: string },
     waiting: (name: string) => `Pending at ${name}`,
-    nothingWaits: 'No pending messages or timers.',
+    nothingPending: 'No pending messages or timers.',
     details: 'Full state',
     count: (n: number) => counted(n, 'message'),
-    more: (n: number) => `and ${num(n)} more`,
+    more: (n: number) => `and ${formatNumber(n)} more`,
     from: (name: string) => `from ${name}`,
     carries: (n: number) => (n === 0 ? 'heartbeat' : counted(n, 'entry', 'entries')),
     left: (left: string, all: string) => `${left} of ${all} left`,
-    doTo: (name: string) => `Faults for ${name}`,
+    faultsFor: (name: string) => `Faults for ${name}`,
   },
 
   timers: {
@@ -263,7 +263,7 @@ export const runEn = {
     clock: clockEn,
     crash: 'Crash',
     restart: 'Restart',
-    cutOff: 'Isolate',
+    isolate: 'Isolate',
     cutLink: 'Cut a link…',
     marks: { cut: 'link cut', delay: 'delayed', drop: 'drops messages' },
     slow: (by: string) => `Delay ${by}`,
@@ -274,10 +274,10 @@ export const runEn = {
     titles: { cut: 'Cut', drop: 'Drop', delay: 'Delay', duplicate: 'Duplicate' },
     active: 'Active faults',
     tabs: (n: number) => counted(n, 'tab'),
-    touched: (n: number) =>
+    affected: (n: number) =>
       n === 0 ? 'no messages affected yet' : `${counted(n, 'message')} affected`,
     isCrashed: 'This node has crashed.',
-    isLeft: 'This node has left the room.',
+    hasLeft: 'This node has left the room.',
     tabClosed: 'This node’s tab is closed. Reopen the tab to restart it.',
     alreadyCut: 'This node is already isolated.',
     notYours: 'Only the host can crash another tab’s node.',
@@ -292,15 +292,15 @@ export const runEn = {
     help: 'put, get, delete, list, cas /path old new, say hello',
     helpLong:
       'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: the next read sees all earlier writes · say hello: atomic broadcast, in log order',
-    waits: {
+    pending: {
       paused: 'pending: cluster paused',
       'no-majority': 'pending: no quorum',
       'on-its-way': 'in flight',
     },
-    entry: (index: number) => `entry ${num(index)}`,
-    nothing: 'not found',
-    gone: 'deleted',
-    wasNothing: 'did not exist',
+    entry: (index: number) => `entry ${formatNumber(index)}`,
+    notFound: 'not found',
+    deleted: 'deleted',
+    didNotExist: 'did not exist',
     upToDate: 'up to date',
     mismatch: (value: string) => `not swapped: the value is ${value}`,
     empty: '(empty)',
@@ -315,7 +315,7 @@ export const runEn = {
     },
   },
 
-  mine: {
+  myNode: {
     whereAmI: 'Find my node',
     whereDone: 'Look at the projector.',
     learner: 'You are a learner',
@@ -324,7 +324,7 @@ export const runEn = {
     memberText: 'You broadcast messages to the group, and deliver the messages that you receive.',
     client: 'You are a client',
     clientText: 'You don’t vote. You submit commands, and the cluster replicates them.',
-    around: 'Voters',
+    voters: 'Voters',
     crashed: 'Your node has crashed',
     crashedText: 'Its memory is lost, but its disk is intact. Restart it to see what it recovers.',
     nothing: 'Nothing is running',

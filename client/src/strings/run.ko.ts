@@ -1,73 +1,73 @@
-import { apartKo } from './apart.ko.js';
-import { beNodeKo } from './be-node.ko.js';
+import { divergenceKo } from './apart.ko.js';
+import { quizKo } from './be-node.ko.js';
 import { branchesKo } from './branches.ko.js';
-import { broadcastStoryKo } from './broadcast-story.ko.js';
+import { broadcastNarrationKo } from './broadcast-story.ko.js';
 import { clockKo, leasesKo } from './clock.ko.js';
 import { costsKo } from './costs.ko.js';
-import { decisionStoryKo } from './decision-story.ko.js';
+import { paxosNarrationKo } from './decision-story.ko.js';
 import { evidenceKo } from './evidence.ko.js';
-import { exercisesKo } from './exercises.ko.js';
-import { goneKo } from './gone.ko.js';
-import { islandsKo } from './islands.ko.js';
+import { challengesKo } from './exercises.ko.js';
+import { offlineKo } from './gone.ko.js';
+import { partitionsKo } from './islands.ko.js';
 import { josa } from './josa.js';
-import { broadcastDetailKo, chatKo, deliveriesKo, notShownKo, panelsKo, recordKo, stepKo } from './lab.ko.js';
-import { liesKo } from './lies.ko.js';
-import { and } from './names.ko.js';
-import { overlayKo } from './overlay.ko.js';
+import { broadcastDetailKo, chatKo, deliveriesKo, traceGapsKo, panelsKo, logViewsKo, stepKo } from './lab.ko.js';
+import { byzantineKo } from './lies.ko.js';
+import { summarizeNames } from './names.ko.js';
+import { dialogsKo } from './overlay.ko.js';
 import { ballotsKo, proposeKo } from './paxos.ko.js';
-import { protocolWordsKo, sequencesKo } from './protocol-words.ko.js';
-import { questionsKo } from './questions.ko.js';
+import { protocolTextKo, sequencesKo } from './protocol-words.ko.js';
+import { pollsKo } from './questions.ko.js';
 import { recordingsKo } from './recordings.ko.js';
-import { rulesKo } from './rules.ko.js';
+import { roomSettingsKo } from './rules.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { sayKo } from './say.ko.js';
-import { namesIn, num, sayers, text } from './sentence.js';
-import { storyKo } from './story.ko.js';
-import { togetherKo } from './together.ko.js';
-import { unprovenKo } from './unproven.ko.js';
+import { submitKo } from './say.ko.js';
+import { namesIn, formatNumber, emitterNames, text } from './sentence.js';
+import { narrationKo } from './story.ko.js';
+import { coordinationKo } from './together.ko.js';
+import { authFailuresKo } from './unproven.ko.js';
 
-export const entries = (first: number, last: number): string =>
-  first === last ? `${num(last)}번 엔트리` : `${num(first)}–${num(last)}번 엔트리`;
+export const formatEntryRange = (first: number, last: number): string =>
+  first === last ? `${formatNumber(last)}번 엔트리` : `${formatNumber(first)}–${formatNumber(last)}번 엔트리`;
 
 /** Korean text that only the screens of a run use. */
 export const runKo: RunStrings = {
-  words: protocolWordsKo,
+  protocolText: protocolTextKo,
   sequences: sequencesKo,
   ballots: ballotsKo,
-  lies: liesKo,
+  byzantine: byzantineKo,
   leases: leasesKo,
-  together: togetherKo,
-  story: storyKo,
-  decisionStory: decisionStoryKo,
-  broadcastStory: broadcastStoryKo,
-  questions: questionsKo,
-  say: sayKo,
-  islands: islandsKo,
-  overlay: overlayKo,
-  exercises: exercisesKo,
-  beNode: beNodeKo,
+  coordination: coordinationKo,
+  narration: narrationKo,
+  paxosNarration: paxosNarrationKo,
+  broadcastNarration: broadcastNarrationKo,
+  polls: pollsKo,
+  submit: submitKo,
+  partitions: partitionsKo,
+  overlay: dialogsKo,
+  challenges: challengesKo,
+  quiz: quizKo,
   recordings: recordingsKo,
   branches: branchesKo,
 
-  record: recordKo,
+  record: logViewsKo,
   panels: panelsKo,
   deliveries: deliveriesKo,
   broadcastDetail: broadcastDetailKo,
   evidence: evidenceKo,
-  notShown: notShownKo,
+  notShown: traceGapsKo,
   costs: costsKo,
   safety: safetyKo,
-  apart: apartKo,
-  gone: goneKo,
+  divergence: divergenceKo,
+  offline: offlineKo,
   serverOffline: {
     connected:
       '서버가 응답하지 않습니다. 서로 연결된 탭은 계속 동작하니, 이 탭을 닫거나 새로고침하지 마세요.',
     isolated:
       '서버가 응답하지 않아 다른 탭과 연결할 수 없습니다. 탭을 열어 두면 서버가 복구될 때 다시 연결됩니다.',
   },
-  unproven: unprovenKo,
-  rules: rulesKo,
+  authFailures: authFailuresKo,
+  roomSettings: roomSettingsKo,
   chat: chatKo,
   propose: proposeKo,
   step: stepKo,
@@ -93,40 +93,40 @@ export const runKo: RunStrings = {
     following: '팔로워',
     observing: '옵서버',
   },
-  standing: { learner: '학습자, 아직 투표권 없음', joining: '투표 노드로 추가 중', leaving: '투표 노드에서 제외 중' },
+  membershipStatus: { learner: '학습자, 아직 투표권 없음', joining: '투표 노드로 추가 중', leaving: '투표 노드에서 제외 중' },
   membership: {
     title: '멤버십과 리더',
-    letLead: (name) => `${josa(name, '을/를')} 리더로`,
-    takeVote: (name) => `${name} 투표권 회수`,
+    transferLeadership: (name) => `${josa(name, '을/를')} 리더로`,
+    removeVoter: (name) => `${name} 투표권 회수`,
     replace: (gone, next) => `${josa(gone, '을/를')} ${josa(next, '으로/로')} 교체`,
-    giveVote: (name) => `${name} 투표권 부여`,
-    leads: (name) => `${josa(name, '은/는')} 이미 리더입니다.`,
+    addVoter: (name) => `${name} 투표권 부여`,
+    alreadyLeader: (name) => `${josa(name, '은/는')} 이미 리더입니다.`,
     tooFew: (n) => `다운을 견디려면 투표 노드가 ${n}개 이상 필요합니다.`,
     tooMany: (n) => `투표 노드는 최대 ${n}개입니다.`,
     changing: '멤버십 변경이 진행 중입니다.',
     catchingUp: (names) => `${josa(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
-    callOff: '취소',
-    overlapping: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
+    cancel: '취소',
+    jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
     allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
     majorityGone: (here, all) =>
       `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없을 때만:`,
-    startAnew: '남은 노드로 강제 복구 (안전하지 않음)',
-    salvaged: (name, last, committed) =>
-      `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` + (committed < last ? `. ${josa(entries(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.` : '.'),
+    unsafeRecovery: '남은 노드로 강제 복구 (안전하지 않음)',
+    recovered: (name, last, committed) =>
+      `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` + (committed < last ? `. ${josa(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.` : '.'),
   },
 
   cluster: {
     title: '클러스터',
     noteBroadcast: '숫자: 전달된 메시지 수',
-    halfWay: '전송 도중 송신자 다운시키기',
-    halfWayTitle: '내 노드가 브로드캐스트하다가 일부 노드에만 보낸 채 다운됩니다',
-    halfWaySaid: '안녕',
-    comeBack: '재시작',
-    perSecond: (n) => `초당 메시지 ${num(n)}개`,
+    crashMidBroadcast: '전송 도중 송신자 다운시키기',
+    crashMidBroadcastTitle: '내 노드가 브로드캐스트하다가 일부 노드에만 보낸 채 다운됩니다',
+    crashMidBroadcastMessage: '안녕',
+    restart: '재시작',
+    perSecond: (n) => `초당 메시지 ${formatNumber(n)}개`,
     summarised: '너무 많아 하나씩 그리지 않습니다',
-    setUp: '시나리오',
+    scenarios: '시나리오',
     more: '시나리오',
-    cutMajority: '리더를 소수 파티션에 두기',
+    partitionMinority: '리더를 소수 파티션에 두기',
     splitVote: '표 분산(split vote) 일으키기',
     tooFew: '노드가 3개 이상 필요합니다.',
     links: '링크',
@@ -140,7 +140,7 @@ export const runKo: RunStrings = {
       yes: '수락',
       no: '거절',
       lost: '유실',
-      lies: '비잔틴',
+      byzantine: '비잔틴',
     },
     lost: {
       cut: '링크 끊김',
@@ -158,8 +158,8 @@ export const runKo: RunStrings = {
   },
 
   logs: {
-    promised: (ballot) => `≥ ${num(ballot)}`,
-    promisedLong: (ballot) => `${num(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
+    promised: (ballot) => `≥ ${formatNumber(ballot)}`,
+    promisedLong: (ballot) => `${formatNumber(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
     promises: '≥ 약속한 제안 번호',
     solid: '실선: 커밋됨',
     dashed: '점선: 커밋 전',
@@ -167,40 +167,40 @@ export const runKo: RunStrings = {
     matches: '일치 인덱스',
     next: '다음 인덱스',
     own: '이 탭의 명령',
-    entry: (index, reign) => `${num(index)}번 엔트리, ${reign}`,
-    held: (n, of) => `로그 ${num(of)}개 중 ${num(n)}개에 있음`,
+    entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
+    held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,
     command: (command) => `${command} (이 탭의 명령)`,
     unknown: '이 탭의 명령이 아님',
     choose: '인덱스를 누르면 그 엔트리를 추적합니다.',
-    follow: (index) => `${num(index)}번 엔트리 추적`,
+    follow: (index) => `${formatNumber(index)}번 엔트리 추적`,
     empty: '아직 엔트리가 없습니다.',
-    fold: (first, last) => `${entries(first, last)} 접힘`,
+    fold: (first, last) => `${formatEntryRange(first, last)} 접힘`,
     compacted: '스냅숏에 있음',
-    cell: (index, reign, state) => `${index}번 엔트리, ${reign}, ${state}`,
+    cell: (index, epoch, state) => `${index}번 엔트리, ${epoch}, ${state}`,
     committed: '커밋됨',
     uncommitted: '커밋 전',
   },
 
-  happened: {
+  events: {
     title: '이벤트',
     empty: '아직 이벤트가 없습니다.',
-    times: (n) => `${num(n)}회`,
-    said: {
-      'role:leader': (me, d) => `${josa(me, '이/가')} 임기 ${text(d, 'reign')}의 리더가 되었습니다.`,
+    times: (n) => `${formatNumber(n)}회`,
+    sentences: {
+      'role:leader': (me, d) => `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 리더가 되었습니다.`,
       'role:candidate': (me, d) =>
-        `${josa(me, '이/가')} 임기 ${text(d, 'reign')}의 후보가 되어 RequestVote를 보냈습니다.`,
+        `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
       'role:pre-candidate': (me) => `${josa(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
       'role:follower': (_, d, name) =>
-        `${josa(and(namesIn(d, 'nodes', name)), '은/는')} 임기 ${text(d, 'reign')}에서 ${josa(name(text(d, 'leader')), '을/를')} 따릅니다.`,
-      'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${text(d, 'reign')}의 프라이머리입니다.`,
+        `${josa(summarizeNames(namesIn(d, 'nodes', name)), '은/는')} 임기 ${text(d, 'epoch')}에서 ${josa(name(text(d, 'leader')), '을/를')} 따릅니다.`,
+      'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${text(d, 'epoch')}의 프라이머리입니다.`,
       'role:backup': (_, d, name) =>
-        `${and(namesIn(d, 'nodes', name))}: 뷰 ${text(d, 'reign')}의 프라이머리는 ${name(text(d, 'leader'))}입니다.`,
+        `${summarizeNames(namesIn(d, 'nodes', name))}: 뷰 ${text(d, 'epoch')}의 프라이머리는 ${name(text(d, 'leader'))}입니다.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${josa(and(sayers(me, d, name)), '이/가')} 순번 ${text(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${text(d, 'digest')}).`,
+        `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 순번 ${text(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${text(d, 'digest')}).`,
       'slot:prepared': (me, d, name) =>
-        `${and(sayers(me, d, name))}에서 순번 ${josa(text(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수 ${text(d, 'quorum')}개가 다이제스트 ${text(d, 'digest')}에 동의합니다.`,
+        `${summarizeNames(emitterNames(me, d, name))}에서 순번 ${josa(text(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수 ${text(d, 'quorum')}개가 다이제스트 ${text(d, 'digest')}에 동의합니다.`,
       'slot:executed': (me, d, name) =>
-        `${josa(and(sayers(me, d, name)), '이/가')} COMMIT ${text(d, 'quorum')}개를 모아 순번 ${josa(text(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+        `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} COMMIT ${text(d, 'quorum')}개를 모아 순번 ${josa(text(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
       crashed: (me) => `${josa(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
       started: (me) => `${josa(me, '이/가')} 빈 디스크로 시작했습니다.`,
       restarted: (me) => `${josa(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
@@ -219,7 +219,7 @@ export const runKo: RunStrings = {
   time: {
     clock: (pace) => `클러스터 시간, ${pace}`,
     now: '현재',
-    sampled: (shown, all) => `${num(all)}개 중 ${num(shown)}개 표시`,
+    sampled: (shown, all) => `${formatNumber(all)}개 중 ${formatNumber(shown)}개 표시`,
     label: '최근 노드 사이의 메시지. 시간은 아래로 흐릅니다',
     legend: '① = 이 시점의 이벤트 수',
     hint: '선을 가리키면 메시지 내용이 보입니다. 동그라미 속 숫자는 그 시점에 그 노드에서 일어난 이벤트 수입니다.',
@@ -236,14 +236,14 @@ export const runKo: RunStrings = {
       pendingRequests: '처리 중인 요청',
     },
     waiting: (name) => `${name}의 대기 항목`,
-    nothingWaits: '대기 중인 메시지나 타이머가 없습니다.',
+    nothingPending: '대기 중인 메시지나 타이머가 없습니다.',
     details: '전체 상태',
-    count: (n) => `메시지 ${num(n)}개`,
-    more: (n) => `외 ${num(n)}개`,
+    count: (n) => `메시지 ${formatNumber(n)}개`,
+    more: (n) => `외 ${formatNumber(n)}개`,
     from: (name) => `${name} 발신`,
-    carries: (n) => (n === 0 ? '하트비트' : `엔트리 ${num(n)}개`),
+    carries: (n) => (n === 0 ? '하트비트' : `엔트리 ${formatNumber(n)}개`),
     left: (left, all) => `${all} 중 ${left} 남음`,
-    doTo: (name) => `${name}에 장애 주입`,
+    faultsFor: (name) => `${name}에 장애 주입`,
   },
 
   timers: {
@@ -264,7 +264,7 @@ export const runKo: RunStrings = {
     clock: clockKo,
     crash: '다운시키기',
     restart: '재시작',
-    cutOff: '고립시키기',
+    isolate: '고립시키기',
     cutLink: '링크 끊기…',
     marks: { cut: '링크 끊김', delay: '지연', drop: '메시지 유실' },
     slow: (by) => `${by} 지연`,
@@ -274,10 +274,10 @@ export const runKo: RunStrings = {
     dropTitle: '이 노드가 주고받는 메시지의 30%를 유실시킵니다',
     titles: { cut: '끊김', drop: '유실', delay: '지연', duplicate: '중복' },
     active: '적용 중인 장애',
-    tabs: (n) => `탭 ${num(n)}개`,
-    touched: (n) => (n === 0 ? '아직 적용된 메시지 없음' : `메시지 ${num(n)}개에 적용됨`),
+    tabs: (n) => `탭 ${formatNumber(n)}개`,
+    affected: (n) => (n === 0 ? '아직 적용된 메시지 없음' : `메시지 ${formatNumber(n)}개에 적용됨`),
     isCrashed: '다운된 노드입니다.',
-    isLeft: '방에서 나간 노드입니다.',
+    hasLeft: '방에서 나간 노드입니다.',
     tabClosed: '탭이 닫혔습니다. 탭을 다시 열면 재시작합니다.',
     alreadyCut: '이미 고립된 노드입니다.',
     notYours: '다른 탭의 노드는 호스트만 다운시킬 수 있습니다.',
@@ -292,15 +292,15 @@ export const runKo: RunStrings = {
     help: 'put, get, delete, list, cas /경로 이전값 새값, say 안녕',
     helpLong:
       'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: 다음 읽기에 이전 쓰기가 모두 반영됨 · say 안녕: 로그 순서대로 원자적 브로드캐스트',
-    waits: {
+    pending: {
       paused: '대기: 일시정지 중',
       'no-majority': '대기: 정족수 미달',
       'on-its-way': '전송 중',
     },
-    entry: (index) => `${num(index)}번 엔트리`,
-    nothing: '값 없음',
-    gone: '삭제됨',
-    wasNothing: '없는 경로',
+    entry: (index) => `${formatNumber(index)}번 엔트리`,
+    notFound: '값 없음',
+    deleted: '삭제됨',
+    didNotExist: '없는 경로',
     upToDate: '최신 상태',
     mismatch: (value) => `바꾸지 않음: 현재 값은 ${value}`,
     empty: '(비어 있음)',
@@ -315,7 +315,7 @@ export const runKo: RunStrings = {
     },
   },
 
-  mine: {
+  myNode: {
     whereAmI: '내 노드 찾기',
     whereDone: '프로젝터 화면을 보세요.',
     learner: '내 노드는 학습자입니다',
@@ -324,7 +324,7 @@ export const runKo: RunStrings = {
     memberText: '그룹에 메시지를 브로드캐스트하고, 받은 메시지를 전달(deliver)합니다.',
     client: '내 노드는 클라이언트입니다',
     clientText: '투표는 하지 않습니다. 명령을 보내면 클러스터가 복제합니다.',
-    around: '투표 노드',
+    voters: '투표 노드',
     crashed: '내 노드가 다운되었습니다',
     crashedText: '메모리는 잃었지만 디스크는 남아 있습니다. 재시작해서 무엇이 복구되는지 보세요.',
     nothing: '실행 중인 프로토콜이 없습니다',

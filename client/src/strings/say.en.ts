@@ -2,37 +2,37 @@
  * English text for submitting a preset or typed command and for reporting its outcome. Names and commands in
  * the arguments are already marked with `isolated`.
  */
-export const sayEn = {
+export const submitEn = {
   own: 'your own word',
-  at: (name: string) => `Submit via ${name}`,
+  submitVia: (name: string) => `Submit via ${name}`,
   typed: 'Type a command',
   hint: 'Choose a word to submit it to the cluster.',
-  waits: (word: string) => `Your ${word} is pending.`,
-  waitsWhy: {
+  pending: (word: string) => `Your ${word} is pending.`,
+  pendingWhy: {
     paused: 'The cluster is paused.',
     'no-majority': 'Too few nodes are up to form a quorum.',
     'no-leader': 'It can commit once there is a leader.',
   },
-  nobodyLeads: 'There is no leader. Your commands wait until there is one.',
-  answerComes: 'It is committed, but the reply has not arrived yet.',
-  noAnswer: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
-  decided: (word: string) => `Your ${word} is committed.`,
+  noLeader: 'There is no leader. Your commands wait until there is one.',
+  replyPending: 'It is committed, but the reply has not arrived yet.',
+  noReply: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
+  committed: (word: string) => `Your ${word} is committed.`,
   chosenWhy: 'No other value can be chosen now.',
-  said: (word: string) => `You broadcast ${word}.`,
+  broadcast: (word: string) => `You broadcast ${word}.`,
   failed: (word: string) => `The outcome of your ${word} is unknown.`,
-  lastWords: 'Latest choices',
+  latestChoices: 'Latest choices',
   nothing: 'nothing yet',
   hide: 'Hide this word',
   show: 'Unhide',
   hidden: 'Hidden on every screen',
-  toldBy: (name: string) => `according to ${name}`,
+  reportedBy: (name: string) => `according to ${name}`,
   /**
    * Describes the network partition that a client is in. `leader` is null if that partition has no leader.
    */
-  side: (leader: string | null, up: number, of: number, decides: boolean) =>
+  partition: (leader: string | null, up: number, of: number, decides: boolean) =>
     `You are in ${leader === null ? 'a partition with no leader' : `${leader}’s partition`}: ${up} of ${of} nodes.${decides ? '' : ' Without a quorum, your commands can’t commit.'}`,
   /** The delivery guarantee of each broadcast protocol. */
-  promises: {
+  guarantees: {
     'best-effort': 'Your node sends it to each node directly. If it crashes midway, some never deliver it.',
     reliable: 'If one correct node delivers it, all correct nodes do.',
     gossip: 'Neighbours relay it by gossip until all correct nodes deliver it.',

@@ -1,5 +1,5 @@
 /** The fields of a protocol note or trace event, by name. */
-export type Data = { readonly [key: string]: string | number | boolean | null };
+export type NoteData = { readonly [key: string]: string | number | boolean | null };
 
 /** Returns the display name for a node ID. */
 export type NameOf = (node: string) => string;
@@ -8,32 +8,32 @@ export type NameOf = (node: string) => string;
  * Turns a protocol note into a sentence. `me` is the display name of the node that emitted the note, `data`
  * holds the note's fields, and `name` converts the node IDs in them to display names.
  */
-export type NoteSentence = (me: string, data: Data, name: NameOf) => string;
+export type NoteSentence = (me: string, data: NoteData, name: NameOf) => string;
 export type Notes = { readonly [code: string]: NoteSentence };
 
 // Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 
 /** Formats a number as an integer with thousands separators. */
-export function num(n: number): string {
+export function formatNumber(n: number): string {
   return format.format(n);
 }
 
 /** Formats a field of a note as text. Returns a dash if the field is missing. */
-export function text(data: Data, key: string): string {
+export function text(data: NoteData, key: string): string {
   const value = data[key];
   if (value === undefined || value === null) return '–';
-  return typeof value === 'number' ? num(value) : String(value);
+  return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
 /** Returns the display name of the node whose ID is in the field `key`, or a dash if the field is missing. */
-export function whom(data: Data, key: string, name: NameOf): string {
+export function nodeNameIn(data: NoteData, key: string, name: NameOf): string {
   const value = data[key];
   return typeof value === 'string' ? name(value) : '–';
 }
 
 /** Looks up the text for a note's `reason` code. Returns the code itself if the table has no entry for it. */
-export function reason(words: { readonly [reason: string]: string }, data: Data): string {
+export function reasonText(words: { readonly [reasonText: string]: string }, data: NoteData): string {
   const code = text(data, 'reason');
   return words[code] ?? code;
 }
@@ -42,21 +42,21 @@ export function reason(words: { readonly [reason: string]: string }, data: Data)
  * Looks up the text for a rejection's `reason` code and inserts the name of the rejected node (the field
  * `to`). Returns the code itself if the table has no entry for it.
  */
-export function refusal(
-  words: { readonly [reason: string]: (to: string) => string },
-  data: Data,
+export function rejectionReason(
+  words: { readonly [reasonText: string]: (to: string) => string },
+  data: NoteData,
   name: NameOf,
 ): string {
   const code = text(data, 'reason');
-  return words[code]?.(whom(data, 'to', name)) ?? code;
+  return words[code]?.(nodeNameIn(data, 'to', name)) ?? code;
 }
 
 /**
  * Formats the range between the numeric fields `first` and `last` with the given function. Returns a dash if
  * `last` is missing.
  */
-export function list(
-  data: Data,
+export function formatRange(
+  data: NoteData,
   first: string,
   last: string,
   words: (first: number, last: number) => string,
@@ -74,32 +74,32 @@ const isolateStart = '\u2068';
 const isolateEnd = '\u2069';
 
 /** Marks a node name in a sentence by enclosing it in Unicode isolates, so that the view can highlight it. */
-export function isolated(name: string): string {
+export function markName(name: string): string {
   // An isolate character inside the name would end the marked range early.
   return `${isolateStart}${name.replace(/[\u2068\u2069]/g, '')}${isolateEnd}`;
 }
 
 /** Marks user-written text by enclosing it in two pairs of Unicode isolates. Node names have one pair. */
-export function quoted(words: string): string {
-  return `${isolateStart}${isolated(words)}${isolateEnd}`;
+export function markQuote(words: string): string {
+  return `${isolateStart}${markName(words)}${isolateEnd}`;
 }
 
-export type Piece = { readonly text: string; readonly look: 'plain' | 'name' | 'quote' };
+export type SentencePiece = { readonly text: string; readonly kind: 'plain' | 'name' | 'quote' };
 
 /** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */
-export function pieces(sentence: string): readonly Piece[] {
-  const looks = ['plain', 'name', 'quote'] as const;
+export function splitSentence(sentence: string): readonly SentencePiece[] {
+  const kinds = ['plain', 'name', 'quote'] as const;
   let depth = 0;
-  return sentence.split(/([\u2068\u2069])/).flatMap((text): readonly Piece[] => {
+  return sentence.split(/([\u2068\u2069])/).flatMap((text): readonly SentencePiece[] => {
     if (text === isolateStart) depth += 1;
     else if (text === isolateEnd) depth -= 1;
-    else if (text !== '') return [{ text, look: looks[depth] ?? 'plain' }];
+    else if (text !== '') return [{ text, kind: kinds[depth] ?? 'plain' }];
     return [];
   });
 }
 
 /** Returns the display names for a field that contains space-separated node IDs. */
-export function namesIn(data: Data, key: string, name: NameOf): readonly string[] {
+export function namesIn(data: NoteData, key: string, name: NameOf): readonly string[] {
   const value = data[key];
   return typeof value === 'string' && value !== '' ? value.split(' ').map(name) : [];
 }
@@ -108,7 +108,7 @@ export function namesIn(data: Data, key: string, name: NameOf): readonly string[
  * Returns the names of the nodes that emitted a note: all of them if identical notes from several nodes were
  * merged, otherwise only `me`.
  */
-export function sayers(me: string, d: Data, name: NameOf): readonly string[] {
+export function emitterNames(me: string, d: NoteData, name: NameOf): readonly string[] {
   const names = namesIn(d, 'nodes', name);
   return names.length > 1 ? names : [me];
 }
@@ -120,5 +120,5 @@ export function plural(count: number, one: string, many = `${one}s`): string {
 
 /** Formats a count with its English noun: `1 hop`, `2 hops`. Pass `many` for an irregular plural. */
 export function counted(count: number, one: string, many?: string): string {
-  return `${num(count)} ${plural(count, one, many)}`;
+  return `${formatNumber(count)} ${plural(count, one, many)}`;
 }

@@ -7,7 +7,7 @@ import { notesEn } from './notes.en.js';
 import { notesKo } from './notes.ko.js';
 import { runEn } from './run.en.js';
 import { runKo } from './run.ko.js';
-import { isolated, pieces, quoted } from './sentence.js';
+import { markName, splitSentence, markQuote } from './sentence.js';
 
 /**
  * Lists the key path of every string or function. Skips PBFT's message names, which only Korean translates.
@@ -26,22 +26,22 @@ describe('UI strings', () => {
   });
 
   it('mark node names in a sentence as separate pieces, in any script', () => {
-    const name = (id: string): string => isolated(id === 'b' ? '민지 Minji' : id);
-    const sentence = notesEn['vote-granted'](isolated('Ada'), { to: 'b', term: 7 }, name);
-    expect(pieces(sentence)).toEqual([
-      { text: 'Ada', look: 'name' },
-      { text: ' voted for ', look: 'plain' },
-      { text: '민지 Minji', look: 'name' },
-      { text: ' in term 7.', look: 'plain' },
+    const name = (id: string): string => markName(id === 'b' ? '민지 Minji' : id);
+    const sentence = notesEn['vote-granted'](markName('Ada'), { to: 'b', term: 7 }, name);
+    expect(splitSentence(sentence)).toEqual([
+      { text: 'Ada', kind: 'name' },
+      { text: ' voted for ', kind: 'plain' },
+      { text: '민지 Minji', kind: 'name' },
+      { text: ' in term 7.', kind: 'plain' },
     ]);
   });
 
   it('keep a name or quoted text in one piece when it contains isolate characters', () => {
-    expect(pieces(`${isolated('A\u2068d\u2069a')} wrote ${quoted('piz\u2069za')}.`)).toEqual([
-      { text: 'Ada', look: 'name' },
-      { text: ' wrote ', look: 'plain' },
-      { text: 'pizza', look: 'quote' },
-      { text: '.', look: 'plain' },
+    expect(splitSentence(`${markName('A\u2068d\u2069a')} wrote ${markQuote('piz\u2069za')}.`)).toEqual([
+      { text: 'Ada', kind: 'name' },
+      { text: ' wrote ', kind: 'plain' },
+      { text: 'pizza', kind: 'quote' },
+      { text: '.', kind: 'plain' },
     ]);
   });
 
@@ -80,14 +80,14 @@ describe('UI strings', () => {
 
   it('use the singular for a count of one', () => {
     const one = { lastIndex: 1, commitIndex: 1 } as Observation;
-    expect(runEn.words.raft?.mine.summary(one)).toBe('1 entry, 1 committed');
-    expect(runEn.words.zab?.mine.summary(one)).toBe('1 transaction, 1 committed');
+    expect(runEn.protocolText.raft?.myNode.summary(one)).toBe('1 entry, 1 committed');
+    expect(runEn.protocolText.zab?.myNode.summary(one)).toBe('1 transaction, 1 committed');
   });
 
   it('choose the Korean particle from the final sound of the word', () => {
     expect(josa('민지', '이/가')).toBe('민지가');
     expect(josa('하준', '이/가')).toBe('하준이');
-    expect(josa(isolated('Jun'), '은/는')).toBe(`${isolated('Jun')}은`);
+    expect(josa(markName('Jun'), '은/는')).toBe(`${markName('Jun')}은`);
     expect(josa('Ada', '을/를')).toBe('Ada를');
     expect(josa('피자', '으로/로')).toBe('피자로');
     expect(josa('김밥', '으로/로')).toBe('김밥으로');

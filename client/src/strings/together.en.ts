@@ -1,13 +1,13 @@
 /** English text for the presence list and the lock, which are built on the replicated store. */
-export const togetherEn = {
+export const coordinationEn = {
   title: 'Presence and locks',
   hint: 'When a tab closes, its session expires and its name disappears.',
-  here: 'Check in',
-  notHere: 'Check out',
+  checkIn: 'Check in',
+  checkOut: 'Check out',
   unqueue: 'Leave queue',
   present: (count: number) => `${count} present`,
-  wantChalk: 'Request lock',
-  passOn: 'Release lock',
+  requestLock: 'Request lock',
+  releaseLock: 'Release lock',
   youHold: (number: number) => `You hold the lock (ticket ${number}).`,
   youLost: (number: number) => `Your session ended while this tab was away, so you lost ticket ${number}.`,
   holds: (number: number) => `holds the lock, ticket ${number}`,

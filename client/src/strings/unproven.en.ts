@@ -1,5 +1,5 @@
 /** English warnings about peers that failed authentication and about packets that the relay tampered with. */
-export const unprovenEn = {
+export const authFailuresEn = {
   server: 'the signaling server',
   kinds: {
     'identity-mismatch': (who: string) => `A peer claimed to be ${who}, but has a different key.`,
@@ -16,7 +16,7 @@ export const unprovenEn = {
       `The server relayed a packet from another link in ${who}’s name.`,
   },
   /** Follows a tampering warning, because the sender could have produced the same packet itself. */
-  notBelieved: (who: string) => `Alternatively, ${who} faked this. The packet was discarded.`,
+  discarded: (who: string) => `Alternatively, ${who} faked this. The packet was discarded.`,
   /** Follows an authentication warning. `by` is the server or tab that relayed the signaling messages. */
-  way: (by: string) => `The signaling went through ${by}. No link was opened.`,
+  signaledBy: (by: string) => `The signaling went through ${by}. No link was opened.`,
 };

@@ -1,8 +1,8 @@
 import { josa } from './josa.js';
-import type { unprovenEn } from './unproven.en.js';
+import type { authFailuresEn } from './unproven.en.js';
 
 /** Korean warnings about peers that failed authentication and about packets that the relay tampered with. */
-export const unprovenKo: typeof unprovenEn = {
+export const authFailuresKo: typeof authFailuresEn = {
   server: '시그널링 서버',
   kinds: {
     'identity-mismatch': (who) => `상대가 ${josa(who, '을/를')} 자처했지만 키가 다릅니다.`,
@@ -16,6 +16,6 @@ export const unprovenKo: typeof unprovenEn = {
     late: (who) => `${josa(who, '이/가')} 보낸 패킷을 서버가 재전송하거나 순서를 바꿨습니다.`,
     misdirected: (who) => `서버가 다른 연결의 패킷을 ${who}의 이름으로 중계했습니다.`,
   },
-  notBelieved: (who) => `${josa(who, '이/가')} 그렇게 꾸몄을 수도 있습니다. 이 패킷은 폐기했습니다.`,
-  way: (by) => `시그널링은 ${josa(by, '을/를')} 거쳤습니다. 연결하지 않았습니다.`,
+  discarded: (who) => `${josa(who, '이/가')} 그렇게 꾸몄을 수도 있습니다. 이 패킷은 폐기했습니다.`,
+  signaledBy: (by) => `시그널링은 ${josa(by, '을/를')} 거쳤습니다. 연결하지 않았습니다.`,
 };

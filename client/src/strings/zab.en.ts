@@ -1,12 +1,12 @@
-import { and } from './names.en.js';
-import { counted, type Notes, plural, reason, sayers, text, whom } from './sentence.js';
+import { summarizeNames } from './names.en.js';
+import { counted, type Notes, plural, reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
 
 /** Reasons for entering the election phase. */
 const reasons: { readonly [reason: string]: string } = {
   started: 'just started',
   'leader-silent': 'the leader timed out',
   'leader-gone': 'the leader is gone',
-  'leader-looks': 'the leader stepped down',
+  'leader-looking': 'the leader stepped down',
   'candidate-gone': 'the elected node did not become leader',
   'epoch-refused': 'a later epoch was already promised',
   'no-quorum': 'no quorum is responding',
@@ -16,16 +16,16 @@ const reasons: { readonly [reason: string]: string } = {
 
 /** English sentence for each ZAB note code. */
 export const zabNotesEn = {
-  looking: (me, d, name) => `${and(sayers(me, d, name))} entered the election phase: ${reason(reasons, d)}.`,
+  looking: (me, d, name) => `${summarizeNames(emitterNames(me, d, name))} entered the election phase: ${reasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
-    `Election: ${and(sayers(me, d, name))} voted for ${whom(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
+    `Election: ${summarizeNames(emitterNames(me, d, name))} voted for ${nodeNameIn(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
   'would-lead': (me) => `${me} is the prospective leader and starts the discovery phase.`,
   'epoch-promised': (me, d, name) =>
-    `Discovery: ${and(sayers(me, d, name))} promised ${whom(d, 'to', name)} to reject epochs below ${text(d, 'term')}.`,
+    `Discovery: ${summarizeNames(emitterNames(me, d, name))} promised ${nodeNameIn(d, 'to', name)} to reject epochs below ${text(d, 'term')}.`,
   'epoch-refused': (me, d, name) =>
-    `Discovery: ${me} rejected ${whom(d, 'from', name)}’s epoch ${text(d, 'epoch')}, having promised epoch ${text(d, 'accepted')}.`,
+    `Discovery: ${me} rejected ${nodeNameIn(d, 'from', name)}’s epoch ${text(d, 'epoch')}, having promised epoch ${text(d, 'accepted')}.`,
   synchronizes: (me, d, name) => {
-    const to = whom(d, 'to', name);
+    const to = nodeNameIn(d, 'to', name);
     const lacks = counted(Number(d['lacks']), 'transaction');
     switch (text(d, 'mode')) {
       case 'TRUNC':
@@ -45,8 +45,8 @@ export const zabNotesEn = {
       : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
   },
   'epoch-taken': (me, d, name) => {
-    const who = sayers(me, d, name);
-    return `${and(who)} ${plural(who.length, 'follows', 'follow')} ${whom(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
+    const who = emitterNames(me, d, name);
+    return `${summarizeNames(who)} ${plural(who.length, 'follows', 'follow')} ${nodeNameIn(d, 'leader', name)} in epoch ${text(d, 'epoch')}.`;
   },
   established: (me, d) =>
     `${me} is the leader of epoch ${text(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,

@@ -1,13 +1,13 @@
 import { josa } from './josa.js';
-import { and } from './names.ko.js';
-import { reason, sayers, text, whom } from './sentence.js';
+import { summarizeNames } from './names.ko.js';
+import { reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
 import type { zabNotesEn } from './zab.en.js';
 
 const reasons: { readonly [reason: string]: string } = {
   started: '방금 시작함',
   'leader-silent': '리더 타임아웃',
   'leader-gone': '리더가 사라짐',
-  'leader-looks': '리더가 물러남',
+  'leader-looking': '리더가 물러남',
   'candidate-gone': '선출된 노드가 리더가 되지 못함',
   'epoch-refused': '더 높은 에포크에 이미 약속함',
   'no-quorum': '정족수가 응답하지 않음',
@@ -18,16 +18,16 @@ const reasons: { readonly [reason: string]: string } = {
 /** Korean sentence for each ZAB note code. */
 export const zabNotesKo: typeof zabNotesEn = {
   looking: (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${reason(reasons, d)}.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${reasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
-    `선출: ${josa(and(sayers(me, d, name)), '이/가')} ${whom(d, 'to', name)}에게 투표했습니다(에포크 ${text(d, 'epoch')}, 마지막 zxid ${text(d, 'zxid')}).`,
+    `선출: ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'to', name)}에게 투표했습니다(에포크 ${text(d, 'epoch')}, 마지막 zxid ${text(d, 'zxid')}).`,
   'would-lead': (me) => `${josa(me, '이/가')} 예비 리더로 선출되어 디스커버리(discovery)를 시작합니다.`,
   'epoch-promised': (me, d, name) =>
-    `디스커버리: ${josa(and(sayers(me, d, name)), '이/가')} ${text(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${whom(d, 'to', name)}에게 약속했습니다.`,
+    `디스커버리: ${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${text(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${nodeNameIn(d, 'to', name)}에게 약속했습니다.`,
   'epoch-refused': (me, d, name) =>
-    `디스커버리: ${josa(me, '이/가')} ${whom(d, 'from', name)}의 에포크 ${josa(text(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${text(d, 'accepted')}에 약속했습니다.`,
+    `디스커버리: ${josa(me, '이/가')} ${nodeNameIn(d, 'from', name)}의 에포크 ${josa(text(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${text(d, 'accepted')}에 약속했습니다.`,
   synchronizes: (me, d, name) => {
-    const to = whom(d, 'to', name);
+    const to = nodeNameIn(d, 'to', name);
     const lacks = text(d, 'lacks');
     switch (text(d, 'mode')) {
       case 'TRUNC':
@@ -46,7 +46,7 @@ export const zabNotesKo: typeof zabNotesEn = {
     return `${josa(me, '이/가')} 커밋되지 않은 ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
   },
   'epoch-taken': (me, d, name) =>
-    `${josa(and(sayers(me, d, name)), '이/가')} 에포크 ${text(d, 'epoch')}에서 ${josa(whom(d, 'leader', name), '을/를')} 따릅니다.`,
+    `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} 에포크 ${text(d, 'epoch')}에서 ${josa(nodeNameIn(d, 'leader', name), '을/를')} 따릅니다.`,
   established: (me, d) =>
     `${josa(me, '이/가')} 에포크 ${text(d, 'epoch')}의 리더가 되었습니다: 정족수가 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
 };

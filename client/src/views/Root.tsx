@@ -1,14 +1,14 @@
 import { useEffect } from 'preact/hooks';
-import { needsServer } from '../api/link-path.js';
-import { language, strings, when } from '../strings/index.js';
-import type { App, Problem } from './app.js';
-import { Front } from './front/Front.js';
-import { keepAwake } from './keep-awake.js';
+import { usesRelay } from '../api/link-path.js';
+import { language, strings, formatDateTime } from '../strings/index.js';
+import type { App, AppError } from './app.js';
+import { HomePage } from './front/Front.js';
+import { keepScreenAwake } from './keep-awake.js';
 import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';
 import { NodeFailureNotice } from './parts/NodeFailureNotice.js';
 import { Overlay } from './parts/Overlay.js';
-import { Reopened } from './parts/Reopened.js';
+import { ReopenedRoomPrompt } from './parts/Reopened.js';
 import { Preferences, TopBar } from './parts/TopBar.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 import { type Screen, ScreenProvider, useScreen } from './screen.js';
@@ -24,17 +24,17 @@ function loadFonts(): void {
 /** The root component of the application. */
 export function Root(props: { readonly screen: Screen }) {
   const { screen } = props;
-  const isAstray = screen.app.room.value?.astray ?? false;
-  const isRoom = screen.app.page.value === 'room' && !isAstray;
+  const isWrongHost = screen.app.room.value?.hostMismatch ?? false;
+  const isRoom = screen.app.page.value === 'room' && !isWrongHost;
   useEffect(() => {
     document.documentElement.lang = language.value;
   }, [language.value]);
-  const isExercise = screen.app.lab?.exercise?.value != null;
-  const shown = isExercise
+  const isChallenge = screen.app.playground?.challenge?.value != null;
+  const shown = isChallenge
     ? 'exercise'
     : isRoom
       ? screen.view.value
-      : isAstray
+      : isWrongHost
         ? 'error'
         : screen.app.page.value;
   useEffect(() => {
@@ -43,20 +43,20 @@ export function Root(props: { readonly screen: Screen }) {
   useEffect(() => {
     if (!isRoom) return;
     loadRunScreens(screen.app.room);
-    void keepAwake();
+    void keepScreenAwake();
   }, [isRoom]);
   const isJoining = screen.app.page.value === 'joining';
   useEffect(() => {
     if (!isJoining) loadFonts();
   }, [isJoining]);
-  const isWall = screen.isWall && isRoom;
+  const isProjector = screen.isProjector && isRoom;
   useEffect(() => {
-    document.documentElement.classList.toggle('projected', isWall);
-  }, [isWall]);
+    document.documentElement.classList.toggle('projected', isProjector);
+  }, [isProjector]);
   return (
     <ScreenProvider value={screen}>
       {isRoom ? (
-        !isWall && !isExercise && <TopBar />
+        !isProjector && !isChallenge && <TopBar />
       ) : (
         <header class="bar">
           <span class="brand">Quorate</span>
@@ -67,12 +67,12 @@ export function Root(props: { readonly screen: Screen }) {
       )}
       <NoticeLine app={screen.app} />
       {isRoom && <RunScreen view="notices" />}
-      {isWall && <RunScreen view="replays" />}
-      {isRoom && <IntroductionsLine app={screen.app} />}
-      {isRoom && <Reopened />}
+      {isProjector && <RunScreen view="replays" />}
+      {isRoom && <SignalingNotice app={screen.app} />}
+      {isRoom && <ReopenedRoomPrompt />}
       {isRoom && <NodeFailureNotice />}
-      {isAstray && screen.app.page.value === 'room' ? <Astray /> : <Page app={screen.app} />}
-      {isRoom && screen.question.value?.phase === 'closed' && screen.hasAsked && (
+      {isWrongHost && screen.app.page.value === 'room' ? <WrongHostPage /> : <Page app={screen.app} />}
+      {isRoom && screen.poll.value?.phase === 'closed' && screen.isPollOwner && (
         <RunScreen view="answering" />
       )}
       <Overlay />
@@ -90,12 +90,12 @@ function NoticeLine(props: { readonly app: App }) {
   );
 }
 
-function IntroductionsLine(props: { readonly app: App }) {
+function SignalingNotice(props: { readonly app: App }) {
   const room = props.app.room.value;
-  if (room?.introductions !== false) return null;
+  if (room?.signalingEnabled !== false) return null;
   return (
     <p class="notice news" role="status">
-      {strings.value.introductions[needsServer(room.tabs) ? 'stillRelays' : 'stopped']}
+      {strings.value.signaling[usesRelay(room.tabs) ? 'stillRelays' : 'stopped']}
     </p>
   );
 }
@@ -105,19 +105,19 @@ function Page(props: { readonly app: App }) {
   const view = screen.view.value;
   switch (props.app.page.value) {
     case 'front':
-      return <Front />;
+      return <HomePage />;
     case 'joining':
       return <Joining />;
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (screen.app.lab?.exercise?.value != null) return <RunScreen view="exercise" />;
-      if (screen.isAsked) return <RunScreen view="question" />;
-      if (screen.isWall) return <RunScreen view="wall" />;
+      if (screen.app.playground?.challenge?.value != null) return <RunScreen view="exercise" />;
+      if (screen.isPollFullScreen) return <RunScreen view="question" />;
+      if (screen.isProjector) return <RunScreen view="wall" />;
       if (view !== 'lobby') return <RunScreen view={view} />;
       return (
         <>
-          {screen.hasAsked && <RunScreen view="asked" />}
+          {screen.isPollOwner && <RunScreen view="asked" />}
           <Lobby />
         </>
       );
@@ -128,16 +128,16 @@ function Page(props: { readonly app: App }) {
  * The error page for when the server connects this tab to a room whose host differs from the one in the
  * invitation link.
  */
-function Astray() {
+function WrongHostPage() {
   const screen = useScreen();
   const text = strings.value.control;
   return (
     <main class="front">
-      <h1>{text.lied}</h1>
+      <h1>{text.hostMismatch}</h1>
       <p class="what" role="alert">
-        {text.liedText(screen.app.room.value?.code ?? '')}
+        {text.hostMismatchText(screen.app.room.value?.code ?? '')}
       </p>
-      <p class="soft">{text.liedNext}</p>
+      <p class="soft">{text.hostMismatchAdvice}</p>
       <div>
         <Button kind="main" onClick={() => screen.act(() => screen.app.leave())}>
           {strings.value.bar.leave}
@@ -173,7 +173,7 @@ function ProblemPage() {
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
-  const isOut = problem?.code === 'removed';
+  const isRemoved = problem?.code === 'removed';
   return (
     <main class="front">
       <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
@@ -191,16 +191,16 @@ function ProblemPage() {
             {text.problem.openNew}
           </a>
         )}
-        {isOut && (
+        {isRemoved && (
           <a class="button main" href={`./${location.search}`}>
             {text.problem.retry}
           </a>
         )}
         <a
-          class={name === null && !isOut ? 'button main' : 'button'}
+          class={name === null && !isRemoved ? 'button main' : 'button'}
           href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
         >
-          {text.problem.again}
+          {text.problem.home}
         </a>
       </div>
     </main>
@@ -208,22 +208,22 @@ function ProblemPage() {
 }
 
 /** Returns the heading of the error page. A deliberate ending or removal is not presented as a failure. */
-function headingOf({ code }: Problem): string {
+function headingOf({ code }: AppError): string {
   const text = strings.value.problem;
-  return code === 'ended' || code === 'removed' ? text.overTitles[code] : text.title;
+  return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;
 }
 
 /**
  * Shows details of an error: when the room ended, the room code that was entered, or the error's own message
  * if the UI is in English.
  */
-function ProblemDetail(props: { readonly problem: Problem; readonly asked: string | null }) {
+function ProblemDetail(props: { readonly problem: AppError; readonly asked: string | null }) {
   const text = strings.value;
   const { problem, asked } = props;
   if (problem.atMs !== undefined && problem.atMs !== null)
-    return <p class="soft">{text.problem.endedAt(when(problem.atMs))}</p>;
+    return <p class="soft">{text.problem.endedAt(formatDateTime(problem.atMs))}</p>;
   if (asked !== null) return <p class="soft">{text.problem.typed(asked)}</p>;
-  const isNews =
+  const addsDetail =
     language.value === 'en' && problem.message !== '' && problem.message !== text.errors[problem.code];
-  return isNews ? <p class="soft">{problem.message}</p> : null;
+  return addsDetail ? <p class="soft">{problem.message}</p> : null;
 }

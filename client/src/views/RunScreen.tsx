@@ -17,10 +17,10 @@ const runScreens = () => import('./run-screens.js');
 export function loadRunScreens(room: App['room']): void {
   runScreens().then(
     (screens) => {
-      screens.coverIn(room);
+      screens.enableRedaction(room);
       loadedReducers.value = screens.reducers;
       loaded.value = screens;
-      loadTheRest();
+      preloadRemainingChunks();
     },
     (cause: unknown) => {
       console.warn('The screens of a run could not be loaded:', cause);
@@ -30,13 +30,13 @@ export function loadRunScreens(room: App['room']): void {
 }
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
-function loadTheRest(): void {
+function preloadRemainingChunks(): void {
   Promise.all([loadKorean(), import('./parts/qr-drawing.js')]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),
   );
 }
 
-const shownBy = {
+const componentNames = {
   stage: 'ClusterView',
   mine: 'MyNode',
   evidence: 'EvidenceList',
@@ -58,21 +58,21 @@ const shownBy = {
 } as const;
 
 /** Renders a lazily loaded screen or component, or a placeholder until its chunk has loaded. */
-export function RunScreen(props: { readonly view: keyof typeof shownBy }) {
+export function RunScreen(props: { readonly view: keyof typeof componentNames }) {
   const screens = loaded.value;
   const text = strings.value;
   const isPanel = props.view === 'start';
-  const Around = isPanel ? 'section' : 'main';
+  const Wrapper = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
     // Smaller components render nothing, because the enclosing screen shows the loading message.
     return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
-      <Around class={isPanel ? 'panel start' : 'front'}>
+      <Wrapper class={isPanel ? 'panel start' : 'front'}>
         <p class="what" role={screens === null ? 'status' : 'alert'}>
           {/* There is no retry, because browsers cache a failed import until the page is reloaded. */}
           {screens === null ? text.front.working : text.views.notLoaded}
         </p>
-      </Around>
+      </Wrapper>
     );
-  const Shown = screens[shownBy[props.view]];
+  const Shown = screens[componentNames[props.view]];
   return <Shown />;
 }

@@ -2,14 +2,14 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Fault } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type {
-  Enlarged,
+  ProjectorOverlay,
   Evidence,
   GroupInfo,
   QuorateApi,
   QuorateErrorCode,
-  Replayed,
+  ProjectorReplay,
   RoomInfo,
-  Shown,
+  TraceScope,
   Status,
 } from '../api/types.js';
 import type { NodeFailure } from '../node/index.js';
@@ -19,7 +19,7 @@ import type { RecordedRun } from '../recordings/index.js';
 export type ActiveFault = { readonly id: string; readonly fault: Fault; readonly touched: number };
 
 /** A name under which this browser has been in a room and can rejoin it. */
-export type KeptName = {
+export type StoredIdentity = {
   readonly room: string;
   readonly name: string;
   readonly lastUsedMs: number;
@@ -28,7 +28,7 @@ export type KeptName = {
 };
 
 /** An error to show to the user. `code` selects the translated message. */
-export type Problem = {
+export type AppError = {
   readonly code: QuorateErrorCode;
   readonly message: string;
   /** When the reported event happened, in ms since the Unix epoch, if the message should show it. */
@@ -40,7 +40,7 @@ export type Problem = {
  * a tab runs another version, the server refused a packet, a chunk failed to load, or the server uses another
  * protocol version.
  */
-export type Notice =
+export type AppNotice =
   | 'server-upgraded'
   | 'load-failed'
   | 'no-links'
@@ -49,14 +49,14 @@ export type Notice =
   | 'packet-too-large';
 
 /** The progress of a challenge. The names in it are keys of the challenge's UI strings. */
-export type Exercising = {
+export type ChallengeState = {
   readonly name: string;
   /** The names of all challenges, in order. */
   readonly all: readonly string[];
   /** The panel to display below the nodes, if any. */
   readonly shows: 'leases' | 'heard' | null;
   /** The ids of the nodes that the challenge is about. */
-  readonly cast: readonly string[];
+  readonly actors: readonly string[];
   readonly moves: readonly string[];
   /** The moves made so far, as indexes into `moves`. */
   readonly done: readonly number[];
@@ -75,11 +75,11 @@ export type Exercising = {
 };
 
 /** The result of replaying an answer. `mismatch`: its moves do not solve the exercise. `error`: the replay threw. */
-export type Grade = 'pending' | 'solved' | 'mismatch' | 'error';
+export type AnswerGrade = 'pending' | 'solved' | 'mismatch' | 'error';
 
 /** A pasted line: an answer with a link to its replay, or the reason why it cannot be read. */
 export type AnswerRow = { readonly name: string } & (
-  | { readonly exercise: string; readonly why: string; readonly link: string; readonly grade: Grade }
+  | { readonly challenge: string; readonly why: string; readonly link: string; readonly grade: AnswerGrade }
   | { readonly problem: 'damaged' | 'homework' | 'otherVersion'; readonly excerpt: string }
 );
 
@@ -90,31 +90,31 @@ export type AnswerTable = { readonly rows: readonly AnswerRow[]; readonly omitte
  * The controls of a simulated cluster that runs entirely in this page, either as a free playground or as a
  * challenge.
  */
-export type SoloLab = ExerciseLab | FreeLab;
+export type PlaygroundControls = ChallengeControls | FreePlaygroundControls;
 
 /** Navigation between the playground, the challenges and the quiz. */
-export interface AlonePages {
+export interface PlaygroundNavigation {
   open(exercise: string): Promise<void>;
   openAnswers(): Promise<void>;
   /** Opens a playground that simulates the given number of tabs. */
-  playFreely(tabs?: number): Promise<void>;
+  openPlayground(tabs?: number): Promise<void>;
   /** Opens the quiz, in which the learner answers messages in a node's place. */
-  beNode(): Promise<void>;
+  openQuiz(): Promise<void>;
 }
 
 /**
  * A user's action in the playground, recorded as a call to the `quorate` API such as `crash` or `faults.add`.
  */
-export type Done = { readonly atMs: number; readonly action: string; readonly given: readonly unknown[] };
+export type PlaygroundAction = { readonly atMs: number; readonly action: string; readonly given: readonly unknown[] };
 
 /** The `App` for one branch of a playground run. */
 export interface BranchApp extends App {
   /** Converts a time on this page's clock to the simulation time that was displayed then. */
-  momentAt(wallMs: number): number;
+  simulationTimeAt(wallMs: number): number;
 }
 
 /** One branch of a playground run: a copy of the run that diverges at an earlier time. */
-export type Branch = {
+export type PlaygroundBranch = {
   readonly id: number;
   /** Null if the branch's simulation has been unloaded because it was not viewed recently. */
   readonly app: BranchApp | null;
@@ -124,11 +124,11 @@ export type Branch = {
   /**
    * The first action that this branch added or omitted, or null if it does not differ from its parent yet.
    */
-  readonly change: (Done & { readonly isLeftOut: boolean }) | null;
+  readonly change: (PlaygroundAction & { readonly isLeftOut: boolean }) | null;
 };
 
 /** Lets students submit their challenge solutions and teachers grade them. */
-export interface AnswersDesk {
+export interface ChallengeSubmissions {
   /** The student's name, or an empty string if none was entered. */
   readonly name: string;
   /**
@@ -136,7 +136,7 @@ export interface AnswersDesk {
    */
   playAs(name: string): Promise<void>;
   /** Encodes the student's moves and explanation as one line of text to send to the teacher. */
-  handIn(why: string): string;
+  encodeSubmission(why: string): string;
   /** The graded answers, or null unless this is the teacher's page. */
   readonly answers: ReadonlySignal<AnswerTable> | null;
   /** Grades the answers in the pasted text, which replace any earlier ones. */
@@ -144,40 +144,40 @@ export interface AnswersDesk {
 }
 
 /** The controls of the free playground, in which a run can be branched at any earlier time. */
-export interface FreeLab extends AlonePages {
-  readonly exercise: null;
+export interface FreePlaygroundControls extends PlaygroundNavigation {
+  readonly challenge: null;
   readonly tabs: number;
   /** All branches, in order of creation. */
-  readonly branches: ReadonlySignal<readonly Branch[]>;
+  readonly branches: ReadonlySignal<readonly PlaygroundBranch[]>;
   /** True once the run no longer fits in the page's URL. The URL then keeps the last state that fitted. */
   readonly isTooLong: ReadonlySignal<boolean>;
   /** Returns how far the simulation's clock, which `quorate` reports, is behind this page's clock. */
   behindMs(): number;
   /** The changes made in the current run of the branch that is shown, oldest first. */
-  done(): readonly Done[];
+  actions(): readonly PlaygroundAction[];
   /** Whether the simulation pauses at the next invariant violation. */
-  readonly stopsAtBreak: ReadonlySignal<boolean>;
-  stopAtBreak(isWanted: boolean): void;
+  readonly pausesOnViolation: ReadonlySignal<boolean>;
+  setPauseOnViolation(isWanted: boolean): void;
   /** Creates a paused branch at an earlier time, given on this page's clock. */
-  goOnFrom(wallMs: number): Promise<void>;
+  branchAt(wallMs: number): Promise<void>;
   /** Creates a branch that omits the given action, and runs it to the current time. */
-  leaveOut(done: Done): Promise<void>;
+  branchWithout(action: PlaygroundAction): Promise<void>;
   /** Creates a branch that starts just before the last action. */
   undo(): Promise<void>;
   show(branch: number): Promise<void>;
 }
 
 /** The controls of a challenge, in which the user must reach a goal in a simulated cluster. */
-export interface ExerciseLab extends AlonePages, AnswersDesk {
+export interface ChallengeControls extends PlaygroundNavigation, ChallengeSubmissions {
   /** The challenge's progress, or null until it has started. */
-  readonly exercise: ReadonlySignal<Exercising | null>;
+  readonly challenge: ReadonlySignal<ChallengeState | null>;
   /**
    * Plays the move with this index. Does nothing if another move is still playing or the index is invalid.
    */
-  press(move: number): Promise<void>;
+  playMove(move: number): Promise<void>;
   /** Undoes the last move. */
   undo(): Promise<void>;
-  again(): Promise<void>;
+  restart(): Promise<void>;
 }
 
 /**
@@ -186,9 +186,9 @@ export interface ExerciseLab extends AlonePages, AnswersDesk {
  */
 export interface App {
   readonly page: ReadonlySignal<'front' | 'joining' | 'room' | 'error'>;
-  readonly problem: ReadonlySignal<Problem | null>;
+  readonly problem: ReadonlySignal<AppError | null>;
   /** A warning to show at the top of the page while in a room. */
-  readonly notice: ReadonlySignal<Notice | null>;
+  readonly notice: ReadonlySignal<AppNotice | null>;
   /** Why this tab's node stopped by itself, or null. Absent where nodes are not real. */
   readonly nodeFailure?: ReadonlySignal<NodeFailure | null>;
   /** Discards this tab's identity and disk, and joins the room again under the same name. */
@@ -228,12 +228,12 @@ export interface App {
   readonly flashed: ReadonlySignal<{ readonly node: string; readonly serial: number } | null>;
   readonly quorate: QuorateApi;
   /** The controls of the in-page simulation, which no other tab can join. Null in a live room. */
-  readonly lab: SoloLab | null;
+  readonly playground: PlaygroundControls | null;
   /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
-  look(shown: Shown): void;
+  setObserved(shown: TraceScope): void;
   /** Subscribes to batches of trace events as they reach this tab. Returns an unsubscribe function. */
   onTrace(listener: (events: readonly TraceEvent[]) => void): () => void;
-  kept(): Promise<readonly KeptName[]>;
+  storedIdentities(): Promise<readonly StoredIdentity[]>;
   host(name: string): Promise<void>;
   /**
    * Joins a room. `key` is the prefix of the host's id from an invitation link, or null if only the room code
@@ -252,9 +252,9 @@ export interface App {
    * Makes every projector view replay a time range of a run, or return to live if null. Only a host or
    * co-host may do this.
    */
-  replay(replayed: Replayed | null): void;
+  replay(replayed: ProjectorReplay | null): void;
   /**
    * Makes every projector view enlarge the given item, or none if null. Only a host or co-host may do this.
    */
-  enlarge(enlarged: Enlarged | null): void;
+  enlarge(enlarged: ProjectorOverlay | null): void;
 }

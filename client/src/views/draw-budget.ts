@@ -3,13 +3,13 @@
  * again. This node's messages pass through the same thread and are delayed by drawing. At slower speeds the
  * delay matters less, so the idle time shrinks in proportion.
  */
-const restOfPicture = 5;
+const idleToDrawRatio = 5;
 /**
  * Maximum idle time between frames, in ms. It is reached when a frame takes 200 ms, which indicates an
  * overloaded machine, such as one with many open pages. Drawing more often there would starve the voting
  * nodes.
  */
-const restMaxMs = 1_000;
+const maxIdleMs = 1_000;
 
 /** Limits the frame rate by measuring the cost of each frame, including the browser's layout and paint. */
 export class DrawBudget {
@@ -36,15 +36,15 @@ export class DrawBudget {
    * Starts measuring a frame. Call it inside the animation frame callback: the message that it posts arrives
    * after layout and paint.
    */
-  drawing(): void {
+  beginFrame(): void {
     this.#isDrawing = true;
     this.#beganMs = performance.now();
     this.#drawn.port1.postMessage(null);
   }
 
   /** Returns how many ms to wait before drawing the next frame at the given speed, where 1 is real time. */
-  waitMs(pace: number): number {
-    const restMs = Math.min(restMaxMs, restOfPicture * pace * (this.#endedMs - this.#beganMs));
-    return Math.max(0, this.#endedMs + restMs - performance.now());
+  waitMs(timeScale: number): number {
+    const idleMs = Math.min(maxIdleMs, idleToDrawRatio * timeScale * (this.#endedMs - this.#beganMs));
+    return Math.max(0, this.#endedMs + idleMs - performance.now());
   }
 }

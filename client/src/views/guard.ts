@@ -3,7 +3,7 @@
  * failures is reported as an uncaught error, because a callback that fails in every frame would flood the
  * console.
  */
-export class Guard {
+export class ErrorGuard {
   readonly #report: (cause: unknown) => void;
   readonly #failing = new Set<unknown>();
 

@@ -1,26 +1,26 @@
 export type {
   ActiveFault,
-  AlonePages,
+  PlaygroundNavigation,
   AnswerTable,
   App,
-  Branch,
-  Done,
-  ExerciseLab,
-  Exercising,
-  FreeLab,
-  Grade,
-  KeptName,
-  Notice,
-  Problem,
-  SoloLab,
+  PlaygroundBranch,
+  PlaygroundAction,
+  ChallengeControls,
+  ChallengeState,
+  FreePlaygroundControls,
+  AnswerGrade,
+  StoredIdentity,
+  AppNotice,
+  AppError,
+  PlaygroundControls,
 } from './app.js';
-export type { NodeRun } from './be-node/BeNode.js';
-export { mountNode } from './be-node/mount.js';
-export { lookAt, lookedAt } from './branches/looked-at.js';
-export { type CheckPage, mountCheck } from './check/mount.js';
-export { keepAwake, staysOn } from './keep-awake.js';
-export { mount } from './mount.js';
-export { onDropped } from './parts/dropped.js';
-export { mountRecorded } from './recorded/mount.js';
-export type { RecordedRuns } from './recorded/RecordedPage.js';
+export type { QuizState } from './be-node/BeNode.js';
+export { mountQuiz } from './be-node/mount.js';
+export { showTimelinePosition, viewedTimelinePosition } from './branches/looked-at.js';
+export { type NetworkCheckPage, mountNetworkCheck } from './check/mount.js';
+export { keepScreenAwake, canKeepScreenOn } from './keep-awake.js';
+export { mountApp } from './mount.js';
+export { onFileDropped } from './parts/dropped.js';
+export { mountRecordingViewer } from './recorded/mount.js';
+export type { RecordingLoader } from './recorded/RecordedPage.js';
 export { RecordedScreen } from './recorded/recorded-screen.js';

@@ -1,31 +1,31 @@
 import { signal } from '@preact/signals';
 
 /** Whether the browser grants a screen wake lock. It does not over plain HTTP or when the battery is low. */
-export const staysOn = signal(typeof navigator !== 'undefined' && 'wakeLock' in navigator);
+export const canKeepScreenOn = signal(typeof navigator !== 'undefined' && 'wakeLock' in navigator);
 
 /**
  * Holds a screen wake lock while the page is visible, because a sleeping phone drops out of the cluster.
  * Resolves once the first request has been granted or refused.
  */
-export async function keepAwake(): Promise<void> {
+export async function keepScreenAwake(): Promise<void> {
   if (!('wakeLock' in navigator)) return;
   let lock: WakeLockSentinel | undefined;
-  const ask = async (): Promise<void> => {
+  const requestLock = async (): Promise<void> => {
     if (document.hidden || lock?.released === false) return;
     try {
       lock = await navigator.wakeLock.request('screen');
-      staysOn.value = true;
+      canKeepScreenOn.value = true;
       // The browser also releases the lock when the page is hidden. It is requested again when the page
       // becomes visible.
       lock.onrelease = () => {
-        staysOn.value = document.hidden;
+        canKeepScreenOn.value = document.hidden;
       };
     } catch (cause) {
-      staysOn.value = false;
+      canKeepScreenOn.value = false;
       console.warn('Could not acquire a wake lock, so the screen may turn off:', cause);
     }
   };
   // Safari grants the lock only right after a user gesture.
-  for (const event of ['visibilitychange', 'pointerup']) document.addEventListener(event, ask);
-  await ask();
+  for (const event of ['visibilitychange', 'pointerup']) document.addEventListener(event, requestLock);
+  await requestLock();
 }

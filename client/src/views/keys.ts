@@ -1,8 +1,8 @@
 import { language, setLanguage } from '../strings/index.js';
-import type { Screen, View } from './screen.js';
+import type { Screen, ViewName } from './screen.js';
 import { setTheme, theme } from './theme.js';
 
-const viewKeys: { readonly [key: string]: View } = { '1': 'lobby', '2': 'stage', '3': 'mine' };
+const viewKeys: { readonly [key: string]: ViewName } = { '1': 'lobby', '2': 'stage', '3': 'mine' };
 
 /** The element id of the command input, which the `c` shortcut focuses. */
 export const commandFieldId = 'command';
@@ -12,12 +12,12 @@ const fields = 'input:not([type="checkbox"], [type="radio"], [type="range"]), te
 const buttons = 'button, summary, [type="checkbox"], [type="radio"], [role="button"]';
 
 /** Installs the keyboard shortcuts that the `?` dialog lists. Returns a function that removes them. */
-export function listenForKeys(screen: Screen): () => void {
+export function installKeyboardShortcuts(screen: Screen): () => void {
   // A click leaves the focus on its button. The next space should pause or resume the run, not press that
   // button again.
   let isClicked = false;
   // Whether the last key press was handled as a shortcut.
-  let isOurs = false;
+  let isHandled = false;
   addEventListener('pointerdown', () => {
     isClicked = true;
   });
@@ -26,9 +26,9 @@ export function listenForKeys(screen: Screen): () => void {
     // Except for the arrows, a held key acts once. Its repeats are suppressed only if the first press was a
     // shortcut.
     const isHeld = event.repeat && !event.key.startsWith('Arrow');
-    if (!isHeld) isOurs = act(screen, event, isClicked);
+    if (!isHeld) isHandled = handleShortcut(screen, event, isClicked);
     // The browser would activate the focused button on each repeat of Enter.
-    if (!isOurs && !(isHeld && event.key === 'Enter')) return;
+    if (!isHandled && !(isHeld && event.key === 'Enter')) return;
     event.preventDefault();
     event.stopPropagation();
   };
@@ -48,7 +48,7 @@ function takesKey(focused: Element, key: string, isClicked: boolean): boolean {
  * Performs the shortcut for a key press. Returns false if the key is left to the focused element and the
  * browser.
  */
-function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean {
+function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean {
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   const key = keyOf(event);
   const focused = document.activeElement ?? document.body;
@@ -63,10 +63,10 @@ function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean 
     return true;
   }
   if (takesKey(focused, key, isClicked)) return false;
-  const { lab } = screen.app;
-  const isExercise = lab?.exercise?.value != null;
-  const isRoom = screen.app.page.value === 'room' && !isExercise;
-  const opens = key === '?' ? 'keys' : key === 'q' && isRoom && lab === null ? 'code' : null;
+  const { playground } = screen.app;
+  const isChallenge = playground?.challenge?.value != null;
+  const isRoom = screen.app.page.value === 'room' && !isChallenge;
+  const opens = key === '?' ? 'keys' : key === 'q' && isRoom && playground === null ? 'code' : null;
   // An open dialog blocks every shortcut except the one that toggles it.
   if (overlay.value !== null && overlay.value !== opens) return false;
   if (key === ' ') return (isRoom && togglePause(screen)) || focused.matches(buttons);
@@ -74,14 +74,14 @@ function act(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean 
   else if (key === 't') setTheme(theme.value === 'dark' ? 'light' : 'dark');
   else if (key === 'l') screen.act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'));
   // In a challenge, the digits select moves and `z` undoes one.
-  else if (isExercise && lab.exercise !== null && /^[1-9z]$/.test(key))
-    screen.act(() => (key === 'z' ? lab.undo() : lab.press(Number(key) - 1)));
+  else if (isChallenge && playground.challenge !== null && /^[1-9z]$/.test(key))
+    screen.act(() => (key === 'z' ? playground.undo() : playground.playMove(Number(key) - 1)));
   else if (!isRoom) return false;
-  else if (key === 'z' && lab !== null) screen.act(() => lab.undo());
+  else if (key === 'z' && playground !== null) screen.act(() => playground.undo());
   else if (key === 'g') return nextGroup(screen);
   else if (key === 'n') screen.goToNow();
   else if (key === 'b') screen.stepBack();
-  else if (key === 'w') screen.isTurned.value = !screen.isTurned.value;
+  else if (key === 'w') screen.isProjectorMode.value = !screen.isProjectorMode.value;
   else if (key === 'c') {
     // An open panel would cover the command input.
     if (screen.view.value === 'stage') screen.showPanel(null);
@@ -123,7 +123,7 @@ function nextGroup(screen: Screen): boolean {
 }
 
 function togglePause(screen: Screen): boolean {
-  if (!screen.isOn || !screen.mayDrive || screen.isOverview.value) return false;
+  if (!screen.isRunActive || !screen.canControlCluster || screen.isOverview.value) return false;
   screen.togglePause();
   return true;
 }

@@ -1,41 +1,41 @@
 import type { Observation, ProtocolKind } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
-import type { GroupInfo, Status, Strategy, TabInfo } from '../api/types.js';
-import { ballotsOf } from '../story/index.js';
-import { type ProtocolWords, runStrings } from '../strings/index.js';
+import { findManifest } from '@quorate/shared/facts';
+import type { GroupInfo, Status, ByzantineStrategy, TabInfo } from '../api/types.js';
+import { paxosStateOf } from '../story/index.js';
+import { type ProtocolText, runStrings } from '../strings/index.js';
 import type { ActiveFault } from './app.js';
-import { written } from './cover/written.js';
-import { lackedAmong } from './model/lacking.js';
-import { isCutOff, isUp, type Look, leaderOf, lookOf } from './model/looks.js';
-import { newNode } from './model/reduce.js';
-import { emptyView, type NodeView, type ViewState } from './model/state.js';
-import { isThere } from './model/waiting.js';
-import { wordsOf } from './parts/protocol-words.js';
-import { type Profile, profileOf, tintOf } from './protocols.js';
+import { redact } from './cover/written.js';
+import { findBlockingSequence } from './model/lacking.js';
+import { isIsolated, isUp, type NodeAppearance, leaderOf, appearanceOf } from './model/looks.js';
+import { newNodeView } from './model/reduce.js';
+import { emptyViewState, type NodeView, type ViewState } from './model/state.js';
+import { isTabRunning } from './model/waiting.js';
+import { protocolTermsOf } from './parts/protocol-words.js';
+import { type ProtocolProfile, profileOf, epochColourIndex } from './protocols.js';
 import { type Screen, useScreen } from './screen.js';
-import { violationOf } from './stage/violation.js';
+import { agreementViolationOf } from './stage/violation.js';
 
 /**
  * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
  * of voters.
  */
-export type Standing = 'voter' | 'learner' | 'joining' | 'leaving';
+export type MembershipRole = 'voter' | 'learner' | 'joining' | 'leaving';
 
 /** The data that the panels display for one node of the cluster. */
-export type Member = {
+export type ClusterMember = {
   readonly id: string;
   readonly name: string;
   readonly node: NodeView | undefined;
   readonly tab: TabInfo | undefined;
-  readonly look: Look;
-  readonly standing: Standing;
+  readonly look: NodeAppearance;
+  readonly membershipRole: MembershipRole;
   /**
    * The node's revealed Byzantine strategies. Empty if the node is only proven Byzantine after a violation.
    * Null for all other nodes, including secret Byzantine ones.
    */
-  readonly lie: readonly Strategy[] | null;
+  readonly byzantineStrategies: readonly ByzantineStrategy[] | null;
   /** Revealed Byzantine strategies that the node no longer uses. */
-  readonly lied: readonly Strategy[];
+  readonly pastStrategies: readonly ByzantineStrategy[];
   /** The rate of the node's clock, where 1 is correct. */
   readonly clockRate: number;
   readonly isSelf: boolean;
@@ -47,29 +47,29 @@ export type Member = {
   /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
   readonly tint: number;
   /** The display settings and terminology of the node's protocol. */
-  readonly profile: Profile;
+  readonly profile: ProtocolProfile;
   /** The missing sequence number that blocks the node from executing further commands, or null. */
-  readonly lacks: number | null;
+  readonly missingSequence: number | null;
 };
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
-export function useCluster(): readonly Member[] {
-  return membersOf(useScreen());
+export function useClusterMembers(): readonly ClusterMember[] {
+  return clusterMembersOf(useScreen());
 }
 
 /** Returns the cluster's nodes in ring order, for use outside a component. Reads signals. */
-export function membersOf(screen: Screen): readonly Member[] {
+export function clusterMembersOf(screen: Screen): readonly ClusterMember[] {
   const view = screen.store.panels.value;
   const nodes = screen.nodes.value;
   const status = screen.app.status.value;
   const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
   // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
   // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
-  const proven = screen.view.value === 'stage' ? (violationOf(screen)?.safety.leftOut ?? []) : [];
+  const proven = screen.view.value === 'stage' ? (agreementViolationOf(screen)?.safety.excluded ?? []) : [];
   return nodes.map((id) => {
-    const member = memberOf(screen, known, id, standingOf(id, status));
-    const isUnmarked = member.lie === null && member.lied.length === 0;
-    return isUnmarked && proven.includes(id) ? { ...member, lie: [] } : member;
+    const member = memberOf(screen, known, id, membershipRoleOf(id, status));
+    const isUnmarked = member.byzantineStrategies === null && member.pastStrategies.length === 0;
+    return isUnmarked && proven.includes(id) ? { ...member, byzantineStrategies: [] } : member;
   });
 }
 
@@ -77,21 +77,21 @@ export function membersOf(screen: Screen): readonly Member[] {
  * Returns a group's voters, with display state taken from the summaries that every tab receives. Reads
  * signals.
  */
-export function membersIn(
+export function groupMembersOf(
   screen: Screen,
   group: Pick<GroupInfo, 'run' | 'voters' | 'faults' | 'protocol' | 'nodes'>,
-): readonly Member[] {
+): readonly ClusterMember[] {
   const { run, voters, faults, protocol } = group;
   const nodes = Object.entries(group.nodes).map(([id, { observation }]): [string, NodeView] => {
     const tab = screen.tab(id);
-    const lab = tab !== undefined && isThere(tab) ? 'running' : 'crashed';
-    return [id, { ...newNode(id, 0), lab, observation }];
+    const nodeState = tab !== undefined && isTabRunning(tab) ? 'running' : 'crashed';
+    return [id, { ...newNodeView(id, 0), nodeState, observation }];
   });
   const known = {
-    view: { ...emptyView(run), nodes: new Map(nodes) },
+    view: { ...emptyViewState(run), nodes: new Map(nodes) },
     nodes: voters,
     faults: faults.map((fault) => ({ ...fault, touched: 0 })),
-    kind: findFacts(protocol)?.kind ?? 'log',
+    kind: findManifest(protocol)?.kind ?? 'log',
     profile: profileOf(protocol),
   };
   return voters.map((id) => memberOf(screen, known, id, 'voter'));
@@ -102,51 +102,51 @@ type Known = {
   readonly nodes: readonly string[];
   readonly faults: readonly ActiveFault[];
   readonly kind: ProtocolKind;
-  readonly profile: Profile;
+  readonly profile: ProtocolProfile;
 };
 
-function memberOf(screen: Screen, known: Known, id: string, standing: Standing): Member {
+function memberOf(screen: Screen, known: Known, id: string, membershipRole: MembershipRole): ClusterMember {
   const { view, nodes, faults, kind, profile } = known;
   const node = view.nodes.get(id);
   const tab = screen.tab(id);
   // Tab information describes the present, so ignore it when showing an earlier time.
   const isPast = screen.store.past.shown.value !== null;
-  const look = lookOf({
+  const look = appearanceOf({
     node,
     tab: isPast ? undefined : tab,
-    isCut: isCutOff(id, nodes, faults),
+    isCut: isIsolated(id, nodes, faults),
     leader: leaderOf(view),
   });
   const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
-  const number = kind === 'broadcast' ? delivered : (node?.observation?.reign ?? 0);
+  const number = kind === 'broadcast' ? delivered : (node?.observation?.epoch ?? 0);
   // A challenge has a single user, so Byzantine nodes are never secret there.
-  const isKnown = (screen.app.lab?.exercise ?? null) !== null;
+  const isKnown = (screen.app.playground?.challenge ?? null) !== null;
   const revealed =
-    screen.app.room.value?.liars.filter((liar) => liar.node === id && (liar.revealed || isKnown)) ?? [];
+    screen.app.room.value?.byzantineNodes.filter((byzantineNode) => byzantineNode.node === id && (byzantineNode.revealed || isKnown)) ?? [];
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );
-  const ways = revealed.filter(({ ended }) => !ended).map(({ strategy }) => strategy);
-  const tint = tintOf(profile, node?.observation?.reign ?? profile.firstReign - 1);
+  const strategies = revealed.filter(({ ended }) => !ended).map(({ strategy }) => strategy);
+  const tint = epochColourIndex(profile, node?.observation?.epoch ?? profile.firstEpoch - 1);
   return {
     id,
     name: screen.nameOf(id),
     node,
     tab,
     look,
-    standing,
-    lie: ways.length === 0 ? null : ways,
-    lied: revealed.filter(({ ended }) => ended).map(({ strategy }) => strategy),
+    membershipRole,
+    byzantineStrategies: strategies.length === 0 ? null : strategies,
+    pastStrategies: revealed.filter(({ ended }) => ended).map(({ strategy }) => strategy),
     clockRate,
-    isSelf: tab?.self === true && !screen.isWall,
+    isSelf: tab?.self === true && !screen.isProjector,
     number,
     tint,
     profile,
-    lacks: lackedAmong(view, nodes, id),
+    missingSequence: findBlockingSequence(view, nodes, id),
   };
 }
 
-function standingOf(id: string, status: Status): Standing {
+function membershipRoleOf(id: string, status: Status): MembershipRole {
   const { voters, incoming, learners } = status;
   if (learners.includes(id)) return 'learner';
   if (incoming.length === 0 || (voters.includes(id) && incoming.includes(id))) return 'voter';
@@ -154,42 +154,42 @@ function standingOf(id: string, status: Status): Standing {
 }
 
 /** Returns a short description of a node's state, such as `leader · this tab`. */
-export function stateText(member: Member): string {
+export function memberStateText(member: ClusterMember): string {
   const text = runStrings.value;
-  const words = wordsOf(member.profile);
+  const words = protocolTermsOf(member.profile);
   const observation = member.node?.observation ?? null;
   const role = observation?.role ?? '';
   const isGone = member.look === 'crashed' && member.tab?.presence === 'crashed';
-  const looks = isGone ? text.gone.state : lookText(member.look, words);
-  const { standing } = member;
+  const looks = isGone ? text.offline.state : lookText(member.look, words);
+  const { membershipRole } = member;
   const roleWord = text.roles[role] ?? role;
   const needed = observation?.votesNeeded;
   const voting =
     observation === null || needed === undefined
       ? roleWord
-      : words.asks(roleWord, observation.reign, yesOf(observation), needed);
-  const roleText = standing === 'learner' ? text.standing.learner : voting;
-  const changing = standing === 'joining' || standing === 'leaving' ? text.standing[standing] : '';
-  const lacks = member.lacks === null ? [] : [text.apart.lacksShort(member.lacks)];
-  const told = observation === null || !isUp(member.look) ? '' : ballotsText(member, observation);
+      : words.asks(roleWord, observation.epoch, countYesVotes(observation), needed);
+  const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : voting;
+  const changing = membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
+  const missingSequence = member.missingSequence === null ? [] : [text.divergence.lacksShort(member.missingSequence)];
+  const paxosText = observation === null || !isUp(member.look) ? '' : ballotsText(member, observation);
   const isRole = member.look === 'running' || member.look === 'candidate';
-  const does = told !== '' ? told : isRole ? roleText : looks;
-  const first = [does, ...lacks].join(' · ');
+  const does = paxosText !== '' ? paxosText : isRole ? roleText : looks;
+  const first = [does, ...missingSequence].join(' · ');
   // For a partitioned node that is not a follower, also show its role.
   const more = member.look === 'cut' && role !== 'follower' && role !== 'backup' ? roleText : '';
-  const named = (ways: readonly Strategy[]): string =>
-    ways.map((strategy) => text.lies.strategies[strategy].name).join(', ');
-  const lie =
-    member.lie === null
+  const named = (strategies: readonly ByzantineStrategy[]): string =>
+    strategies.map((strategy) => text.byzantine.strategies[strategy].name).join(', ');
+  const byzantineText =
+    member.byzantineStrategies === null
       ? ''
-      : member.lie.length === 0
-        ? text.lies.byzantine
-        : text.lies.state(named(member.lie));
-  const lied = member.lied.length === 0 ? '' : text.lies.was(named(member.lied));
-  const honest = lied === '' || member.lie !== null ? '' : text.lies.liedBefore;
+      : member.byzantineStrategies.length === 0
+        ? text.byzantine.byzantine
+        : text.byzantine.state(named(member.byzantineStrategies));
+  const pastText = member.pastStrategies.length === 0 ? '' : text.byzantine.was(named(member.pastStrategies));
+  const correctText = pastText === '' || member.byzantineStrategies !== null ? '' : text.byzantine.wasByzantine;
   const clock = member.clockRate === 1 ? '' : text.faults.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];
   // The Byzantine label comes first, because a narrow label truncates the end.
-  return [lie, honest, first, clock, more, lied, changing, member.isSelf ? text.common.you : '']
+  return [byzantineText, correctText, first, clock, more, pastText, changing, member.isSelf ? text.common.you : '']
     .filter((part) => part !== '')
     .join(' · ');
 }
@@ -198,23 +198,23 @@ export function stateText(member: Member): string {
  * Describes what a single-decree Paxos acceptor has promised and accepted, or what a non-acceptor has
  * learned.
  */
-function ballotsText({ profile }: Member, observation: Observation): string {
-  if (profile.record !== 'ballots') return '';
+function ballotsText({ profile }: ClusterMember, observation: Observation): string {
+  if (profile.recordKind !== 'ballots') return '';
   const text = runStrings.value.ballots;
-  const { accepts, promised, accepted, chosen } = ballotsOf(observation);
-  if (accepts)
+  const { isAcceptor, promised, accepted, chosen } = paxosStateOf(observation);
+  if (isAcceptor)
     return promised === 0
       ? ''
-      : text.state(promised, accepted === null ? null : written(accepted.value.text));
-  return chosen === null ? '' : text.knows(written(chosen.text));
+      : text.state(promised, accepted === null ? null : redact(accepted.value.text));
+  return chosen === null ? '' : text.learned(redact(chosen.text));
 }
 
-function lookText(look: Look, words: ProtocolWords): string {
+function lookText(look: NodeAppearance, words: ProtocolText): string {
   if (look === 'leader') return words.leads;
-  return look === 'stale-leader' ? words.staleLead : runStrings.value.look[look];
+  return look === 'stale-leader' ? words.staleLeader : runStrings.value.look[look];
 }
 
 /** Counts the votes that a candidate has received, including its own. */
-function yesOf({ votes }: Observation): number {
+function countYesVotes({ votes }: Observation): number {
   return Object.values(votes ?? {}).filter((vote) => vote === 'yes').length;
 }

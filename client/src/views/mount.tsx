@@ -2,24 +2,24 @@ import './styles/index.css';
 import { render } from 'preact';
 import { restoreLanguage } from '../strings/index.js';
 import type { App } from './app.js';
-import { listenForKeys } from './keys.js';
+import { installKeyboardShortcuts } from './keys.js';
 import { Root } from './Root.js';
 import { screenOf } from './screens.js';
 import { applyTheme, theme } from './theme.js';
 
 /** Renders an app into an element, restoring its previous UI state. Returns a function that unmounts it. */
-export function mount(app: App, element: Element): () => void {
+export function mountApp(app: App, element: Element): () => void {
   applyTheme(theme.peek());
   const screen = screenOf(app);
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
-  const endKeys = listenForKeys(screen);
+  const removeShortcuts = installKeyboardShortcuts(screen);
   const show = (): void => render(<Root screen={screen} />, element);
   restoreLanguage().then(show, (cause: unknown) => {
     console.warn(cause);
     show();
   });
   return () => {
-    endKeys();
+    removeShortcuts();
     render(null, element);
   };
 }

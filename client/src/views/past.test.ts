@@ -1,30 +1,30 @@
 import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
 import { afterEach, expect, test, vi } from 'vitest';
-import { reduce } from './model/reduce.js';
-import { emptyView } from './model/state.js';
-import { Past } from './past.js';
+import { reduceView } from './model/reduce.js';
+import { emptyViewState } from './model/state.js';
+import { TimeTravel } from './past.js';
 import { reducers } from './reducers.js';
 
 afterEach(() => vi.useRealTimers());
 
 test('shows a late joiner an earlier cut by reconstructing it from the nodes’ traces', () => {
-  const past = new Past(() => undefined);
-  past.begin('r', reducers.newRecording);
-  const told = (wallMs: number, body: TraceBody): readonly TraceEvent[] =>
+  const past = new TimeTravel(() => undefined);
+  past.selectRun('r', reducers.newRecording);
+  const eventsFromAll = (wallMs: number, body: TraceBody): readonly TraceEvent[] =>
     ['a', 'b', 'c'].map((node) => ({
       ...body,
-      ...{ node, run: 'r', instance: 'server', life: 1, seq: 1, count: 1, clock: 1, atMs: wallMs, wallMs },
+      ...{ node, run: 'r', instance: 'server', incarnation: 1, seq: 1, count: 1, clock: 1, atMs: wallMs, wallMs },
     }));
   const events = [
-    ...told(0, { type: 'started', recovered: false }),
-    ...told(1_000, { type: 'cuts', links: [['a', 'b']] }),
-    ...told(5_000, { type: 'cuts', links: [] }),
+    ...eventsFromAll(0, { type: 'started', recovered: false }),
+    ...eventsFromAll(1_000, { type: 'cuts', links: [['a', 'b']] }),
+    ...eventsFromAll(5_000, { type: 'cuts', links: [] }),
   ];
-  const before = emptyView('r');
-  past.record(before, reduce(before, { run: 'r', events, nowMs: 5_000 }), events, 5_000);
+  const before = emptyViewState('r');
+  past.record(before, reduceView(before, { run: 'r', events, nowMs: 5_000 }), events, 5_000);
   past.recordFaults([], 6_000);
-  const shown = (labMs: number): unknown => {
-    past.show(labMs);
+  const shown = (clusterMs: number): unknown => {
+    past.show(clusterMs);
     return past.shown.peek()?.faults.map(({ fault }) => fault);
   };
   expect(shown(500)).toEqual([]);
@@ -34,8 +34,8 @@ test('shows a late joiner an earlier cut by reconstructing it from the nodes’ 
 
 test('shows the outcome event throughout a replay, but not when a single instant is shown', () => {
   vi.useFakeTimers();
-  const past = new Past(() => undefined);
-  past.begin('r', reducers.newRecording);
+  const past = new TimeTravel(() => undefined);
+  past.selectRun('r', reducers.newRecording);
   const events = [0, 1_000].map((wallMs, i): TraceEvent => {
     const body: TraceBody =
       i === 0 ? { type: 'started', recovered: false } : { type: 'crashed', why: 'killed' };
@@ -44,7 +44,7 @@ test('shows the outcome event throughout a replay, but not when a single instant
       node: 'a',
       run: 'r',
       instance: 'server',
-      life: 1,
+      incarnation: 1,
       seq: i + 1,
       count: i + 1,
       clock: i,
@@ -52,13 +52,13 @@ test('shows the outcome event throughout a replay, but not when a single instant
       wallMs,
     };
   });
-  const before = emptyView('r');
-  past.record(before, reduce(before, { run: 'r', events, nowMs: 2_000 }), events, 2_000);
+  const before = emptyViewState('r');
+  past.record(before, reduceView(before, { run: 'r', events, nowMs: 2_000 }), events, 2_000);
   const outcome = () => past.shown.peek()?.outcome?.kind;
   past.replay(500, 1_001, 4_000);
   expect(outcome()).toBe('crashed');
   vi.advanceTimersByTime(5_000);
-  expect([past.shown.peek()?.labMs, outcome()]).toEqual([1_001, 'crashed']);
+  expect([past.shown.peek()?.clusterMs, outcome()]).toEqual([1_001, 'crashed']);
   past.show(1_001);
   expect(outcome()).toBeUndefined();
   past.replay(1_001, 1_001, 1);
@@ -66,13 +66,13 @@ test('shows the outcome event throughout a replay, but not when a single instant
 });
 
 test('places a crash before the election that it caused when old events arrive in one batch', () => {
-  const past = new Past(() => undefined);
-  past.begin('r', reducers.newRecording);
+  const past = new TimeTravel(() => undefined);
+  past.selectRun('r', reducers.newRecording);
   const at = (node: string, seq: number, wallMs: number, body: TraceBody): TraceEvent => ({
     ...body,
-    ...{ node, run: 'r', instance: 'server', life: 1, seq, count: seq, clock: seq, atMs: wallMs, wallMs },
+    ...{ node, run: 'r', instance: 'server', incarnation: 1, seq, count: seq, clock: seq, atMs: wallMs, wallMs },
   });
-  const leads = (reign: number): TraceBody => ({ type: 'role', role: 'leader', reign, leader: null });
+  const leads = (epoch: number): TraceBody => ({ type: 'role', role: 'leader', epoch, leader: null });
   const events = [
     at('a', 1, 0, { type: 'started', recovered: false }),
     at('b', 1, 0, { type: 'started', recovered: false }),
@@ -80,8 +80,8 @@ test('places a crash before the election that it caused when old events arrive i
     at('b', 2, 2_000, { type: 'peer', peer: 'a', up: false }),
     at('b', 3, 3_000, leads(2)),
   ];
-  const before = emptyView('r');
-  const view = reduce(before, { run: 'r', events, nowMs: 9_000, down: ['a'], isOneClock: true });
+  const before = emptyViewState('r');
+  const view = reduceView(before, { run: 'r', events, nowMs: 9_000, down: ['a'], hasSharedClock: true });
   const better = past.record(before, view, events, 9_000, true);
-  expect(better?.story.moments.map(({ kind }) => kind)).toEqual(['leads', 'crashed', 'leads']);
+  expect(better?.narration.events.map(({ kind }) => kind)).toEqual(['leads', 'crashed', 'leads']);
 });

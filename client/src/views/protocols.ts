@@ -5,7 +5,7 @@ import { runnableProtocols } from '@quorate/shared/facts';
  * The shape with which a kind of message is drawn. In Raft, for example, shapes distinguish log entries, vote
  * requests and snapshots.
  */
-export type Shape =
+export type MessageShape =
   | 'entries'
   | 'ask'
   | 'snapshot'
@@ -19,48 +19,48 @@ export type Shape =
 /**
  * The display settings for one protocol. `terminology` is the key of the protocol's terms in the UI strings.
  */
-export type Profile = {
-  readonly words: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
+export type ProtocolProfile = {
+  readonly terminology: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
   /**
    * How results are displayed: as log entries, as PBFT sequence numbers with their votes, or as Paxos ballots
    * for one value.
    */
-  readonly record: 'log' | 'slots' | 'ballots';
+  readonly recordKind: 'log' | 'slots' | 'ballots';
   /** Returns a node's numeric columns in the cluster table, which appear between its role and its state. */
-  readonly tableOf: (of: Observation) => readonly number[];
+  readonly tableColumnsOf: (of: Observation) => readonly number[];
   /** The name of the timer drawn as an arc around each node, or null for whichever timer expires next. */
   readonly arcTimer: string | null;
   /**
    * The message kinds that begin a protocol phase, and whether the phase belongs to a sequence number or an
    * epoch. The space-time diagram labels these phases.
    */
-  readonly phases: { readonly [kind: string]: 'sequence' | 'reign' };
+  readonly phases: { readonly [kind: string]: 'sequence' | 'epoch' };
   /** Whether an epoch begins with an election whose start time can be predicted from the timers. */
   readonly hasElections: boolean;
   /** The first epoch that can have a leader. It gets the first colour. */
-  readonly firstReign: 0 | 1;
+  readonly firstEpoch: 0 | 1;
   /** The shape of each message kind, keyed by its name in the protocol's paper. The default is `entries`. */
-  readonly shapes: { readonly [kind: string]: Shape };
+  readonly shapes: { readonly [kind: string]: MessageShape };
   /** The message kinds that belong to no epoch. */
-  readonly ofNoReign: ReadonlySet<string>;
+  readonly epochlessKinds: ReadonlySet<string>;
   /**
    * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
    */
-  readonly elects: ReadonlySet<string>;
+  readonly electionKinds: ReadonlySet<string>;
   /** The legend's items, each with the key of its label and a sample message to draw. */
   readonly legend: readonly { readonly text: string; readonly info: MessageInfo }[];
 };
 
-const example = { reign: 0, entries: 0, summary: {} };
+const example = { epoch: 0, entries: 0, summary: {} };
 
-const raft: Profile = {
-  words: 'raft',
-  record: 'log',
-  tableOf: ({ reign, lastIndex, commitIndex, appliedIndex }) => [reign, lastIndex, commitIndex, appliedIndex],
+const raft: ProtocolProfile = {
+  terminology: 'raft',
+  recordKind: 'log',
+  tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [epoch, lastIndex, commitIndex, appliedIndex],
   arcTimer: null,
   phases: {},
   hasElections: true,
-  firstReign: 1,
+  firstEpoch: 1,
   shapes: {
     RequestPreVote: 'ask',
     RequestPreVoteResponse: 'ask',
@@ -71,8 +71,8 @@ const raft: Profile = {
     ClientRequests: 'request',
     ClientResponses: 'request',
   },
-  ofNoReign: new Set(),
-  elects: new Set(['RequestPreVote', 'RequestVote', 'TimeoutNow']),
+  epochlessKinds: new Set(),
+  electionKinds: new Set(['RequestPreVote', 'RequestVote', 'TimeoutNow']),
   legend: [
     { text: 'entries', info: { ...example, kind: 'entries', entries: 3 } },
     { text: 'empty', info: { ...example, kind: 'entries' } },
@@ -82,14 +82,14 @@ const raft: Profile = {
   ],
 };
 
-const zab: Profile = {
-  words: 'zab',
-  record: 'log',
-  tableOf: raft.tableOf,
+const zab: ProtocolProfile = {
+  terminology: 'zab',
+  recordKind: 'log',
+  tableColumnsOf: raft.tableColumnsOf,
   arcTimer: null,
   phases: {},
   hasElections: false,
-  firstReign: 1,
+  firstEpoch: 1,
   shapes: {
     Notification: 'ask',
     FollowerInfo: 'triangle',
@@ -105,8 +105,8 @@ const zab: Profile = {
     ClientRequests: 'request',
     ClientResponses: 'request',
   },
-  ofNoReign: new Set(['Notification']),
-  elects: new Set([
+  epochlessKinds: new Set(['Notification']),
+  electionKinds: new Set([
     'Notification',
     'FollowerInfo',
     'LeaderInfo',
@@ -127,20 +127,20 @@ const zab: Profile = {
   ],
 };
 
-const pbft: Profile = {
-  words: 'pbft',
-  record: 'slots',
-  tableOf: ({ reign, slots }) => [reign, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
+const pbft: ProtocolProfile = {
+  terminology: 'pbft',
+  recordKind: 'slots',
+  tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
   arcTimer: 'view',
   phases: {
     PrePrepare: 'sequence',
     Prepare: 'sequence',
     Commit: 'sequence',
-    ViewChange: 'reign',
-    NewView: 'reign',
+    ViewChange: 'epoch',
+    NewView: 'epoch',
   },
   hasElections: false,
-  firstReign: 0,
+  firstEpoch: 0,
   shapes: {
     Request: 'request',
     Read: 'request',
@@ -155,8 +155,8 @@ const pbft: Profile = {
     NewView: 'triangle',
     State: 'snapshot',
   },
-  ofNoReign: new Set(['Request', 'Read', 'Checkpoint', 'Batch', 'Fetch', 'State']),
-  elects: new Set(['ViewChange', 'NewView']),
+  epochlessKinds: new Set(['Request', 'Read', 'Checkpoint', 'Batch', 'Fetch', 'State']),
+  electionKinds: new Set(['ViewChange', 'NewView']),
   legend: [
     { text: 'PrePrepare', info: { ...example, kind: 'PrePrepare', entries: 1 } },
     { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
@@ -170,14 +170,14 @@ const pbft: Profile = {
   ],
 };
 
-const paxos: Profile = {
-  words: 'paxos',
-  record: 'ballots',
-  tableOf: ({ reign, detail }) => [reign, Number(detail['promised'] ?? 0), Number(detail['accepted'] ?? 0)],
+const paxos: ProtocolProfile = {
+  terminology: 'paxos',
+  recordKind: 'ballots',
+  tableColumnsOf: ({ epoch, detail }) => [epoch, Number(detail['promised'] ?? 0), Number(detail['accepted'] ?? 0)],
   arcTimer: 'ballot',
-  phases: { Prepare: 'reign', Accept: 'reign' },
+  phases: { Prepare: 'epoch', Accept: 'epoch' },
   hasElections: false,
-  firstReign: 1,
+  firstEpoch: 1,
   shapes: {
     Prepare: 'ask',
     Promise: 'ask',
@@ -188,8 +188,8 @@ const paxos: Profile = {
     Ask: 'request',
     Propose: 'request',
   },
-  ofNoReign: new Set(['Ask', 'Propose']),
-  elects: new Set(['Prepare', 'Promise']),
+  epochlessKinds: new Set(['Ask', 'Propose']),
+  electionKinds: new Set(['Prepare', 'Promise']),
   legend: [
     { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
     { text: 'Promise', info: { ...example, kind: 'Promise', answer: 'yes' } },
@@ -201,14 +201,14 @@ const paxos: Profile = {
   ],
 };
 
-const multiPaxos: Profile = {
-  words: 'multi-paxos',
-  record: 'log',
-  tableOf: raft.tableOf,
+const multiPaxos: ProtocolProfile = {
+  terminology: 'multi-paxos',
+  recordKind: 'log',
+  tableColumnsOf: raft.tableColumnsOf,
   arcTimer: null,
   phases: {},
   hasElections: true,
-  firstReign: 1,
+  firstEpoch: 1,
   shapes: {
     Prepare: 'ask',
     Promise: 'ask',
@@ -221,8 +221,8 @@ const multiPaxos: Profile = {
     ClientRequests: 'request',
     ClientResponses: 'request',
   },
-  ofNoReign: new Set(['Fetch', 'Learn']),
-  elects: new Set(['Prepare', 'Promise']),
+  epochlessKinds: new Set(['Fetch', 'Learn']),
+  electionKinds: new Set(['Prepare', 'Promise']),
   legend: [
     { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
     { text: 'Promise', info: { ...example, kind: 'Promise', answer: 'yes' } },
@@ -234,7 +234,7 @@ const multiPaxos: Profile = {
 };
 
 /** The display profile of each protocol, keyed by protocol name. */
-const profiles: { readonly [protocol: string]: Profile } = {
+const profiles: { readonly [protocol: string]: ProtocolProfile } = {
   raft,
   'multi-paxos': multiPaxos,
   zab,
@@ -243,23 +243,23 @@ const profiles: { readonly [protocol: string]: Profile } = {
 };
 
 /** Returns a protocol's display profile. Falls back to Raft's if the protocol is null or has no profile. */
-export function profileOf(protocol: string | null): Profile {
+export function profileOf(protocol: string | null): ProtocolProfile {
   return profiles[protocol ?? ''] ?? raft;
 }
 
-export function shapeOf(profile: Profile, kind: string): Shape {
+export function messageShapeOf(profile: ProtocolProfile, kind: string): MessageShape {
   return profile.shapes[kind] ?? 'entries';
 }
 
 /** Returns the 1-based colour index of an epoch. Index 0 means no epoch. */
-export function tintOf({ firstReign }: Profile, reign: number): number {
-  return reign + 1 - firstReign;
+export function epochColourIndex({ firstEpoch }: ProtocolProfile, epoch: number): number {
+  return epoch + 1 - firstEpoch;
 }
 
 /** Returns the colour index of a message's epoch, or 0 if the message belongs to no epoch. */
-export function messageTint(profile: Profile, { kind, reign }: MessageInfo): number {
-  return profile.ofNoReign.has(kind) ? 0 : tintOf(profile, reign);
+export function messageColourIndex(profile: ProtocolProfile, { kind, epoch }: MessageInfo): number {
+  return profile.epochlessKinds.has(kind) ? 0 : epochColourIndex(profile, epoch);
 }
 
 /** The protocols that the lobby offers. */
-export const offered = runnableProtocols();
+export const offeredProtocols = runnableProtocols();

@@ -1,10 +1,10 @@
-import { Recording } from './model/recording.js';
+import { TraceRecording } from './model/recording.js';
 import { reduceRuns } from './model/reduce-runs.js';
 
 /**
  * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
  * page has joined a room.
  */
-export const reducers = { reduceRuns, newRecording: (run: string): Recording => new Recording(run) };
+export const reducers = { reduceRuns, newRecording: (run: string): TraceRecording => new TraceRecording(run) };
 
 export type Reducers = typeof reducers;

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { GroupInfo, Shown } from '../api/types.js';
+import type { GroupInfo, TraceScope } from '../api/types.js';
 import type { App } from './app.js';
 import { reducers } from './reducers.js';
 import { Screen } from './screen.js';
@@ -15,10 +15,10 @@ beforeEach(() => {
 
 /** Creates a `Screen` over a fake app, in which the test starts and stops runs and answers commands. */
 function makeScreen() {
-  const status = signal({ run: null, voters: [], takesPart: true } as unknown as ReturnType<
+  const status = signal({ run: null, voters: [], isMember: true } as unknown as ReturnType<
     App['status']['peek']
   >);
-  const looks: Shown[] = [];
+  const observed: TraceScope[] = [];
   const groups = signal<readonly GroupInfo[]>([]);
   const answers: ((index: number) => void)[] = [];
   const submit = () =>
@@ -30,40 +30,40 @@ function makeScreen() {
     groups,
     quorate: { submit },
     onTrace: () => () => undefined,
-    setObserved: (shown: Shown) => looks.push(shown),
+    setObserved: (shown: TraceScope) => observed.push(shown),
   };
-  const look = (run: string | null): void => {
+  const selectRun = (run: string | null): void => {
     status.value = { ...status.value, run };
   };
-  look('first');
+  selectRun('first');
   const start = (protocol: string): void => {
     status.value = { ...status.value, protocol };
   };
-  return { screen: new Screen(app as App, signal(reducers)), look, answers, start, looks, groups };
+  return { screen: new Screen(app as App, signal(reducers)), selectRun, answers, start, observed, groups };
 }
 
 const put = { op: 'put', path: '/a', value: 1 } as const;
 
 test('clears the trace jump and the selected entry when the next run starts', () => {
-  const { screen, look } = makeScreen();
-  screen.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, said: '' };
+  const { screen, selectRun } = makeScreen();
+  screen.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
   screen.chosenEntry.value = 3;
-  look(null);
+  selectRun(null);
   expect(screen.jumpedTo.value?.run).toBe('first');
-  look('second');
+  selectRun('second');
   expect(screen.jumpedTo.value).toBeNull();
   expect(screen.chosenEntry.value).toBeNull();
 });
 
 test('discards the command results of the previous run, including those that arrive late', async () => {
-  const { screen, look, answers } = makeScreen();
+  const { screen, selectRun, answers } = makeScreen();
   screen.submit(put);
   answers[0]?.(11);
   await vi.waitFor(() => expect(screen.ownCommands.value.has(11)).toBe(true));
   screen.submit(put);
-  look(null);
+  selectRun(null);
   expect(screen.sent.value).toHaveLength(2);
-  look('second');
+  selectRun('second');
   expect(screen.sent.value).toEqual([]);
   screen.submit(put);
   answers[1]?.(12);
@@ -73,25 +73,25 @@ test('discards the command results of the previous run, including those that arr
 });
 
 test('follows all traces in the cluster view, and in the own-node view only for broadcast protocols', () => {
-  const { screen, start, looks } = makeScreen();
+  const { screen, start, observed } = makeScreen();
   for (const view of ['lobby', 'stage', 'mine'] as const) screen.chosenView.value = view;
   start('gossip');
   start('raft');
-  expect(looks.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
+  expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
 });
 
 test('follows no traces while the overview of groups is shown', () => {
-  const { screen, groups, looks } = makeScreen();
+  const { screen, groups, observed } = makeScreen();
   screen.chosenView.value = 'stage';
-  expect(looks.at(-1)).toBe('run');
+  expect(observed.at(-1)).toBe('run');
   groups.value = [{ own: false }, { own: false }] as unknown as readonly GroupInfo[];
-  expect(looks.at(-1)).toBe('nothing');
+  expect(observed.at(-1)).toBe('nothing');
 });
 
 test('clears the selected node when the next run starts', () => {
-  const { screen, look } = makeScreen();
+  const { screen, selectRun } = makeScreen();
   screen.chosenNode.value = 'a';
-  look(null);
-  look('second');
+  selectRun(null);
+  selectRun('second');
   expect(screen.chosenNode.value).toBeNull();
 });

@@ -1,40 +1,40 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import { commandText } from '@quorate/shared/store';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type {
-  Choice,
+  ChosenValue,
   Command,
   CommandResult,
   GroupInfo,
-  QuestionInfo,
+  PollInfo,
   QuorateErrorCode,
-  Safety,
+  SafetyReport,
   TabInfo,
-  Words,
+  PresetValues,
 } from '../api/types.js';
-import { recall, remember } from '../choices.js';
-import { momentBefore, type Replay, timeOf } from '../story/index.js';
+import { loadPreference, savePreference } from '../choices.js';
+import { previousEventIndex, type ReplayRange, timeAtPosition } from '../story/index.js';
 import { language, strings } from '../strings/index.js';
 import type { ActiveFault, App } from './app.js';
-import type { Cost } from './model/costs.js';
+import type { CommandCost } from './model/costs.js';
 import { leaderOf } from './model/looks.js';
-import { eligible } from './model/voters.js';
-import { shortNames } from './parts/shorter.js';
+import { eligibleTabs } from './model/voters.js';
+import { abbreviateNames } from './parts/shorter.js';
 import { tabName } from './parts/tab-words.js';
-import { type Profile, profileOf } from './protocols.js';
+import { type ProtocolProfile, profileOf } from './protocols.js';
 import type { Reducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
-import { showOnWalls } from './wall/replayed.js';
+import { publishReplayToProjectors } from './wall/replayed.js';
 
 /** The names of the main screens inside a room. */
-export type View = 'lobby' | 'stage' | 'mine';
+export type ViewName = 'lobby' | 'stage' | 'mine';
 
 /** The two panes of the cluster view. A narrow screen shows one at a time. */
-export const halves = ['cluster', 'written'] as const;
-export type Half = (typeof halves)[number];
+export const clusterViewPanes = ['cluster', 'written'] as const;
+export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
 /** The tabs of the log pane: the merged log, each node's log, the chat, and the shared activities. */
 export const recordViews = ['history', 'nodes', 'said', 'together'] as const;
@@ -46,7 +46,7 @@ export type ButtonPanel = (typeof buttonPanels)[number];
 export type Panel = ButtonPanel | 'node';
 
 /** A command submitted from this tab, with its outcome. */
-export type Sent = {
+export type SentCommand = {
   readonly key: number;
   readonly text: string;
   readonly outcome:
@@ -56,13 +56,13 @@ export type Sent = {
 };
 
 /** The last message that this tab broadcast or proposed, with its outcome. */
-export type Said = {
+export type SentMessage = {
   readonly text: string;
   readonly outcome:
     | { readonly type: 'waiting' }
     /** In a log-based protocol, `sequence` is the log index. */
     | { readonly type: 'said'; readonly sequence: number }
-    | { readonly type: 'chosen'; readonly choice: Choice }
+    | { readonly type: 'chosen'; readonly choice: ChosenValue }
     | { readonly type: 'error'; readonly message: string };
 };
 
@@ -70,19 +70,19 @@ export type Said = {
  * The measured cost of one command for a protocol and cluster size. `isViaFollower` means that it was
  * submitted at a node other than the leader, which takes two more messages.
  */
-export type CountedCost = {
+export type MeasuredCost = {
   readonly protocol: string;
   readonly nodes: number;
-  readonly isElsewhere: boolean;
-  readonly cost: Cost;
+  readonly isViaFollower: boolean;
+  readonly cost: CommandCost;
 };
 
 /** A trace event to jump to, with a description to display. `atMs` is in cluster time. */
-export type Jump = {
+export type TraceJump = {
   readonly run: string;
   readonly node: string;
   readonly atMs: number;
-  readonly said: string;
+  readonly description: string;
 };
 
 const recordKey = 'quorate.record';
@@ -90,9 +90,9 @@ const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
 /** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
-const sentKept = 5;
+const maxSentCommands = 5;
 const noCommands: ReadonlyMap<number, string> = new Map();
-const ownCommandsKept = 200;
+const maxOwnCommands = 200;
 /** Below this width in pixels, a student sees their own node by default instead of the cluster view. */
 const narrowPx = 720;
 
@@ -106,7 +106,7 @@ export class Screen {
    * The view that the user selected. If null, the lobby is shown until a run starts, and then the cluster
    * view (or the user's own node on a phone).
    */
-  readonly chosenView: Signal<View | null> = signal(viewOfHash());
+  readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
   readonly chosenNode: Signal<string | null> = signal(null);
   /**
    * Whether the cluster view shows the overview of all groups. If null, it does so when there are several
@@ -114,11 +114,11 @@ export class Screen {
    */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
   readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | null> = signal(null);
-  readonly half: Signal<Half> = signal('cluster');
+  readonly pane: Signal<ClusterViewPane> = signal('cluster');
   readonly record: Signal<RecordView> = signal(remembered(recordKey, recordViews) ?? 'history');
   readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
-  readonly sent: Signal<readonly Sent[]> = signal([]);
-  readonly said: Signal<Said | null> = signal(null);
+  readonly sent: Signal<readonly SentCommand[]> = signal([]);
+  readonly lastMessage: Signal<SentMessage | null> = signal(null);
   /** The text of the commands submitted from this tab, keyed by log index. */
   readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
   /** The faults that are active at the displayed time. */
@@ -127,37 +127,37 @@ export class Screen {
   /** The index of the log entry that is highlighted across all logs. */
   readonly chosenEntry: Signal<number | null> = signal(null);
   /** The trace event that the user has jumped to, or null while the panels are live. */
-  readonly jumpedTo: Signal<Jump | null> = signal(null);
+  readonly jumpedTo: Signal<TraceJump | null> = signal(null);
   /** The number of refused entries that the user has already seen. */
   readonly refusedSeen: Signal<number> = signal(0);
   /** The latest cost measurements for each protocol in this room. */
-  readonly costs: Signal<readonly CountedCost[]> = signal([]);
+  readonly costs: Signal<readonly MeasuredCost[]> = signal([]);
   /** The error from the last user action. The next action clears it. */
-  readonly trouble: Signal<string | null> = signal(null);
+  readonly actionError: Signal<string | null> = signal(null);
   /** The room's current poll, or null. */
-  readonly question: ReadonlySignal<QuestionInfo | null>;
+  readonly poll: ReadonlySignal<PollInfo | null>;
   /** The serial number of the last poll whose result the user has dismissed. */
-  readonly answerSeen: Signal<number> = signal(0);
+  readonly dismissedPoll: Signal<number> = signal(0);
   /**
    * The status of each invariant, according to the node reports that this tab has received. Null if the run
    * has no invariants.
    */
-  readonly safety: ReadonlySignal<Safety | null>;
+  readonly safety: ReadonlySignal<SafetyReport | null>;
   /** The name of the running scenario, or null if there is none or it is unnamed. */
-  readonly story: Signal<string | null> = signal(null);
+  readonly scenarioName: Signal<string | null> = signal(null);
   /** The run that was in progress when this tab joined. Reset to null when the user dismisses the recap. */
-  readonly missed: Signal<{ readonly run: string; readonly cameMs: number } | null> = signal(null);
+  readonly lateJoin: Signal<{ readonly run: string; readonly joinedMs: number } | null> = signal(null);
   /** Whether the user has switched this tab to the projector view. */
-  readonly isTurned: Signal<boolean> = signal(false);
+  readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
-  readonly view: ReadonlySignal<View>;
+  readonly view: ReadonlySignal<ViewName>;
   readonly isOverview: ReadonlySignal<boolean>;
   readonly node: ReadonlySignal<string | null>;
   /** The selected node while its inspector panel is open, or null otherwise. */
-  readonly pressed: ReadonlySignal<string | null>;
+  readonly inspectedNode: ReadonlySignal<string | null>;
   /** The ids of the cluster's nodes in ring order, voters first. */
   readonly nodes: ReadonlySignal<readonly string[]>;
-  #endStory: (() => void) | null = null;
+  #endScenario: (() => void) | null = null;
   #keys = 0;
   #isPausedForPast = false;
 
@@ -167,9 +167,9 @@ export class Screen {
     const { past } = this.store;
     effect(() => past.recordFaults(app.faults.value, wallNowMs()));
     this.faults = computed(() => past.shown.value?.faults ?? app.faults.value);
-    this.question = computed(() => app.room.value?.question ?? null);
+    this.poll = computed(() => app.room.value?.poll ?? null);
     this.#names = computed(() => {
-      const short = shortNames(this.tabs.map(tabName));
+      const short = abbreviateNames(this.tabs.map(tabName));
       return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
     });
     this.safety = computed(() => {
@@ -190,24 +190,24 @@ export class Screen {
     // node view.
     const shown = computed(() => {
       // The tab that owns a closed poll needs every trace to resolve it, whichever view it shows.
-      if (this.hasAsked && this.question.value?.phase === 'closed') return 'run';
+      if (this.isPollOwner && this.poll.value?.phase === 'closed') return 'run';
       // The overview needs only the node summaries.
       if (this.view.value === 'stage') return this.isOverview.value ? 'nothing' : 'run';
       if (this.view.value !== 'mine') return 'nothing';
-      return this.kind === 'broadcast' || this.isLate ? 'run' : 'own';
+      return this.kind === 'broadcast' || this.hasJoinedLate ? 'run' : 'own';
     });
-    effect(() => app.look(shown.value));
-    const hasCome = computed(() => (app.room.value?.version ?? 0) > 0);
+    effect(() => app.setObserved(shown.value));
+    const hasJoined = computed(() => (app.room.value?.version ?? 0) > 0);
     effect(() => {
-      if (!hasCome.value) return;
+      if (!hasJoined.value) return;
       // Read the status from the API, because the status signal updates slightly later than the room signal.
       const run = untracked(() => (this.isHost || app.watching ? null : app.quorate.status().run));
-      this.missed.value = run === null ? null : { run, cameMs: wallNowMs() };
+      this.lateJoin.value = run === null ? null : { run, joinedMs: wallNowMs() };
     });
     this.#followGroups();
     this.#followRuns();
     // Another group's log has different commands at the same indexes.
-    this.ownCommands = computed(() => (app.status.value.takesPart ? this.#ownCommands.value : noCommands));
+    this.ownCommands = computed(() => (app.status.value.isMember ? this.#ownCommands.value : noCommands));
     this.nodes = computed(() => {
       const { voters, incoming, learners } = app.status.value;
       const seen = [...this.store.panels.value.nodes.keys()].sort();
@@ -223,7 +223,7 @@ export class Screen {
       if (own !== null && this.nodes.value.includes(own)) return own;
       return leaderOf(this.store.panels.value) ?? this.nodes.value[0] ?? own;
     });
-    this.pressed = computed(() => (this.panel.value === 'node' ? this.node.value : null));
+    this.inspectedNode = computed(() => (this.panel.value === 'node' ? this.node.value : null));
   }
 
   get tabs(): readonly TabInfo[] {
@@ -241,7 +241,7 @@ export class Screen {
    */
   get clients(): readonly string[] {
     if (this.groups.length > 0) return [];
-    return eligible(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
+    return eligibleTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
   }
 
   /** The group that this tab's node belongs to, if any. */
@@ -254,25 +254,25 @@ export class Screen {
   }
 
   /** Whether this page is a projector view, which shows no secrets and no controls. */
-  get isWall(): boolean {
-    return this.app.watching || this.isTurned.value;
+  get isProjector(): boolean {
+    return this.app.watching || this.isProjectorMode.value;
   }
 
   /** Whether this tab started the current poll. */
-  get hasAsked(): boolean {
+  get isPollOwner(): boolean {
     const { self } = this;
-    return self !== undefined && this.question.value?.by === self.id;
+    return self !== undefined && this.poll.value?.by === self.id;
   }
 
   /**
    * Whether the poll fills the screen. A projector view shows it until it closes, and a student's tab until
    * the result is dismissed.
    */
-  get isAsked(): boolean {
-    const question = this.question.value;
-    if (question === null) return false;
-    if (this.isWall) return question.phase === 'open' || question.phase === 'talk';
-    return !this.hasAsked && question.serial !== this.answerSeen.value;
+  get isPollFullScreen(): boolean {
+    const poll = this.poll.value;
+    if (poll === null) return false;
+    if (this.isProjector) return poll.phase === 'open' || poll.phase === 'discuss';
+    return !this.isPollOwner && poll.serial !== this.dismissedPoll.value;
   }
 
   get isHost(): boolean {
@@ -283,18 +283,18 @@ export class Screen {
    * Whether this tab may control the cluster, either as host or co-host or because students have that
    * permission.
    */
-  get mayDrive(): boolean {
-    return this.app.room.value?.mayDrive ?? false;
+  get canControlCluster(): boolean {
+    return this.app.room.value?.canControl ?? false;
   }
 
   /** Whether this tab may rename and remove tabs and change the students' permissions. */
-  get mayManage(): boolean {
+  get canManageRoom(): boolean {
     const room = this.app.room.value;
     return room !== null && (room.host || room.coHost);
   }
 
   /** Whether a run is in progress, even if this tab's node has crashed or takes no part in it. */
-  get isOn(): boolean {
+  get isRunActive(): boolean {
     return this.app.status.value.run !== null;
   }
 
@@ -308,37 +308,37 @@ export class Screen {
 
   /** The kind of the running protocol, or `'log'` if nothing is running. */
   get kind(): ProtocolKind {
-    return findFacts(this.app.status.value.protocol ?? '')?.kind ?? 'log';
+    return findManifest(this.app.status.value.protocol ?? '')?.kind ?? 'log';
   }
 
   /** Whether the running protocol tolerates Byzantine nodes. */
-  get bearsLiars(): boolean {
-    return findFacts(this.app.status.value.protocol ?? '')?.bears.liars !== undefined;
+  get toleratesByzantine(): boolean {
+    return findManifest(this.app.status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
   }
 
   /** Whether the running protocol supports changing its voters and leader. */
-  get reconfigures(): boolean {
-    return findFacts(this.app.status.value.protocol ?? '')?.voters.canChange ?? false;
+  get supportsReconfiguration(): boolean {
+    return findManifest(this.app.status.value.protocol ?? '')?.voters.canChange ?? false;
   }
 
   /** The display profile of the running protocol. */
-  get profile(): Profile {
+  get profile(): ProtocolProfile {
     return profileOf(this.app.status.value.protocol);
   }
 
   /** The preset messages that users can submit with one press. */
-  get words(): Words {
-    return this.app.room.value?.words ?? strings.value.control.words;
+  get presets(): PresetValues {
+    return this.app.room.value?.presets ?? strings.value.control.words;
   }
 
   /** Whether this tab joined the displayed run late and the user has not yet dismissed the recap. */
-  get isLate(): boolean {
-    return this.missed.value !== null && this.missed.value.run === this.run;
+  get hasJoinedLate(): boolean {
+    return this.lateJoin.value !== null && this.lateJoin.value.run === this.run;
   }
 
   /** Whether this tab may type its own messages and commands instead of choosing presets. */
-  get mayType(): boolean {
-    return this.words.typing || this.mayManage;
+  get canTypeFreely(): boolean {
+    return this.presets.allowFreeText || this.canManageRoom;
   }
 
   get hostName(): string {
@@ -354,7 +354,7 @@ export class Screen {
     return this.#names.value.get(id) ?? id.slice(0, 6);
   }
 
-  show(view: View): void {
+  show(view: ViewName): void {
     this.chosenView.value = view;
     const isAll = view === 'stage' && this.chosenOverview.value === true;
     history.replaceState(
@@ -367,7 +367,7 @@ export class Screen {
   /** Shows one group in the cluster view, or the overview of all groups if `run` is null. */
   showGroup(run: string | null): void {
     this.chosenOverview.value = run === null;
-    if (run !== null) this.#look(run);
+    if (run !== null) this.#selectGroup(run);
     this.show('stage');
   }
 
@@ -375,17 +375,17 @@ export class Screen {
    * Ends the current scenario and registers the next one with its clean-up function `end`. Pass null for no
    * scenario.
    */
-  storyTold(end: (() => void) | null, story: string | null = null): void {
-    this.#endStory?.();
-    this.#endStory = end;
-    this.story.value = story;
+  setScenario(end: (() => void) | null, scenarioName: string | null = null): void {
+    this.#endScenario?.();
+    this.#endScenario = end;
+    this.scenarioName.value = scenarioName;
   }
 
   #followGroups(): void {
     effect(() => {
       // The own-node view always shows this tab's group, whichever group was viewed last.
       const own = this.ownGroup;
-      if (this.view.value === 'mine' && own?.shown === false) untracked(() => this.#look(own.run));
+      if (this.view.value === 'mine' && own?.shown === false) untracked(() => this.#selectGroup(own.run));
     });
     const areOn = computed(() => this.groups.length > 0);
     let wereOn = false;
@@ -401,7 +401,7 @@ export class Screen {
    * stopped.
    */
   #followRuns(): void {
-    onNext(
+    onRunChange(
       () => this.app.status.value.run,
       () => {
         this.jumpedTo.value = null;
@@ -409,12 +409,12 @@ export class Screen {
         this.chosenNode.value = null;
       },
     );
-    onNext(
+    onRunChange(
       () => this.#ownRun(),
       () => {
         this.sent.value = [];
-        this.said.value = null;
-        this.trouble.value = null;
+        this.lastMessage.value = null;
+        this.actionError.value = null;
         this.#ownCommands.value = new Map();
       },
     );
@@ -425,7 +425,7 @@ export class Screen {
     return this.groups.length === 0 ? this.app.status.value.run : (this.ownGroup?.run ?? null);
   }
 
-  #look(run: string): void {
+  #selectGroup(run: string): void {
     this.chosenNode.value = null;
     this.act(async () => this.app.quorate.groups.show(run));
   }
@@ -433,40 +433,40 @@ export class Screen {
   /** Selects a tab of the log pane and persists the choice. */
   showRecord(view: RecordView): void {
     this.record.value = view;
-    remember(recordKey, view);
+    savePreference(recordKey, view);
   }
 
   /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
   showPanel(panel: Panel | null): void {
     this.panel.value = panel;
-    remember(panelKey, panel);
+    savePreference(panelKey, panel);
   }
 
   /** Selects a node and opens its inspector panel, or closes the panel if it already shows that node. */
-  press(node: string): void {
-    const isOpen = this.pressed.value === node;
+  toggleInspector(node: string): void {
+    const isOpen = this.inspectedNode.value === node;
     this.chosenNode.value = node;
     if (!this.app.watching) this.showPanel(isOpen ? null : 'node');
   }
 
   /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
-  hostOnly(): string | null {
-    if (this.mayDrive) return null;
+  hostOnlyReason(): string | null {
+    if (this.canControlCluster) return null;
     const text = strings.value;
     const host = this.tabs.find((tab) => tab.host);
     return host === undefined ? text.errors['not-host'] : text.common.onlyHost(host.name);
   }
 
   /** Returns why the cluster controls are disabled, or null if they are enabled. */
-  labOff(): string | null {
-    return this.pastOff() ?? this.hostOnly();
+  controlsDisabledReason(): string | null {
+    return this.historyDisabledReason() ?? this.hostOnlyReason();
   }
 
   /**
    * Returns the reason for disabling controls while an earlier time is displayed, or null while the view is
    * live.
    */
-  pastOff(): string | null {
+  historyDisabledReason(): string | null {
     return this.store.past.shown.value === null ? null : strings.value.common.isPast;
   }
 
@@ -474,18 +474,18 @@ export class Screen {
    * The last message submitted from this tab and its outcome. Null while an earlier time is shown, which may
    * precede it.
    */
-  get saidShown(): Said | null {
-    return this.store.past.shown.value === null ? this.said.value : null;
+  get visibleLastMessage(): SentMessage | null {
+    return this.store.past.shown.value === null ? this.lastMessage.value : null;
   }
 
   /** Returns why this tab cannot submit commands, or null if it can. */
-  sendOff(): string | null {
+  sendDisabledReason(): string | null {
     const text = strings.value;
-    const pastOff = this.pastOff();
-    if (pastOff !== null) return pastOff;
+    const historyDisabledReason = this.historyDisabledReason();
+    if (historyDisabledReason !== null) return historyDisabledReason;
     if (this.app.watching) return text.common.notWatching;
-    if (!this.isOn) return text.common.notRunning;
-    if (!this.app.status.value.takesPart) {
+    if (!this.isRunActive) return text.common.notRunning;
+    if (!this.app.status.value.isMember) {
       const { ownGroup } = this;
       return ownGroup === undefined
         ? text.groups.onlyWatches
@@ -496,7 +496,7 @@ export class Screen {
 
   /** Runs a user action and displays any error in the UI's language. */
   act(action: () => Promise<unknown>): void {
-    this.trouble.value = null;
+    this.actionError.value = null;
     this.actInBackground(action);
   }
 
@@ -504,14 +504,14 @@ export class Screen {
   actInBackground(action: () => Promise<unknown>): void {
     // The async wrapper turns a synchronous throw into a rejection.
     (async () => action())().catch((error: unknown) => {
-      this.trouble.value = errorText(error);
+      this.actionError.value = errorText(error);
     });
   }
 
   /** Stores a cost measurement, replacing any earlier one for the same configuration. */
-  keepCost(counted: CountedCost): void {
-    const isOther = ({ protocol, nodes, isElsewhere }: CountedCost): boolean =>
-      protocol !== counted.protocol || nodes !== counted.nodes || isElsewhere !== counted.isElsewhere;
+  storeCost(counted: MeasuredCost): void {
+    const isOther = ({ protocol, nodes, isViaFollower }: MeasuredCost): boolean =>
+      protocol !== counted.protocol || nodes !== counted.nodes || isViaFollower !== counted.isViaFollower;
     this.costs.value = [...this.costs.value.filter(isOther), counted];
   }
 
@@ -519,32 +519,32 @@ export class Screen {
    * Shows the run at an earlier cluster time, and pauses it if this tab has permission. Projector views
    * follow unless `isSearching` is set.
    */
-  goBack(labMs: number, isSearching = false): void {
-    if (!isSearching) showOnWalls(this, { fromMs: labMs, toMs: labMs, forMs: 1 });
-    this.#standStill();
-    this.store.past.show(labMs);
+  showTime(clusterMs: number, isSearching = false): void {
+    if (!isSearching) publishReplayToProjectors(this, { fromMs: clusterMs, toMs: clusterMs, durationMs: 1 });
+    this.#pauseForHistory();
+    this.store.past.show(clusterMs);
   }
 
   /** Returns the index of the timeline event before the displayed time, or null if there is none. */
-  momentBefore(): number | null {
-    return momentBefore(this.store.told.value.story.moments, this.store.past.shown.value?.labMs ?? null);
+  previousEventIndex(): number | null {
+    return previousEventIndex(this.store.timelineView.value.narration.events, this.store.past.shown.value?.clusterMs ?? null);
   }
 
   stepBack(): void {
-    const before = this.momentBefore();
-    if (before !== null) this.goBack(timeOf(this.store.told.peek().story.moments, before, 0));
+    const before = this.previousEventIndex();
+    if (before !== null) this.showTime(timeAtPosition(this.store.timelineView.peek().narration.events, before, 0));
   }
 
   /** Replays the time that led up to a timeline event in slow motion, here and on projector views. */
-  replay(replay: Replay): void {
-    this.#standStill();
-    this.store.past.replay(replay.fromMs, replay.toMs, replay.forMs);
-    showOnWalls(this, replay);
+  replay(replay: ReplayRange): void {
+    this.#pauseForHistory();
+    this.store.past.replay(replay.fromMs, replay.toMs, replay.durationMs);
+    publishReplayToProjectors(this, replay);
   }
 
-  #standStill(): void {
+  #pauseForHistory(): void {
     const { quorate } = this.app;
-    if (this.store.past.shown.peek() === null && this.mayDrive && this.isOn && !quorate.status().paused) {
+    if (this.store.past.shown.peek() === null && this.canControlCluster && this.isRunActive && !quorate.status().paused) {
       this.#isPausedForPast = true;
       this.act(() => quorate.pause(this.run));
     }
@@ -552,11 +552,11 @@ export class Screen {
 
   /** Returns to the live view, and resumes the run if it was paused to show an earlier time. */
   goToNow(): void {
-    showOnWalls(this, null);
+    publishReplayToProjectors(this, null);
     this.jumpedTo.value = null;
     this.store.past.show(null);
-    this.store.stir();
-    if (this.#isPausedForPast && this.isOn) this.act(() => this.app.quorate.resume(this.run));
+    this.store.requestRedraw();
+    if (this.#isPausedForPast && this.isRunActive) this.act(() => this.app.quorate.resume(this.run));
     this.#isPausedForPast = false;
   }
 
@@ -569,59 +569,59 @@ export class Screen {
   submit(command: Command): void {
     this.#keys += 1;
     const key = this.#keys;
-    const settle = (outcome: Sent['outcome']): void => {
+    const settle = (outcome: SentCommand['outcome']): void => {
       this.sent.value = this.sent.value.map((sent) => (sent.key === key ? { ...sent, outcome } : sent));
     };
-    const first: Sent = { key, text: commandText(command), outcome: { type: 'waiting' } };
-    this.sent.value = [first, ...this.sent.value].slice(0, sentKept);
+    const first: SentCommand = { key, text: commandText(command), outcome: { type: 'waiting' } };
+    this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
     const run = this.#ownRun();
     this.app.quorate.submit(command).then(
       (result) => {
         settle({ type: 'result', result });
-        if ('index' in result && run === this.#ownRun()) this.#own(result.index, first.text);
+        if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);
       },
       (error: unknown) => settle({ type: 'error', message: errorText(error) }),
     );
   }
 
   /** Broadcasts a message, or proposes it as the value in single-decree Paxos. */
-  say(text: string): void {
-    const first: Said = { text, outcome: { type: 'waiting' } };
-    const settle = (outcome: Said['outcome']): void => {
+  sendMessage(text: string): void {
+    const first: SentMessage = { text, outcome: { type: 'waiting' } };
+    const settle = (outcome: SentMessage['outcome']): void => {
       // Ignore the outcome if another message has been sent or another run has started since.
-      if (this.said.value === first) this.said.value = { text, outcome };
+      if (this.lastMessage.value === first) this.lastMessage.value = { text, outcome };
     };
-    this.said.value = first;
-    this.#tell(text).then(settle, (error: unknown) => settle({ type: 'error', message: errorText(error) }));
+    this.lastMessage.value = first;
+    this.#broadcastOrPropose(text).then(settle, (error: unknown) => settle({ type: 'error', message: errorText(error) }));
   }
 
-  async #tell(text: string): Promise<Said['outcome']> {
+  async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
     const { quorate } = this.app;
     const run = this.#ownRun();
     const { kind } = this;
     if (kind === 'decision') return { type: 'chosen', choice: await quorate.propose(text) };
     const { sequence } = await quorate.broadcast(text);
-    if (kind === 'log' && run === this.#ownRun()) this.#own(sequence, text);
+    if (kind === 'log' && run === this.#ownRun()) this.#recordOwnCommand(sequence, text);
     return { type: 'said', sequence };
   }
 
-  #own(index: number, text: string): void {
+  #recordOwnCommand(index: number, text: string): void {
     this.#ownCommands.value = new Map(
-      [...this.#ownCommands.value, [index, text] as const].slice(-ownCommandsKept),
+      [...this.#ownCommands.value, [index, text] as const].slice(-maxOwnCommands),
     );
   }
 
-  #view(): View {
+  #view(): ViewName {
     const chosen = this.chosenView.value;
     const canBeMine = !this.app.watching;
     if (chosen !== null && (chosen !== 'mine' || canBeMine)) return chosen;
-    if (!this.isOn) return 'lobby';
+    if (!this.isRunActive) return 'lobby';
     return canBeMine && !this.isHost && innerWidth < narrowPx ? 'mine' : 'stage';
   }
 }
 
 /** Calls `then` whenever a different run starts. */
-function onNext(runOf: () => string | null, then: () => void): void {
+function onRunChange(runOf: () => string | null, then: () => void): void {
   let last: string | null = null;
   effect(() => {
     const run = runOf();
@@ -645,7 +645,7 @@ export function useScreen(): Screen {
  * Matches the API call that an error message suggests to scripts. The UI removes it, because users have a
  * button instead.
  */
-const callOfScripts = /: quorate\.[\w.]+\(\)(?=\.$)/;
+const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
 
 /**
  * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
@@ -656,7 +656,7 @@ export function errorText(error: unknown): string {
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   const known: string | undefined = isCode(code) ? strings.peek().errors[code] : undefined;
   if (known === undefined) return message;
-  return language.peek() === 'en' && message !== '' ? message.replace(callOfScripts, '') : known;
+  return language.peek() === 'en' && message !== '' ? message.replace(apiCallHint, '') : known;
 }
 
 function isCode(code: string): code is QuorateErrorCode {
@@ -667,7 +667,7 @@ function screenHash(): string {
   return screenInHash.exec(location.hash)?.[0] ?? '';
 }
 
-function viewOfHash(): View | null {
+function viewOfHash(): ViewName | null {
   if (screenHash() === overviewHash) return 'stage';
   const hash = screenHash().slice(1);
   return hash === 'lobby' || hash === 'stage' || hash === 'mine' ? hash : null;
@@ -675,6 +675,6 @@ function viewOfHash(): View | null {
 
 /** Returns the value persisted under `key` if it is one of `choices`, or null otherwise. */
 function remembered<Choice extends string>(key: string, choices: readonly Choice[]): Choice | null {
-  const kept = recall(key);
-  return choices.find((choice) => choice === kept) ?? null;
+  const stored = loadPreference(key);
+  return choices.find((choice) => choice === stored) ?? null;
 }

@@ -3,13 +3,13 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { RoomInfo } from '../api/types.js';
 import type { App } from './app.js';
-import { Guard } from './guard.js';
+import { ErrorGuard } from './guard.js';
 import { type Reducers, reducers } from './reducers.js';
-import { type Frame, ViewStore } from './store.js';
+import { type RenderFrame, ViewStore } from './store.js';
 
 const envelope = {
   node: 'n1',
-  life: 1,
+  incarnation: 1,
   count: 1,
   run: 'r',
   instance: 'server',
@@ -40,7 +40,7 @@ beforeEach(() => {
 });
 
 /** Resolves in a later task of the event loop, even with fake timers. */
-const turn = (): Promise<void> =>
+const nextTask = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port2.onmessage = () => {
@@ -53,29 +53,29 @@ const turn = (): Promise<void> =>
 /** Creates a store whose animation frames the test triggers one at a time. */
 function makeStore(loaded = signal<Reducers | null>(reducers)) {
   const reported: unknown[] = [];
-  let tell: (events: readonly TraceEvent[]) => void = () => undefined;
+  let emit: (events: readonly TraceEvent[]) => void = () => undefined;
   const room = signal<RoomInfo | null>(null);
   const status = signal({ run: 'r' } as ReturnType<App['status']['peek']>);
   const app = {
     room,
     status,
     groups: signal([]),
-    onTrace: (listener: typeof tell) => {
-      tell = listener;
+    onTrace: (listener: typeof emit) => {
+      emit = listener;
       return () => undefined;
     },
   };
-  const store = new ViewStore(app as unknown as App, loaded, new Guard((cause) => reported.push(cause)));
+  const store = new ViewStore(app as unknown as App, loaded, new ErrorGuard((cause) => reported.push(cause)));
   const draw = async (): Promise<void> => {
     vi.advanceTimersByTime(1_000);
     for (const run of frames.splice(0)) run();
     // The end of a frame is signalled by a posted message, which arrives within two tasks.
-    for (let i = 0; i < 2; i += 1) await turn();
+    for (let i = 0; i < 2; i += 1) await nextTask();
   };
-  const look = (run: string): void => {
+  const selectRun = (run: string): void => {
     status.value = { ...status.value, run };
   };
-  return { store, room, reported, draw, look, tell: (...events: TraceEvent[]) => tell(events) };
+  return { store, room, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
 }
 
 test('reports a failing painter once and keeps calling the other painters', async () => {
@@ -84,7 +84,7 @@ test('reports a failing painter once and keeps calling the other painters', asyn
   store.onFrame(() => {
     throw failure;
   });
-  const painted: Frame[] = [];
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
   for (let i = 0; i < 3; i += 1) await draw();
   expect(painted).toHaveLength(3);
@@ -103,68 +103,68 @@ test('reports a painter again if it fails after a successful frame', async () =>
 });
 
 test('drops a batch of events that cannot be reduced and still shows later ones', async () => {
-  const { store, reported, draw, tell } = makeStore();
-  const painted: Frame[] = [];
+  const { store, reported, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
-  tell(broken);
+  emit(broken);
   await draw();
-  tell(good);
+  emit(good);
   await draw();
   expect(reported).toHaveLength(1);
-  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ lab: 'running' });
+  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
 });
 
 test('queues events until the reducers have loaded and then shows them', async () => {
   const loaded = signal<Reducers | null>(null);
-  const { store, draw, tell } = makeStore(loaded);
-  tell(good);
+  const { store, draw, emit } = makeStore(loaded);
+  emit(good);
   await draw();
   expect(store.now.value.nodes.size).toBe(0);
   loaded.value = reducers;
   await draw();
-  expect(store.now.value.nodes.get('n1')).toMatchObject({ lab: 'running' });
+  expect(store.now.value.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
 });
 
 test('shows a node as crashed after its tab is removed from the room', async () => {
-  const { store, room, draw, tell } = makeStore();
+  const { store, room, draw, emit } = makeStore();
   const withTabs = (...ids: readonly string[]): RoomInfo => {
-    const tabs = ids.map((id) => ({ id, presence: 'here', lab: 'running' }));
+    const tabs = ids.map((id) => ({ id, presence: 'here', nodeState: 'running' }));
     return { tabs } as unknown as RoomInfo;
   };
   room.value = withTabs('n1', 'n2');
-  tell(good, { ...good, node: 'n2' });
+  emit(good, { ...good, node: 'n2' });
   await draw();
   room.value = withTabs('n2');
-  store.stir();
+  store.requestRedraw();
   await draw();
-  expect([...store.panels.value.nodes.values()]).toMatchObject([{ lab: 'crashed' }, { lab: 'running' }]);
+  expect([...store.panels.value.nodes.values()]).toMatchObject([{ nodeState: 'crashed' }, { nodeState: 'running' }]);
 });
 
 test('shows the current state of another run as soon as it is selected', async () => {
-  const { store, draw, tell, look } = makeStore();
-  tell(good, { ...good, node: 'n2', run: 'other' });
+  const { store, draw, emit, selectRun } = makeStore();
+  emit(good, { ...good, node: 'n2', run: 'other' });
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n1']);
   expect(frames).toEqual([]);
-  look('other');
+  selectRun('other');
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2']);
-  tell({ ...good, node: 'n3', run: 'other' });
+  emit({ ...good, node: 'n3', run: 'other' });
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
 });
 
 test('idles longer between frames at higher speeds and then draws the queued events', async () => {
-  for (const [pace, rests] of [
+  for (const [timeScale, rests] of [
     [1, true],
     [0.01, false],
   ] as const) {
-    const { store, draw, tell } = makeStore();
+    const { store, draw, emit } = makeStore();
     let isSlow = false;
     store.onFrame(() => {
       if (isSlow) vi.advanceTimersByTime(100);
     });
-    tell(good, { ...good, seq: 2, type: 'pace', pace, paused: false } as TraceEvent);
+    emit(good, { ...good, seq: 2, type: 'pace', timeScale, paused: false } as TraceEvent);
     await draw();
     isSlow = true;
     await draw();
@@ -177,24 +177,24 @@ test('idles longer between frames at higher speeds and then draws the queued eve
 });
 
 test('draws one frame for several requests, and stops drawing while the run is paused', async () => {
-  const { store, draw, tell } = makeStore();
-  const painted: Frame[] = [];
+  const { store, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
   for (let i = 0; i < 8; i += 1) {
-    tell({ ...good, seq: i + 1 });
-    store.stir();
-    tell({ ...good, seq: i + 1, node: 'n2' });
+    emit({ ...good, seq: i + 1 });
+    store.requestRedraw();
+    emit({ ...good, seq: i + 1, node: 'n2' });
     await draw();
   }
   expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
   expect(painted).toHaveLength(8);
-  tell({ ...good, seq: 9, type: 'pace', pace: 1, paused: true } as TraceEvent);
+  emit({ ...good, seq: 9, type: 'pace', timeScale: 1, paused: true } as TraceEvent);
   // Let the last markers fade.
   for (let i = 0; i < 8; i += 1) await draw();
   const still = painted.length;
   for (let i = 0; i < 8; i += 1) await draw();
   expect(painted).toHaveLength(still);
-  store.stir();
+  store.requestRedraw();
   for (let i = 0; i < 8; i += 1) await draw();
   expect(painted).toHaveLength(still + 1);
 });

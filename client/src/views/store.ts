@@ -2,48 +2,48 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { RoomInfo } from '../api/types.js';
-import type { Moment } from '../story/index.js';
+import type { TimelineEvent } from '../story/index.js';
 import type { App } from './app.js';
 import { DrawBudget } from './draw-budget.js';
-import { Guard } from './guard.js';
-import { labAt } from './model/clock.js';
+import { ErrorGuard } from './guard.js';
+import { clusterTimeAt } from './model/clock.js';
 import type { RunViews } from './model/reduce-runs.js';
-import { emptyView, heardMax, type ViewState } from './model/state.js';
-import { isThere } from './model/waiting.js';
-import { Past } from './past.js';
+import { emptyViewState, maxRecordedItems, type ViewState } from './model/state.js';
+import { isTabRunning } from './model/waiting.js';
+import { TimeTravel } from './past.js';
 import type { Reducers } from './reducers.js';
 
 /**
  * The input for drawing one animation frame: the view state and the displayed time. During a replay,
  * `outcome` is the timeline event that it leads up to.
  */
-export type Frame = {
+export type RenderFrame = {
   readonly view: ViewState;
   readonly nowMs: number;
-  readonly labMs: number;
-  readonly outcome: Moment | null;
+  readonly clusterMs: number;
+  readonly outcome: TimelineEvent | null;
 };
 
 /** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
-const panelsEveryMs = 100;
+const panelUpdateIntervalMs = 100;
 /**
  * Number of queued events above which they are reduced immediately, because a hidden tab gets no animation
  * frames.
  */
-const pendingMax = 4000;
+const maxPendingEvents = 4000;
 /**
  * Interval between frames while nodes drop trace events under load, in ms. Such a node may share this
  * machine, and four frames a second are as many as a user can read.
  */
-const crowdedEveryMs = 250;
-const crowdedForMs = 1000;
+const overloadFrameIntervalMs = 250;
+const overloadHoldMs = 1000;
 /** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
-const stillAfterMs = 3000;
+const idleAfterMs = 3000;
 /**
  * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms. It must be
  * less than `idleAfterMs`, or a paused run would never show them as down.
  */
-const linksWithinMs = 2000;
+const reconnectGraceMs = 2000;
 
 /**
  * Reduces an app's trace events to view state once per animation frame and notifies the painters. `panels` is
@@ -53,54 +53,54 @@ const linksWithinMs = 2000;
 export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
   readonly now: ReadonlySignal<ViewState>;
-  readonly past = new Past(() => this.stir());
+  readonly past = new TimeTravel(() => this.requestRedraw());
   /** The state from which the timeline is drawn: the live run, or the whole run if a recording is loaded. */
-  readonly told: ReadonlySignal<ViewState>;
-  readonly #now = signal(emptyView(null));
+  readonly timelineView: ReadonlySignal<ViewState>;
+  readonly #now = signal(emptyViewState(null));
   readonly #app: App;
   readonly #reducers: ReadonlySignal<Reducers | null>;
-  readonly #painters = new Set<(frame: Frame) => void>();
+  readonly #painters = new Set<(frame: RenderFrame) => void>();
   #views: RunViews = new Map();
   /** The state of the displayed run, or of the last run after it has stopped. */
-  #view = emptyView(null);
+  #view = emptyViewState(null);
   #shown: RunId | null = null;
   #pending: TraceEvent[] = [];
   readonly #budget = new DrawBudget(() => this.#drawn());
-  readonly #guard: Guard;
-  #armed = false;
+  readonly #guard: ErrorGuard;
+  #isFrameScheduled = false;
   /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
-  #crowdedUntilMs = 0;
+  #overloadedUntilMs = 0;
   /** The time of the last event, whose markers may still be fading. */
-  #stirredAtMs = 0;
+  #lastActivityMs = 0;
   #roomSeen: RoomInfo | null = null;
-  readonly #met = new Set<string>();
+  readonly #seenTabs = new Set<string>();
   /** When this page first received the room's list of tabs. */
-  #cameAtMs: number | null = null;
+  #joinedAtMs: number | null = null;
 
   /** Events are queued for as long as `reducers` is null. */
-  constructor(app: App, reducers: ReadonlySignal<Reducers | null>, guard = new Guard()) {
+  constructor(app: App, reducers: ReadonlySignal<Reducers | null>, guard = new ErrorGuard()) {
     this.#app = app;
     this.#reducers = reducers;
     this.#guard = guard;
     this.now = this.#now;
     this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
-    this.told = computed(() => this.past.finished.value?.view ?? this.#now.value);
-    app.onTrace((events) => this.#take(events));
+    this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
+    app.onTrace((events) => this.#enqueue(events));
     const shown = computed(() => app.status.value.run);
     effect(() => {
       // Redraw when the displayed run changes, because the new run may emit no events.
-      if (reducers.value !== null && shown.value !== this.#shown) this.#arm();
+      if (reducers.value !== null && shown.value !== this.#shown) this.#scheduleFrame();
     });
   }
 
   /**
    * Calls `painter` on animation frames, as often as the draw budget allows. Returns an unsubscribe function.
    */
-  onFrame(painter: (frame: Frame) => void): () => void {
+  onFrame(painter: (frame: RenderFrame) => void): () => void {
     this.#painters.add(painter);
-    this.#arm();
+    this.#scheduleFrame();
     return () => {
       this.#painters.delete(painter);
       this.#guard.forget(painter);
@@ -108,18 +108,18 @@ export class ViewStore {
   }
 
   /** Requests a frame even if the run is paused, because something other than the trace has changed. */
-  stir(): void {
-    this.#arm();
+  requestRedraw(): void {
+    this.#scheduleFrame();
   }
 
   /** Returns the displayed time in cluster time, which all panels share. */
-  labNowMs(): number {
-    return this.past.shown.peek()?.labMs ?? this.liveMs();
+  displayedClusterMs(): number {
+    return this.past.shown.peek()?.clusterMs ?? this.liveMs();
   }
 
   /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
   liveMs(): number {
-    return this.past.finished.peek()?.endMs ?? labAt(this.#view.clock, wallNowMs());
+    return this.past.finished.peek()?.endMs ?? clusterTimeAt(this.#view.clock, wallNowMs());
   }
 
   /**
@@ -131,26 +131,26 @@ export class ViewStore {
     return this.past.shown.peek()?.localMs ?? (paused ? segments.at(-1)?.localMs : undefined) ?? wallNowMs();
   }
 
-  #take(events: readonly TraceEvent[]): void {
+  #enqueue(events: readonly TraceEvent[]): void {
     for (const event of events) {
       this.#pending.push(event);
-      if (event.type === 'gap') this.#crowdedUntilMs = wallNowMs() + crowdedForMs;
+      if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
     }
-    if (this.#pending.length > pendingMax) this.#reduce(wallNowMs());
-    this.#arm();
+    if (this.#pending.length > maxPendingEvents) this.#reduce(wallNowMs());
+    this.#scheduleFrame();
   }
 
-  #arm(): void {
-    if (this.#armed) return;
+  #scheduleFrame(): void {
+    if (this.#isFrameScheduled) return;
     if (this.#budget.isDrawing) {
       this.#isNextDue = true;
       return;
     }
-    this.#armed = true;
+    this.#isFrameScheduled = true;
     const paint = (): number => requestAnimationFrame(() => this.#paint());
-    const { pace } = this.#view.clock;
+    const { timeScale } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
-    const waitMs = pace >= 1 && this.#isCrowded() ? crowdedEveryMs : this.#budget.waitMs(pace);
+    const waitMs = timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
   }
@@ -158,28 +158,28 @@ export class ViewStore {
   #drawn(): void {
     if (!this.#isNextDue) return;
     this.#isNextDue = false;
-    this.#arm();
+    this.#scheduleFrame();
   }
 
   /**
    * Returns whether nodes have recently dropped trace events, in which case the display is only a summary and
    * needs fewer frames.
    */
-  #isCrowded(): boolean {
-    return wallNowMs() < this.#crowdedUntilMs;
+  #isOverloaded(): boolean {
+    return wallNowMs() < this.#overloadedUntilMs;
   }
 
   #paint(): void {
-    this.#armed = false;
-    this.#budget.drawing();
+    this.#isFrameScheduled = false;
+    this.#budget.beginFrame();
     const nowMs = wallNowMs();
-    if (this.#pending.length > 0) this.#stirredAtMs = nowMs;
+    if (this.#pending.length > 0) this.#lastActivityMs = nowMs;
     // Reduce while paused too: no events arrive then, but stale items must still expire.
     const { paused } = this.#view.clock;
-    const isOther = this.#isOther();
+    const isOther = this.#hasRunChanged();
     if (this.#pending.length > 0 || paused || isOther || this.#roomSeen !== this.#app.room.peek())
       this.#reduce(nowMs);
-    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelsEveryMs)) {
+    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
       this.#panelsAtMs = nowMs;
       this.#guard.run('panels', () => {
         this.#now.value = this.#view;
@@ -188,15 +188,15 @@ export class ViewStore {
     const past = this.past.shown.peek();
     const frame =
       past === null
-        ? { view: this.#view, nowMs, labMs: labAt(this.#view.clock, nowMs), outcome: null }
-        : { view: past.view, nowMs: past.localMs, labMs: past.labMs, outcome: past.outcome };
+        ? { view: this.#view, nowMs, clusterMs: clusterTimeAt(this.#view.clock, nowMs), outcome: null }
+        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
-    const isStill = (past !== null || this.#view.clock.paused) && nowMs - this.#stirredAtMs > stillAfterMs;
-    if ((this.#painters.size > 0 && !isStill) || this.#isStale()) this.#arm();
+    const isIdle = (past !== null || this.#view.clock.paused) && nowMs - this.#lastActivityMs > idleAfterMs;
+    if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
   }
 
   /** Returns whether the app has switched to a different run than the displayed one. */
-  #isOther(): boolean {
+  #hasRunChanged(): boolean {
     const { run } = this.#app.status.peek();
     return run !== null && run !== this.#shown;
   }
@@ -212,31 +212,31 @@ export class ViewStore {
   #down(): readonly string[] {
     this.#roomSeen = this.#app.room.peek();
     const tabs = this.#roomSeen?.tabs ?? [];
-    if (tabs.length > 0) this.#cameAtMs ??= wallNowMs();
-    const isNew = wallNowMs() - (this.#cameAtMs ?? 0) < linksWithinMs;
-    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#met.add(tab.id);
-    const there = new Set(tabs.filter(isThere).map(({ id }) => id));
-    return [...this.#met].filter((id) => !there.has(id));
+    if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
+    const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
+    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
+    const there = new Set(tabs.filter(isTabRunning).map(({ id }) => id));
+    return [...this.#seenTabs].filter((id) => !there.has(id));
   }
 
   #reduce(nowMs: number): void {
     const reducers = this.#reducers.peek();
     if (reducers === null) {
       // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
-      if (this.#pending.length > heardMax) this.#pending = [];
+      if (this.#pending.length > maxRecordedItems) this.#pending = [];
       return;
     }
     const events = this.#pending;
     this.#pending = [];
     // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {
-      const isOneClock = this.#app.lab !== null;
+      const hasSharedClock = this.#app.playground !== null;
       this.#views = reducers.reduceRuns(this.#views, {
-        on: this.#on(),
+        activeRuns: this.#on(),
         events,
         nowMs,
         down: this.#down(),
-        isOneClock,
+        hasSharedClock,
       });
     });
     this.#shown = this.#app.status.peek().run ?? this.#shown;
@@ -244,14 +244,14 @@ export class ViewStore {
     const before = this.#view;
     this.#view = (shown === null ? undefined : this.#views.get(shown)) ?? this.#view;
     this.#guard.run('record', () => {
-      this.past.begin(this.#view.run, reducers.newRecording);
-      const better = this.past.record(before, this.#view, events, nowMs, this.#app.lab !== null);
-      if (better !== null && shown !== null) this.#retell(shown, better);
+      this.past.selectRun(this.#view.run, reducers.newRecording);
+      const correction = this.past.record(before, this.#view, events, nowMs, this.#app.playground !== null);
+      if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
     });
   }
 
-  #retell(run: RunId, better: Pick<ViewState, 'clock' | 'story'>): void {
-    this.#view = { ...this.#view, ...better };
+  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
+    this.#view = { ...this.#view, ...correction };
     this.#views = new Map(this.#views).set(run, this.#view);
   }
 

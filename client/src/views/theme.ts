@@ -1,18 +1,18 @@
 import { signal } from '@preact/signals';
-import { recall, remember } from '../choices.js';
+import { loadPreference, savePreference } from '../choices.js';
 
 export type Theme = 'dark' | 'light';
 
 /** The colours for drawing on a canvas, read from the style sheet's custom properties. */
 export type Palette = {
-  readonly reigns: readonly string[];
+  readonly epochs: readonly string[];
   readonly ground: string;
   readonly panel: string;
   readonly line: string;
   readonly ink: string;
   readonly muted: string;
   readonly faint: string;
-  readonly onReign: string;
+  readonly onEpoch: string;
   readonly fault: string;
 };
 
@@ -21,15 +21,15 @@ const storageKey = 'quorate.theme';
  * Number of epoch colours. The first seven are in the initial style sheet, and the rest load with the run
  * screens.
  */
-const reignColours = 21;
+const epochColourCount = 21;
 
 export const theme = signal<Theme>(initialTheme());
 
-let read: { readonly of: Theme; readonly palette: Palette } | null = null;
+let cached: { readonly of: Theme; readonly palette: Palette } | null = null;
 
 /** Applies a theme and persists the choice. */
 export function setTheme(next: Theme): void {
-  remember(storageKey, next);
+  savePreference(storageKey, next);
   applyTheme(next);
 }
 
@@ -42,21 +42,21 @@ export function applyTheme(next: Theme): void {
 /** Returns the palette of the current theme. */
 export function palette(): Palette {
   const of = theme.peek();
-  if (read?.of === of && read.palette.reigns.at(-1) !== '') return read.palette;
+  if (cached?.of === of && cached.palette.epochs.at(-1) !== '') return cached.palette;
   const style = getComputedStyle(document.documentElement);
   const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const found: Palette = {
-    reigns: Array.from({ length: reignColours }, (_, i) => colour(`reign-${i}`)),
+    epochs: Array.from({ length: epochColourCount }, (_, i) => colour(`epoch-${i}`)),
     ground: colour('ground'),
     panel: colour('panel'),
     line: colour('line'),
     ink: colour('ink'),
     muted: colour('muted'),
     faint: colour('faint'),
-    onReign: colour('on-reign'),
+    onEpoch: colour('on-epoch'),
     fault: colour('fault'),
   };
-  read = { of, palette: found };
+  cached = { of, palette: found };
   return found;
 }
 
@@ -64,18 +64,18 @@ export function palette(): Palette {
  * Returns the canvas colour for a 1-based epoch colour index (see `epochColourIndex`). Index 0 yields a
  * neutral colour.
  */
-export function reignColour(colours: Palette, tint: number): string {
-  return tint < 1 ? colours.faint : (colours.reigns[(tint - 1) % reignColours] ?? colours.faint);
+export function epochColour(colours: Palette, tint: number): string {
+  return tint < 1 ? colours.faint : (colours.epochs[(tint - 1) % epochColourCount] ?? colours.faint);
 }
 
 /** Returns the CSS `var()` expression for a 1-based epoch colour index. */
-export function reignVar(tint: number): string {
-  return tint < 1 ? 'var(--faint)' : `var(--reign-${(tint - 1) % reignColours})`;
+export function epochColourVar(tint: number): string {
+  return tint < 1 ? 'var(--faint)' : `var(--epoch-${(tint - 1) % epochColourCount})`;
 }
 
 function initialTheme(): Theme {
-  const kept = recall(storageKey);
-  if (kept === 'dark' || kept === 'light') return kept;
+  const stored = loadPreference(storageKey);
+  if (stored === 'dark' || stored === 'light') return stored;
   if (typeof matchMedia === 'undefined') return 'dark';
   return matchMedia('(prefers-color-scheme: light)').matches ? 'light' : 'dark';
 }

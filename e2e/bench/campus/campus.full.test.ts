@@ -3,41 +3,41 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { root } from '../../support/root.js';
-import { type Program, type Site, serverWith, startSite, statusOf, until } from './site.js';
-import { isWhole, type Keys, ringOf, Tab } from './tab.js';
+import { repositoryRoot } from '../../support/root.js';
+import { type ManagedProcess, type TestDeployment, createServerProcess, startDeployment, httpStatusOf, waitUntil } from './site.js';
+import { hasConsistentMembers, type TabKeyPair, createRingCheck, SimulatedTab } from './tab.js';
 
-let site: Site;
-let one: Program;
-let two: Program;
+let site: TestDeployment;
+let one: ManagedProcess;
+let two: ManagedProcess;
 
 beforeAll(async () => {
-  const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
-  await promisify(execFile)(process.execPath, [tsc, '-b', path.join(root, 'signaling-server')]);
+  const tsc = path.join(repositoryRoot, 'node_modules/typescript/bin/tsc');
+  await promisify(execFile)(process.execPath, [tsc, '-b', path.join(repositoryRoot, 'signaling-server')]);
 }, 300_000);
 beforeEach(async () => {
-  site = await startSite('--log-level', 'debug');
+  site = await startDeployment('--log-level', 'debug');
   [one, two] = site.servers;
 }, 120_000);
 afterEach(() => site.stop());
 
-function tabAt({ url }: Program, transport?: 'websocket' | 'polling', keys?: Keys): Tab {
-  const tab = new Tab(url, transport, keys);
+function tabAt({ url }: ManagedProcess, transport?: 'websocket' | 'polling', keys?: TabKeyPair): SimulatedTab {
+  const tab = new SimulatedTab(url, transport, keys);
   onTestFinished(() => void tab.socket.disconnect());
   return tab;
 }
 
 /** Opens a room with the first tab and joins the others one at a time. Returns the room code. */
-async function seat(first: Tab, ...others: Tab[]): Promise<string> {
+async function fillRoom(first: SimulatedTab, ...others: SimulatedTab[]): Promise<string> {
   const code = await first.open();
   for (const tab of others) expect(await tab.join(code)).toBe('ok');
-  await goesOn([first, ...others]);
+  await expectRoomWorks([first, ...others]);
   return code;
 }
 
-async function goesOn(room: readonly Tab[]): Promise<void> {
-  await until('the member lists are consistent', () => isWhole(room));
-  await until('packets circulate', ringOf(room));
+async function expectRoomWorks(room: readonly SimulatedTab[]): Promise<void> {
+  await waitUntil('the member lists are consistent', () => hasConsistentMembers(room));
+  await waitUntil('packets circulate', createRingCheck(room));
   expect(room.filter(({ packets, isReplaced }) => packets.outOfOrder > 0 || isReplaced)).toHaveLength(0);
 }
 
@@ -45,39 +45,39 @@ async function goesOn(room: readonly Tab[]): Promise<void> {
  * Opens a room with eight tabs through the load balancer, half of them by long polling, spread over both
  * servers.
  */
-async function classAtBalancer(): Promise<{ room: Tab[]; code: string }> {
+async function openRoomViaBalancer(): Promise<{ room: SimulatedTab[]; code: string }> {
   const first = tabAt(site.balancer);
   const others = Array.from({ length: 7 }, (_, i) => tabAt(site.balancer, i < 4 ? 'polling' : 'websocket'));
-  const code = await seat(first, ...others);
+  const code = await fillRoom(first, ...others);
   for (const server of site.servers) expect(await server.metric('quorate_members')).toBeGreaterThan(0);
   return { room: [first, ...others], code };
 }
 
-async function admit(room: Tab[], code: string, at: Program): Promise<void> {
+async function admit(room: SimulatedTab[], code: string, at: ManagedProcess): Promise<void> {
   const newcomer = tabAt(at);
   expect(await newcomer.join(code)).toBe('ok');
   room.push(newcomer);
-  await goesOn(room);
+  await expectRoomWorks(room);
 }
 
-const hears = (server: Program, count: number) =>
-  until(`the server sees ${count} servers`, async () => (await server.metric('quorate_servers')) === count);
+const waitForServerCount = (server: ManagedProcess, count: number) =>
+  waitUntil(`the server sees ${count} servers`, async () => (await server.metric('quorate_servers')) === count);
 
 it('tabs on two servers share one room, with signals, in-order packets and leave events', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
-  await seat(ann, ben);
+  await fillRoom(ann, ben);
   const signals: unknown[] = [];
   ben.socket.on('signal', (signal) => signals.push(signal));
   const data = JSON.parse('{"sdp":"v=0 \\ud800","__proto__":{"a":1}}');
   await ann.socket.emitWithAck('signal', { to: ben.nodeId, generation: 3, data });
-  await until('the signal has arrived', () => signals.length > 0);
+  await waitUntil('the signal has arrived', () => signals.length > 0);
   expect(JSON.stringify(signals)).toBe(JSON.stringify([{ from: ann.nodeId, generation: 3, data }]));
   const { got } = ben.packets;
   for (let i = 0; i < 1000; i++) ann.send(ben, i % 100 === 0 ? 17 * 1024 : 100);
   await ann.socket.emitWithAck('leave', {});
-  await until('ann has left', () => ben.members.size === 1);
+  await waitUntil('ann has left', () => ben.members.size === 1);
   expect(ben.packets).toEqual({ got: got + 1000, outOfOrder: 0 });
-  expect(await site.askRedis('dbsize')).toBe('0');
+  expect(await site.redisCommand('dbsize')).toBe('0');
 });
 
 it('a new room code works on the other server immediately, and a wrong code is rejected', async () => {
@@ -90,63 +90,63 @@ it('a new room code works on the other server immediately, and a wrong code is r
 
 it('a membership can be taken over on the other server only with proof of identity', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
-  const code = await seat(ann, ben);
+  const code = await fillRoom(ann, ben);
   const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
   expect(answer).toMatchObject({ error: { code: 'not-your-seat' } });
   const again = tabAt(two, 'websocket', ann.keys);
   expect(await again.join(code)).toBe('ok');
-  await until('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
-  await until('the member lists are consistent', () => isWhole([again, ben]));
+  await waitUntil('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
+  await waitUntil('the member lists are consistent', () => hasConsistentMembers([again, ben]));
   expect(await one.metric('quorate_members')).toBe(0);
 });
 
 it('long polling sticks to its server even when that is not ready, and the load balancer exposes no metrics or cookies', async () => {
-  const { room } = await classAtBalancer();
-  expect(await statusOf(`${site.balancer.url}/metrics`)).toBe(403);
+  const { room } = await openRoomViaBalancer();
+  expect(await httpStatusOf(`${site.balancer.url}/metrics`)).toBe(403);
   const handshake = await fetch(`${site.balancer.url}/socket.io/?EIO=4&transport=polling`);
   expect(handshake.headers.get('set-cookie')).toBeNull();
   await site.redis.stop();
-  await until('the balancer has no ready server', () =>
-    site.balancer.printed.includes("'ready' has no server"),
+  await waitUntil('the balancer has no ready server', () =>
+    site.balancer.output.includes("'ready' has no server"),
   );
   for (const { socket } of room) expect(await socket.emitWithAck('ping', {})).toEqual({ ok: true });
   expect(room.map(({ connections }) => connections)).toEqual(room.map(() => 1));
 });
 
 it('when a server is killed, its tabs move, departed members are removed, and it learns the room again after a restart', async () => {
-  const { room, code } = await classAtBalancer();
+  const { room, code } = await openRoomViaBalancer();
   const gone = tabAt(one);
   await gone.join(code);
-  await until('all tabs know the new member', () => isWhole([...room, gone]));
+  await waitUntil('all tabs know the new member', () => hasConsistentMembers([...room, gone]));
   await one.stop();
   gone.socket.disconnect();
-  await goesOn(room);
+  await expectRoomWorks(room);
   await admit(room, code, site.balancer);
   await one.start();
   await admit(room, code, one);
 });
 
 it('stale memberships on a server that resumes after a freeze do not replace current ones', async () => {
-  const { room, code } = await classAtBalancer();
+  const { room, code } = await openRoomViaBalancer();
   one.signal('SIGSTOP');
-  await until('all tabs have moved', async () => (await two.metric('quorate_members')) === room.length);
+  await waitUntil('all tabs have moved', async () => (await two.metric('quorate_members')) === room.length);
   one.signal('SIGCONT');
-  await hears(two, 2);
+  await waitForServerCount(two, 2);
   await admit(room, code, one);
 });
 
 it('a rolling upgrade drains and restarts each server in turn, and the logs contain no personal data or secrets', async () => {
-  const { room, code } = await classAtBalancer();
+  const { room, code } = await openRoomViaBalancer();
   for (const server of site.servers) {
     const stopped = server.stop('SIGTERM');
-    await until('the server is not ready', async () => (await statusOf(`${server.url}/readyz`)) !== 200);
+    await waitUntil('the server is not ready', async () => (await httpStatusOf(`${server.url}/readyz`)) !== 200);
     await admit(room, code, site.balancer);
     expect(await stopped).toBe(0);
     await admit(room, code, site.balancer);
     await server.start();
   }
-  const logs = site.servers.flatMap(({ printed }) =>
-    printed.split('\n').filter((line) => line.startsWith('{')),
+  const logs = site.servers.flatMap(({ output }) =>
+    output.split('\n').filter((line) => line.startsWith('{')),
   );
   expect(logs.map((line) => JSON.parse(line).msg)).toContain('member joined');
   for (const secret of ['Annabelle', code, '127.0.0.1', 'not-for-any-log'])
@@ -157,13 +157,13 @@ it.each(['is killed and restarts empty', 'freezes'])(
   'when Redis %s, rooms keep working and accept new tabs, and the servers converge afterwards',
   async (how) => {
     const [ann, ben, eve, leaver] = [tabAt(one), tabAt(two), tabAt(one), tabAt(two)];
-    const code = await seat(ann, ben, eve, leaver);
+    const code = await fillRoom(ann, ben, eve, leaver);
     if (how === 'freezes') site.redis.signal('SIGSTOP');
     else await site.redis.stop();
-    await until('the server is not ready', async () => (await statusOf(`${one.url}/readyz`)) === 503);
-    expect(await statusOf(`${one.url}/healthz`)).toBe(200);
-    await until('the balancer has no ready server', () =>
-      site.balancer.printed.includes("'ready' has no server"),
+    await waitUntil('the server is not ready', async () => (await httpStatusOf(`${one.url}/readyz`)) === 503);
+    expect(await httpStatusOf(`${one.url}/healthz`)).toBe(200);
+    await waitUntil('the balancer has no ready server', () =>
+      site.balancer.output.includes("'ready' has no server"),
     );
     leaver.socket.disconnect();
     const half = [ann, eve];
@@ -175,22 +175,22 @@ it.each(['is killed and restarts empty', 'freezes'])(
 
     if (how === 'freezes') site.redis.signal('SIGCONT');
     else await site.redis.start();
-    await goesOn([...half, ben]);
+    await expectRoomWorks([...half, ben]);
     await admit([teacher], newCode, one);
     expect([ann, ben, eve].map(({ connections }) => connections)).toEqual([1, 1, 1]);
-    expect(one.printed).toMatch(/Redis connection failed[\s\S]*Redis connection restored/);
-    expect(one.printed).not.toContain(`:${site.redis.port}`);
+    expect(one.output).toMatch(/Redis connection failed[\s\S]*Redis connection restored/);
+    expect(one.output).not.toContain(`:${site.redis.port}`);
   },
 );
 
 it('repeated Redis disconnections under load may lose packets but never duplicate or reorder them', async () => {
   const [ann, ben] = [tabAt(one), tabAt(two)];
   const room = [ann, ben];
-  const code = await seat(ann, ben);
+  const code = await fillRoom(ann, ben);
   const load = setInterval(() => ann.send(ben), 1);
   onTestFinished(() => clearInterval(load));
   for (const type of ['normal', 'pubsub', 'normal', 'pubsub']) {
-    await site.askRedis('client', 'kill', 'type', type);
+    await site.redisCommand('client', 'kill', 'type', type);
     await admit(room, code, two);
   }
 });
@@ -202,10 +202,10 @@ it('a server that cannot use Redis fails to start and prints the reason without 
     ['redis://:wrong-secret@127.0.0.1:1', 'ECONNREFUSED'],
     ['wrong-secret@localhost', 'looks like redis://'],
   ] as const) {
-    const server = await serverWith(url);
+    const server = await createServerProcess(url);
     await expect(server.start()).rejects.toThrow(hint);
-    expect(server.printed.trim().split('\n')).toHaveLength(1);
-    expect(server.printed).not.toContain('wrong-secret');
+    expect(server.output.trim().split('\n')).toHaveLength(1);
+    expect(server.output).not.toContain('wrong-secret');
   }
 });
 
@@ -227,8 +227,8 @@ it('a thousand tabs behind one address can join despite typos, a server restart 
   expect(await slowed()).toBe(0);
   await one.stop();
   await one.start();
-  await until('all tabs have rejoined', async () => (await one.metric('quorate_members')) === 1000);
-  await until('all member lists are consistent', () => lessons.every(({ room }) => isWhole(room)));
+  await waitUntil('all tabs have rejoined', async () => (await one.metric('quorate_members')) === 1000);
+  await waitUntil('all member lists are consistent', () => lessons.every(({ room }) => hasConsistentMembers(room)));
   expect([await slowed(), await one.metric('quorate_refusals_total{reason="rate-limited"}')]).toEqual([0, 0]);
 
   while ((await slowed()) === 0) {
@@ -236,5 +236,5 @@ it('a thousand tabs behind one address can join despite typos, a server restart 
     for (let i = 0; i < 20 && (await slowed()) === 0; i++) await guesser.join('wrong-guess-12');
   }
   await Promise.all(lessons.map(({ room, code }) => admit(room, code, one)));
-  await seat(tabAt(one), tabAt(one));
+  await fillRoom(tabAt(one), tabAt(one));
 });

@@ -2,7 +2,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { type Filling, type Load, measure, type Outcome } from './load.js';
+import { type JoinCost, type LoadOptions, runLoadTest, type LoadTestResult } from './load.js';
 
 const usage = `npm run bench -- campus [--rooms 200] [--tabs 25] [--minutes 10] [--json]
 
@@ -10,18 +10,18 @@ Load-tests a server cluster: fills rooms with real socket.io clients on two serv
 and restarts one server. Fails if a member is lost or a room is split. Requires the Debian packages redis-server and
 haproxy; their services do not need to be running.`;
 
-function report({ load, bare, filling, killed, end, ...run }: Outcome): string {
-  const beside = (key: keyof Filling, unit = 1, digits = 0) =>
+function report({ load, bare, filling, killed, end, ...run }: LoadTestResult): string {
+  const compareWithBaseline = (key: keyof JoinCost, unit = 1, digits = 0) =>
     `${(filling[key] / unit).toFixed(digits)}, ${(filling[key] / bare[key]).toFixed(2)} of bare socket.io's ${(bare[key] / unit).toFixed(digits)}`;
   const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
   const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(0)} MB`;
   const rows = [
-    ['joins per second', beside('perSecond')],
-    ['server CPU per member, ms', beside('cpuMsEach', 1, 2)],
-    ['server memory per member, KB', beside('bytesEach', 1000)],
+    ['joins per second', compareWithBaseline('perSecond')],
+    ['server CPU per member, ms', compareWithBaseline('cpuMsEach', 1, 2)],
+    ['server memory per member, KB', compareWithBaseline('bytesEach', 1000)],
     ['tabs on the killed server', killed.moved],
-    ['time until all tabs rejoined', seconds(killed.seatedMs)],
-    ['time until all member lists were consistent', seconds(killed.wholeMs)],
+    ['time until all tabs rejoined', seconds(killed.rejoinedMs)],
+    ['time until all member lists were consistent', seconds(killed.consistentMs)],
     ['packets and signals sent', `${run.packets} and ${run.signals}`],
     ['cores used by the servers, second half', run.coresUsed.toFixed(2)],
     ['members per server at the end', end.members.join(' and ')],
@@ -37,7 +37,7 @@ function report({ load, bare, filling, killed, end, ...run }: Outcome): string {
   return [head, ...rows.map((row) => `| ${row.join(' | ')} |`)].join('\n');
 }
 
-function whole(name: string, text: string, min: number, max: number): number {
+function parseInteger(name: string, text: string, min: number, max: number): number {
   if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
   throw new Error(`--${name} ${text}: expected ${min} to ${max}`);
 }
@@ -54,12 +54,12 @@ try {
   });
   if (values.help) process.stdout.write(`${usage}\n`);
   else {
-    const load: Load = {
-      rooms: whole('rooms', values.rooms, 1, 1000),
-      tabs: whole('tabs', values.tabs, 2, 100),
-      minutes: whole('minutes', values.minutes, 1, 600),
+    const load: LoadOptions = {
+      rooms: parseInteger('rooms', values.rooms, 1, 1000),
+      tabs: parseInteger('tabs', values.tabs, 2, 100),
+      minutes: parseInteger('minutes', values.minutes, 1, 600),
     };
-    const outcome = await measure(load);
+    const outcome = await runLoadTest(load);
     process.stdout.write(`${values.json ? JSON.stringify(outcome) : report(outcome)}\n`);
     const { membersLost, roomsSplit, packetsOutOfOrder, newcomersRefused } = outcome;
     if (membersLost + roomsSplit + packetsOutOfOrder + newcomersRefused > 0) process.exitCode = 1;

@@ -5,12 +5,12 @@ import path from 'node:path';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { root } from '../../support/root.js';
+import { repositoryRoot } from '../../support/root.js';
 
 const password = 'not-for-any-log';
 
 /** Polls until the condition is true. Throws after `limitMs`, which only guards against hangs. */
-export async function until(
+export async function waitUntil(
   what: string,
   holds: () => boolean | Promise<boolean>,
   limitMs = 120_000,
@@ -31,7 +31,7 @@ export async function freePort(): Promise<number> {
 }
 
 /** Returns the HTTP status of a GET request, or 0 if the request fails. */
-export function statusOf(url: string): Promise<number> {
+export function httpStatusOf(url: string): Promise<number> {
   return fetch(url).then(
     ({ status }) => status,
     () => 0,
@@ -39,9 +39,9 @@ export function statusOf(url: string): Promise<number> {
 }
 
 /** A child process that listens on a port and can be stopped and restarted. */
-export class Program {
+export class ManagedProcess {
   /** Everything that the process has written to stdout and stderr, across restarts. */
-  printed = '';
+  output = '';
   #child: ChildProcess | undefined;
 
   constructor(
@@ -69,10 +69,10 @@ export class Program {
     child.once('exit', () => process.off('exit', kill));
     for (const stream of [child.stdout, child.stderr])
       stream.on('data', (chunk: Buffer) => {
-        this.printed += chunk.toString();
+        this.output += chunk.toString();
       });
-    await until(`${name} answers`, () => {
-      if (child.exitCode !== null) throw new Error(`${name} exited: ${this.printed}`);
+    await waitUntil(`${name} answers`, () => {
+      if (child.exitCode !== null) throw new Error(`${name} exited: ${this.output}`);
       return this.isUp(this.url);
     });
   }
@@ -105,21 +105,21 @@ export class Program {
 /**
  * A local server cluster: Redis, two signaling servers and haproxy with the configuration that Quorate ships.
  */
-export type Site = {
-  readonly redis: Program;
-  readonly servers: readonly [Program, Program];
-  readonly balancer: Program;
-  readonly askRedis: (...command: string[]) => Promise<string>;
+export type TestDeployment = {
+  readonly redis: ManagedProcess;
+  readonly servers: readonly [ManagedProcess, ManagedProcess];
+  readonly balancer: ManagedProcess;
+  readonly redisCommand: (...command: string[]) => Promise<string>;
   readonly stop: () => Promise<void>;
 };
 
 /** Creates a signaling server process without starting it. */
-export async function serverWith(redisUrl: string, ...options: string[]): Promise<Program> {
+export async function createServerProcess(redisUrl: string, ...options: string[]): Promise<ManagedProcess> {
   const port = await freePort();
-  const main = path.join(root, 'signaling-server/dist/src/main.js');
+  const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
   const args = `--port ${port} --host 127.0.0.1 --stun off --trust-proxy loopback --drain 5`.split(' ');
-  const isReady = async (url: string) => (await statusOf(`${url}/readyz`)) === 200;
-  return new Program(
+  const isReady = async (url: string) => (await httpStatusOf(`${url}/readyz`)) === 200;
+  return new ManagedProcess(
     port,
     [process.execPath, main, ...args, ...options],
     { QUORATE_REDIS: redisUrl },
@@ -127,34 +127,34 @@ export async function serverWith(redisUrl: string, ...options: string[]): Promis
   );
 }
 
-export async function startSite(...serverOptions: string[]): Promise<Site> {
+export async function startDeployment(...serverOptions: string[]): Promise<TestDeployment> {
   const redisPort = String(await freePort());
-  const askRedis = async (...command: string[]) => {
+  const redisCommand = async (...command: string[]) => {
     const env = { ...process.env, REDISCLI_AUTH: password };
     return (await promisify(execFile)('redis-cli', ['-p', redisPort, ...command], { env })).stdout.trim();
   };
-  const redis = new Program(
+  const redis = new ManagedProcess(
     Number(redisPort),
     ['redis-server', '--port', redisPort, '--bind', '127.0.0.1', '--save', '', '--requirepass', password],
     {},
     () =>
-      askRedis('ping').then(
+      redisCommand('ping').then(
         (answer) => answer === 'PONG',
         () => false,
       ),
   );
-  const server = () => serverWith(`redis://:${password}@127.0.0.1:${redisPort}`, ...serverOptions);
+  const server = () => createServerProcess(`redis://:${password}@127.0.0.1:${redisPort}`, ...serverOptions);
   const servers = [await server(), await server()] as const;
   const port = await freePort();
-  const balancer = new Program(
+  const balancer = new ManagedProcess(
     port,
-    ['haproxy', '-db', '-f', path.join(root, 'signaling-server/deploy/haproxy.cfg')],
+    ['haproxy', '-db', '-f', path.join(repositoryRoot, 'signaling-server/deploy/haproxy.cfg')],
     {
       QUORATE_BIND: `127.0.0.1:${port}`,
       QUORATE_SERVER_1: `127.0.0.1:${servers[0].port}`,
       QUORATE_SERVER_2: `127.0.0.1:${servers[1].port}`,
     },
-    async (url) => (await statusOf(`${url}/readyz`)) === 200,
+    async (url) => (await httpStatusOf(`${url}/readyz`)) === 200,
   );
   const stop = async () => {
     await Promise.all([balancer, ...servers, redis].map((program) => program.stop()));
@@ -167,5 +167,5 @@ export async function startSite(...serverOptions: string[]): Promise<Site> {
     await stop();
     throw error;
   }
-  return { redis, servers, balancer, askRedis, stop };
+  return { redis, servers, balancer, redisCommand, stop };
 }

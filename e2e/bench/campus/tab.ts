@@ -2,14 +2,14 @@ import { generateKeyPairSync, sign } from 'node:crypto';
 import {
   type ClientToServerEvents,
   nodeIdOf,
-  type RoomAnswer,
+  type RoomResponse,
   type ServerToClientEvents,
-  seatStatement,
+  membershipStatement,
   signalingVersion,
 } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 
-export type Keys = ReturnType<typeof makeKeys>;
+export type TabKeyPair = ReturnType<typeof makeKeys>;
 
 function makeKeys() {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519');
@@ -17,19 +17,19 @@ function makeKeys() {
 }
 
 const name = 'Annabelle';
-const answerMs = 8000;
+const responseTimeoutMs = 8000;
 
 /**
  * A real socket.io client that maintains its room membership like the page: it proves its identity, uses the
  * same reconnection delays and rejoins with `known`.
  */
-export class Tab {
+export class SimulatedTab {
   readonly socket: Socket<ServerToClientEvents, ClientToServerEvents>;
   readonly nodeId: string;
   /** The members of the room, including this tab, as reported by the servers. */
   readonly members = new Set<string>();
   code: string | undefined;
-  isSeated = false;
+  isJoined = false;
   isReplaced = false;
   connections = 0;
   /** Number of packets received, and how many of them were duplicated or reordered. */
@@ -40,7 +40,7 @@ export class Tab {
   constructor(
     url: string,
     transport: 'websocket' | 'polling' = 'websocket',
-    readonly keys: Keys = makeKeys(),
+    readonly keys: TabKeyPair = makeKeys(),
   ) {
     this.nodeId = nodeIdOf(keys.publicKey);
     this.socket = io(url, {
@@ -53,10 +53,10 @@ export class Tab {
     });
     this.socket.on('connect', () => {
       this.connections += 1;
-      void this.#comeBack();
+      void this.#rejoin();
     });
     this.socket.on('disconnect', () => {
-      this.isSeated = false;
+      this.isJoined = false;
     });
     this.socket.on('replaced', () => {
       this.isReplaced = true;
@@ -73,28 +73,28 @@ export class Tab {
 
   /** Opens a room and returns its code. */
   async open(): Promise<string> {
-    const answer = await this.#ask();
+    const answer = await this.#requestMembership();
     if (!answer.ok) throw new Error(answer.error.message);
     return answer.code;
   }
 
   /** Joins a room. Returns `ok` or the server's error code. */
   async join(code: string): Promise<string> {
-    const answer = await this.#ask(code);
+    const answer = await this.#requestMembership(code);
     return answer.ok ? 'ok' : answer.error.code;
   }
 
   /** Sends a numbered packet through the relay. */
-  send(to: Tab, bytes = 200): void {
+  send(to: SimulatedTab, bytes = 200): void {
     const packet = Buffer.alloc(bytes);
     this.#sent += 1;
     packet.writeUInt32BE(this.#sent);
     this.socket.emit('relay', to.nodeId, packet);
   }
 
-  async #ask(code?: string): Promise<RoomAnswer> {
+  async #requestMembership(code?: string): Promise<RoomResponse> {
     if (!this.socket.connected) await new Promise<void>((resolve) => this.socket.once('connect', resolve));
-    const signature = sign(null, seatStatement(this.socket.id ?? ''), this.keys.privateKey).toString('hex');
+    const signature = sign(null, membershipStatement(this.socket.id ?? ''), this.keys.privateKey).toString('hex');
     const request = {
       name,
       nodeId: this.nodeId,
@@ -103,34 +103,34 @@ export class Tab {
     return new Promise((resolve, reject) => {
       // Use a callback instead of a promise, so that the member list is set before any event that directly
       // follows the response.
-      const take = (error: Error | null, answer: RoomAnswer) => {
+      const onResponse = (error: Error | null, answer: RoomResponse) => {
         if (error) return reject(error);
         if (answer.ok) {
           this.code = answer.code;
-          this.isSeated = true;
+          this.isJoined = true;
           this.members.clear();
           for (const { nodeId } of answer.members) this.members.add(nodeId);
         }
         resolve(answer);
       };
-      const socket = this.socket.timeout(answerMs);
-      if (code === undefined) socket.emit('open', request, take);
-      else socket.emit('join', { ...request, code, known: code === this.code }, take);
+      const socket = this.socket.timeout(responseTimeoutMs);
+      if (code === undefined) socket.emit('open', request, onResponse);
+      else socket.emit('join', { ...request, code, known: code === this.code }, onResponse);
     });
   }
 
-  async #comeBack(): Promise<void> {
-    if (this.code === undefined || this.isSeated || !this.socket.connected) return;
+  async #rejoin(): Promise<void> {
+    if (this.code === undefined || this.isJoined || !this.socket.connected) return;
     if ((await this.join(this.code).catch(() => 'unreachable')) !== 'ok')
-      setTimeout(() => void this.#comeBack(), 2000);
+      setTimeout(() => void this.#rejoin(), 2000);
   }
 }
 
 /** Returns whether every tab has joined and lists exactly these tabs as members. */
-export function isWhole(room: readonly Tab[]): boolean {
+export function hasConsistentMembers(room: readonly SimulatedTab[]): boolean {
   return room.every(
-    ({ isSeated, members }) =>
-      isSeated && members.size === room.length && room.every(({ nodeId }) => members.has(nodeId)),
+    ({ isJoined, members }) =>
+      isJoined && members.size === room.length && room.every(({ nodeId }) => members.has(nodeId)),
   );
 }
 
@@ -138,11 +138,11 @@ export function isWhole(room: readonly Tab[]): boolean {
  * Returns a condition that is true once each tab has received a new packet from its predecessor. Each check
  * resends the missing packets, as real tabs do.
  */
-export function ringOf(room: readonly Tab[]): () => boolean {
+export function createRingCheck(room: readonly SimulatedTab[]): () => boolean {
   const before = room.map(({ packets }) => packets.got);
   return () => {
-    const deaf = room.filter(({ packets }, i) => packets.got === before[i]);
-    for (const tab of deaf) room.at(room.indexOf(tab) - 1)?.send(tab);
-    return deaf.length === 0;
+    const waiting = room.filter(({ packets }, i) => packets.got === before[i]);
+    for (const tab of waiting) room.at(room.indexOf(tab) - 1)?.send(tab);
+    return waiting.length === 0;
   };
 }

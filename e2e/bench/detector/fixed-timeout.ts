@@ -1,4 +1,4 @@
-import type { Seen } from './seen.js';
+import type { DetectorObservation } from './seen.js';
 
 /**
  * A textbook fixed-timeout failure detector, evaluated on the message arrivals that were recorded for the
@@ -9,22 +9,22 @@ import type { Seen } from './seen.js';
  * Returns the time at which a fixed timeout would suspect `node`: `timeoutMs` after its last message before
  * `untilMs`, or when its link closes if that is earlier. Returns null if no message was received.
  */
-export function suspectsAt(
-  seen: readonly Seen[],
+export function fixedTimeoutSuspicionMs(
+  seen: readonly DetectorObservation[],
   node: string,
   timeoutMs: number,
   untilMs: number,
 ): number | null {
-  const heard = lastHeardMs(seen, node, untilMs);
-  if (heard === null) return null;
+  const received = lastReceivedMs(seen, node, untilMs);
+  if (received === null) return null;
   const ended = seen.find(
-    (one) => one.node === node && one.what === 'link-ended' && one.atMs >= heard && one.atMs <= untilMs,
+    (one) => one.node === node && one.what === 'link-ended' && one.atMs >= received && one.atMs <= untilMs,
   );
-  return Math.min(heard + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
+  return Math.min(received + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
 }
 
 /** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
-export function lastHeardMs(seen: readonly Seen[], node: string, untilMs: number): number | null {
+export function lastReceivedMs(seen: readonly DetectorObservation[], node: string, untilMs: number): number | null {
   return (
     seen.findLast((one) => one.node === node && one.what === 'received' && one.atMs < untilMs)?.atMs ?? null
   );
@@ -34,7 +34,7 @@ export function lastHeardMs(seen: readonly Seen[], node: string, untilMs: number
  * Counts the false suspicions of a fixed timeout: the gaps between two messages from one node that exceed
  * `timeoutMs`.
  */
-export function falseSuspicions(seen: readonly Seen[], timeoutMs: number): number {
+export function countFalseSuspicions(seen: readonly DetectorObservation[], timeoutMs: number): number {
   const last = new Map<string, number>();
   let count = 0;
   for (const { what, node, atMs } of seen) {

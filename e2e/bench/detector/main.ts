@@ -1,10 +1,10 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type RunningServer, startServer } from '../../support/server.js';
-import { createProfile, describeMachine, type Machine } from '../browser.js';
-import { measureEndings } from './endings.js';
-import { watchQuiet } from './quiet.js';
-import { type Condition, tableOf } from './report.js';
+import { createProfile, describeMachine, type MachineInfo } from '../browser.js';
+import { measureDetection } from './endings.js';
+import { observeQuietPeriod } from './quiet.js';
+import { type ConditionResult, formatDetectorTable } from './report.js';
 import { BenchRoom } from './room.js';
 
 const usage = `npm run bench -- detector-live [--quick] [--json]
@@ -15,10 +15,10 @@ on the same message arrivals and tuned to the same mean detection time for a kil
   --quick  fewer failures and a shorter observation
   --json   print all measurements as JSON`;
 
-type Size = { readonly endings: number; readonly calmMs: number; readonly lossyMs: number };
+type Size = { readonly endings: number; readonly stableMs: number; readonly lossyMs: number };
 const sizes: { readonly full: Size; readonly quick: Size } = {
-  full: { endings: 5, calmMs: 90_000, lossyMs: 240_000 },
-  quick: { endings: 1, calmMs: 10_000, lossyMs: 10_000 },
+  full: { endings: 5, stableMs: 90_000, lossyMs: 240_000 },
+  quick: { endings: 1, stableMs: 10_000, lossyMs: 10_000 },
 };
 const counts = { visible: 3, hidden: 2 } as const;
 /** The detector's default heartbeat interval. */
@@ -26,44 +26,44 @@ const heartbeatMs = 500;
 const lossRate = 0.2;
 
 /** Writes progress to stderr, so that stdout contains only the report. */
-function say(text: string): void {
+function log(text: string): void {
   process.stderr.write(`${text}\n`);
 }
 
-async function measure(server: RunningServer, size: Size): Promise<readonly [Machine, readonly Condition[]]> {
+async function measure(server: RunningServer, size: Size): Promise<readonly [MachineInfo, readonly ConditionResult[]]> {
   const profile = await createProfile();
   try {
     const context = await profile.context();
     const machine = await describeMachine(context);
     const room = await BenchRoom.open(context, server.url, counts);
     await room.start();
-    const calm = await measureCalm(room, size);
-    await room.lose(lossRate);
+    const lossless = await measureLossless(room, size);
+    await room.setLossRate(lossRate);
     const lossy = await measureLossy(room, size);
     await room.end();
-    return [machine, [calm, lossy]];
+    return [machine, [lossless, lossy]];
   } finally {
     await profile.close();
   }
 }
 
-async function measureCalm(room: BenchRoom, { endings, calmMs }: Size): Promise<Condition> {
-  say('no failures');
-  const quiet = await watchQuiet(room, calmMs);
-  say('closing tabs');
-  const closed = await measureEndings(room, 'closed', endings, Math.random);
-  say('killing tabs');
-  const killed = await measureEndings(room, 'killed', endings, Math.random);
-  say('freezing tabs');
-  const frozen = await measureEndings(room, 'frozen', endings, Math.random);
+async function measureLossless(room: BenchRoom, { endings, stableMs }: Size): Promise<ConditionResult> {
+  log('no failures');
+  const quiet = await observeQuietPeriod(room, stableMs);
+  log('closing tabs');
+  const closed = await measureDetection(room, 'closed', endings, Math.random);
+  log('killing tabs');
+  const killed = await measureDetection(room, 'killed', endings, Math.random);
+  log('freezing tabs');
+  const frozen = await measureDetection(room, 'frozen', endings, Math.random);
   return { name: '5 tabs, 2 of them hidden', heartbeatMs, closed, killed, frozen, quiet };
 }
 
-async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<Condition> {
-  say('20 % loss: no failures');
-  const quiet = await watchQuiet(room, lossyMs);
-  say('killing tabs');
-  const killed = await measureEndings(room, 'killed', endings, Math.random);
+async function measureLossy(room: BenchRoom, { endings, lossyMs }: Size): Promise<ConditionResult> {
+  log('20 % loss: no failures');
+  const quiet = await observeQuietPeriod(room, lossyMs);
+  log('killing tabs');
+  const killed = await measureDetection(room, 'killed', endings, Math.random);
   const name = '5 tabs, 2 of them hidden, 20 % loss';
   return { name, heartbeatMs, closed: null, killed, frozen: null, quiet };
 }
@@ -83,7 +83,7 @@ async function main(args: readonly string[]): Promise<void> {
     const [machine, conditions] = await measure(server, values.quick ? sizes.quick : sizes.full);
     const { browser, cores, cpu, loadBefore, date } = machine;
     const head = `${date}, ${browser}, ${cores} cores (${cpu}), load before ${loadBefore.toFixed(2)}; times are median / worst`;
-    const text = values.json ? JSON.stringify({ machine, conditions }) : `${head}\n\n${tableOf(conditions)}`;
+    const text = values.json ? JSON.stringify({ machine, conditions }) : `${head}\n\n${formatDetectorTable(conditions)}`;
     process.stdout.write(`${text}\n`);
   } finally {
     await server.stop();

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest';
-import type { EndingFigures, Noticed } from './endings.js';
-import { type Condition, equalTimeoutMs, tableOf } from './report.js';
+import type { DetectionResult, Detection } from './endings.js';
+import { type ConditionResult, equalTimeoutMs, formatDetectorTable } from './report.js';
 
-const noticed = (suspectedMs: number, silentSinceMs: number, more: Partial<Noticed> = {}): Noticed => ({
+const detection = (suspectedMs: number, lastMessageMs: number, more: Partial<Detection> = {}): Detection => ({
   suspectedMs,
-  silentSinceMs,
+  lastMessageMs,
   linkEndedMs: null,
   trustedMs: null,
   ...more,
 });
-const figures = (...all: readonly Noticed[]): EndingFigures => ({ noticed: all, accusations: 0 });
+const figures = (...all: readonly Detection[]): DetectionResult => ({ detections: all, accusations: 0 });
 
 /**
  * In the quiet period, one node receives messages at 100 and 3,000 ms and suspects their sender once in
  * between.
  */
-const condition: Condition = {
+const condition: ConditionResult = {
   name: 'two tabs',
   heartbeatMs: 500,
-  closed: figures(noticed(140, -200, { linkEndedMs: 30 })),
-  killed: figures(noticed(1_400, -100), noticed(1_600, -300)),
-  frozen: figures(noticed(1_500, -50, { trustedMs: 90 })),
+  closed: figures(detection(140, -200, { linkEndedMs: 30 })),
+  killed: figures(detection(1_400, -100), detection(1_600, -300)),
+  frozen: figures(detection(1_500, -50, { trustedMs: 90 })),
   quiet: {
     forMs: 60_000,
     seen: [
@@ -38,13 +38,13 @@ test("the fixed timeout is chosen to match the real detector's mean detection ti
 });
 
 test('the table has a row for each detector, based on the same arrivals', () => {
-  expect(tableOf([condition]).split('\n').slice(2)).toEqual([
+  expect(formatDetectorTable([condition]).split('\n').slice(2)).toEqual([
     '| two tabs | phi and gossip | 140 / 140 | 1500 / 1600 | 3.0 | 1500 / 1500 | 90 / 90 | 0 | 1 | 1.0 | 60 |',
     '| two tabs | fixed, 1700 ms | 30 / 30 | 1500 / 1600 | 3.0 | 1650 / 1650 | - | - | 1 | 1.0 | 60 |',
   ]);
 });
 
 test('shows a dash for values that were not measured', () => {
-  const row = tableOf([{ ...condition, closed: null, frozen: null }]).split('\n')[2];
+  const row = formatDetectorTable([{ ...condition, closed: null, frozen: null }]).split('\n')[2];
   expect(row).toBe('| two tabs | phi and gossip | - | 1500 / 1600 | 3.0 | - | - | - | 1 | 1.0 | 60 |');
 });

@@ -1,19 +1,19 @@
 import { summarise } from '../statistics.js';
-import type { EndingFigures, Noticed } from './endings.js';
-import { falseSuspicions } from './fixed-timeout.js';
-import type { Quiet } from './quiet.js';
+import type { DetectionResult, Detection } from './endings.js';
+import { countFalseSuspicions } from './fixed-timeout.js';
+import type { QuietPeriod } from './quiet.js';
 
 /**
  * The measurements under one network condition: detection times for each kind of failure, and a period
  * without failures.
  */
-export type Condition = {
+export type ConditionResult = {
   readonly name: string;
   readonly heartbeatMs: number;
-  readonly closed: EndingFigures | null;
-  readonly killed: EndingFigures;
-  readonly frozen: EndingFigures | null;
-  readonly quiet: Quiet;
+  readonly closed: DetectionResult | null;
+  readonly killed: DetectionResult;
+  readonly frozen: DetectionResult | null;
+  readonly quiet: QuietPeriod;
 };
 
 const columns = [
@@ -31,20 +31,20 @@ const columns = [
 ] as const;
 
 /** Formats a Markdown table with two rows per condition. Times are shown as median / worst. */
-export function tableOf(conditions: readonly Condition[]): string {
+export function formatDetectorTable(conditions: readonly ConditionResult[]): string {
   const lines = conditions.flatMap((condition) => [phiRow(condition), fixedRow(condition)]);
   return [columns, columns.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
 /** Returns the fixed timeout that would detect a killed tab as fast as the real detector does on average. */
-export function equalTimeoutMs({ killed }: Condition): number {
-  const silences = killed.noticed.map(({ suspectedMs, silentSinceMs }) => suspectedMs - silentSinceMs);
+export function equalTimeoutMs({ killed }: ConditionResult): number {
+  const silences = killed.detections.map(({ suspectedMs, lastMessageMs }) => suspectedMs - lastMessageMs);
   return silences.reduce((sum, silence) => sum + silence, 0) / silences.length;
 }
 
-function phiRow(condition: Condition): readonly string[] {
+function phiRow(condition: ConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
-  const suspected = ({ suspectedMs }: Noticed): number => suspectedMs;
+  const suspected = ({ suspectedMs }: Detection): number => suspectedMs;
   const wrong = quiet.seen.flat().filter(({ what }) => what === 'suspected').length;
   return [
     name,
@@ -63,12 +63,12 @@ function phiRow(condition: Condition): readonly string[] {
  * Builds the row for the fixed timeout, from the same arrivals. Its behaviour after a thaw is omitted,
  * because the thawed node's arrivals do not determine it.
  */
-function fixedRow(condition: Condition): readonly string[] {
+function fixedRow(condition: ConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
   const timeoutMs = equalTimeoutMs(condition);
-  const suspected = ({ silentSinceMs, linkEndedMs }: Noticed): number =>
-    Math.min(silentSinceMs + timeoutMs, linkEndedMs ?? Number.POSITIVE_INFINITY);
-  const wrong = quiet.seen.reduce((sum, seen) => sum + falseSuspicions(seen, timeoutMs), 0);
+  const suspected = ({ lastMessageMs, linkEndedMs }: Detection): number =>
+    Math.min(lastMessageMs + timeoutMs, linkEndedMs ?? Number.POSITIVE_INFINITY);
+  const wrong = quiet.seen.reduce((sum, seen) => sum + countFalseSuspicions(seen, timeoutMs), 0);
   return [
     name,
     `fixed, ${Math.round(timeoutMs)} ms`,
@@ -82,16 +82,16 @@ function fixedRow(condition: Condition): readonly string[] {
   ];
 }
 
-function times(figures: EndingFigures | null, of: (noticed: Noticed) => number): string {
+function times(figures: DetectionResult | null, of: (noticed: Detection) => number): string {
   if (figures === null) return '-';
-  const { p50, max } = summarise(figures.noticed.map(of));
+  const { p50, max } = summarise(figures.detections.map(of));
   return `${p50.toFixed(0)} / ${max.toFixed(0)}`;
 }
 
-function heartbeats({ killed, heartbeatMs }: Condition, of: (noticed: Noticed) => number): string {
-  return (summarise(killed.noticed.map(of)).p50 / heartbeatMs).toFixed(1);
+function heartbeats({ killed, heartbeatMs }: ConditionResult, of: (noticed: Detection) => number): string {
+  return (summarise(killed.detections.map(of)).p50 / heartbeatMs).toFixed(1);
 }
 
-function rates(wrong: number, { forMs }: Quiet): readonly string[] {
+function rates(wrong: number, { forMs }: QuietPeriod): readonly string[] {
   return [String(wrong), (forMs / 60_000).toFixed(1), (wrong / (forMs / 3_600_000)).toFixed(0)];
 }

@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import type { Page as BackgroundPage, Browser } from 'puppeteer-core';
-import { freeze, hide, launchWithBackground, openInRoom } from '../../support/background.js';
+import { freezePage, hidePages, launchWithBackground, openInRoom } from '../../support/background.js';
 import { openTab } from '../../support/tabs.js';
 import { browserOptions } from '../browser.js';
 
@@ -17,8 +17,8 @@ export type BenchTab = {
 export type VisibleTab = BenchTab & { readonly page: Page };
 export type HiddenTab = BenchTab & { readonly page: BackgroundPage };
 
-const waitMaxMs = 120_000;
-const lookEveryMs = 200;
+const maxWaitMs = 120_000;
+const pollIntervalMs = 200;
 
 /**
  * A room of visible tabs, which can be closed or killed, and hidden tabs in a second browser, which can be
@@ -57,7 +57,7 @@ export class BenchRoom {
     const browser = await launchWithBackground(browserOptions());
     const hidden: HiddenTab[] = [];
     for (const url of urls('hidden', counts.hidden)) hidden.push(await hiddenTab(browser, url));
-    await hide(
+    await hidePages(
       browser,
       hidden.map(({ page }) => page),
     );
@@ -84,7 +84,7 @@ export class BenchRoom {
   async start(): Promise<void> {
     await this.host.run(() => window.quorate.start({ protocol: 'reliable' }).then(() => null), null);
     for (const tab of this.tabs)
-      await until(() => tab.run(() => window.quorate.status().running, null), 'a node is running');
+      await waitUntil(() => tab.run(() => window.quorate.status().running, null), 'a node is running');
   }
 
   /** Closes the tab normally, so that it sends a goodbye. */
@@ -102,7 +102,7 @@ export class BenchRoom {
 
   /** Freezes the tab and returns a function that resumes it. */
   freeze({ page }: HiddenTab): Promise<() => Promise<void>> {
-    return freeze(page);
+    return freezePage(page);
   }
 
   /** Reopens a failed tab's URL as the same node and waits until it is linked to all others. */
@@ -111,12 +111,12 @@ export class BenchRoom {
     const back = await visibleTab(this.#context, ended.url);
     this.#visible = this.#visible.map((tab) => (tab === ended ? back : tab));
     await this.#meshed();
-    await until(() => back.run(() => window.quorate.status().running, null), 'the node is running again');
+    await waitUntil(() => back.run(() => window.quorate.status().running, null), 'the node is running again');
     return back;
   }
 
   /** Drops each data plane message with probability `rate`. */
-  async lose(rate: number): Promise<void> {
+  async setLossRate(rate: number): Promise<void> {
     await this.host.run(
       (given) =>
         window.quorate.faults
@@ -134,7 +134,7 @@ export class BenchRoom {
   async #meshed(): Promise<void> {
     const count = this.tabs.length;
     for (const tab of this.tabs) {
-      await until(
+      await waitUntil(
         () =>
           tab.run(
             (all) =>
@@ -168,14 +168,14 @@ async function tabOf(evaluate: (text: string) => Promise<unknown>): Promise<Pick
 }
 
 /** Polls until the condition is true. Throws an error that mentions `what` after two minutes. */
-export async function until(isSo: () => Promise<boolean>, what: string): Promise<void> {
-  const endMs = performance.now() + waitMaxMs;
-  while (!(await isSo())) {
+export async function waitUntil(condition: () => Promise<boolean>, what: string): Promise<void> {
+  const endMs = performance.now() + maxWaitMs;
+  while (!(await condition())) {
     if (performance.now() > endMs) throw new Error(`Timed out waiting until ${what}.`);
-    await pause(lookEveryMs);
+    await sleep(pollIntervalMs);
   }
 }
 
-export function pause(ms: number): Promise<void> {
+export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));
 }

@@ -4,21 +4,21 @@ import type { BenchTab } from './room.js';
  * One node's observation of another, with its wall-clock time: a detector message, a closed link, or a change
  * between suspected and trusted.
  */
-export type Seen = {
+export type DetectorObservation = {
   readonly atMs: number;
   readonly what: 'received' | 'link-ended' | 'suspected' | 'trusted';
   readonly node: string;
 };
 
 /** Returns the observations of the tab's own node in the current run after `sinceMs`, oldest first. */
-export function seenBy(tab: BenchTab, sinceMs: number): Promise<readonly Seen[]> {
-  return tab.run((since: number): Seen[] => {
+export function readObservations(tab: BenchTab, sinceMs: number): Promise<readonly DetectorObservation[]> {
+  return tab.run((since: number): DetectorObservation[] => {
     const [self, { run }] = [window.quorate.nodeId(), window.quorate.status()];
-    const notes: { readonly [code: string]: Seen['what'] } = {
+    const notes: { readonly [code: string]: DetectorObservation['what'] } = {
       'node-suspected': 'suspected',
       'node-trusted': 'trusted',
     };
-    return window.quorate.trace().flatMap((event): Seen[] => {
+    return window.quorate.trace().flatMap((event): DetectorObservation[] => {
       const { wallMs: atMs } = event;
       if (event.node !== self || event.run !== run || atMs <= since) return [];
       switch (event.type) {
@@ -40,6 +40,6 @@ export function seenBy(tab: BenchTab, sinceMs: number): Promise<readonly Seen[]>
 }
 
 /** Returns the first observation of the given kind about `node`, or null if there is none. */
-export function firstOf(seen: readonly Seen[], what: Seen['what'], node: string): Seen | null {
+export function findFirstObservation(seen: readonly DetectorObservation[], what: DetectorObservation['what'], node: string): DetectorObservation | null {
   return seen.find((one) => one.what === what && one.node === node) ?? null;
 }

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import path from 'node:path';
-import { freePorts, type Processes, textOf } from './processes.js';
-import type { Peer } from './writes.js';
+import { freePorts, type ChildProcesses, fetchText } from './processes.js';
+import type { ComparedSystem } from './writes.js';
 
 /** Starts an etcd cluster of `count` members with default settings and connects to its leader. */
-export async function startEtcd(processes: Processes, program: string, count: number): Promise<Peer> {
+export async function startEtcd(processes: ChildProcesses, program: string, count: number): Promise<ComparedSystem> {
   const ports = await freePorts(2 * count);
   const members = Array.from({ length: count }, (_, i) => ({
     name: `etcd-${i + 1}`,
@@ -24,12 +24,12 @@ export async function startEtcd(processes: Processes, program: string, count: nu
   let leader = '';
   for (const { name, clients } of members) {
     await processes.until(async () => {
-      const metrics = await textOf(`${clients}/metrics`);
+      const metrics = await fetchText(`${clients}/metrics`);
       if (metrics.includes('\netcd_server_is_leader 1')) leader = clients;
       return metrics.includes('\netcd_server_has_leader 1');
     }, `${name} has a leader`);
   }
-  const { etcdserver } = JSON.parse(await textOf(`${leader}/version`));
+  const { etcdserver } = JSON.parse(await fetchText(`${leader}/version`));
   const session = http2.connect(leader);
   await once(session, 'connect');
   return {

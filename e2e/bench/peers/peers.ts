@@ -2,20 +2,20 @@ import path from 'node:path';
 import process from 'node:process';
 import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../../client/src/api/types.js';
-import { root } from '../../support/root.js';
+import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
-import { patient, type Tab } from '../../support/tabs.js';
+import { tolerantTimeouts, type Tab } from '../../support/tabs.js';
 import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
 import type { BenchSize, PeersOptions } from '../options.js';
-import { type DurableFigures, measureDurable } from '../quorum.js';
+import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js';
 import { summarise } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
-import { find, Processes } from './processes.js';
-import type { PeersFigures } from './report.js';
-import { measurePeer, type Peer, type WriteFigures } from './writes.js';
+import { findProgram, ChildProcesses } from './processes.js';
+import type { SystemComparison } from './report.js';
+import { measureSystemWrites, type ComparedSystem, type WriteResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
 /**
@@ -23,23 +23,23 @@ import { startZookeeper } from './zookeeper.js';
  * mistaken for a failed leader.
  */
 const ours = {
-  raft: { name: 'Raft', options: patient },
+  raft: { name: 'Raft', options: tolerantTimeouts },
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
 /**
  * Compares Raft with etcd and ZAB with ZooKeeper, and measures the bare replication loop before and after.
  * Only one system runs at a time. Throws `UsageError` if a required program is missing.
  */
-export async function measurePeers({ tabs, size }: PeersOptions, say: Say): Promise<PeersFigures> {
-  const etcd = find('etcd', '/usr/bin', 'etcd-server');
-  const java = find('java', '/usr/bin', 'default-jre-headless');
+export async function compareWithOtherSystems({ tabs, size }: PeersOptions, log: Logger): Promise<SystemComparison> {
+  const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
+  const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>
-    find(jar, '/usr/share/java', 'zookeeper'),
+    findProgram(jar, '/usr/share/java', 'zookeeper'),
   );
-  const processes = new Processes(path.join(root, 'e2e', 'dist'));
+  const processes = new ChildProcesses(path.join(repositoryRoot, 'e2e', 'dist'));
   const server = await startServer();
   process.once('exit', () => void server.stop());
   const inBrowser = async <Result>(
@@ -49,39 +49,39 @@ export async function measurePeers({ tabs, size }: PeersOptions, say: Say): Prom
     await processes.stop();
     return result;
   };
-  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteFigures> =>
-    told(await inBrowser((context) => measureOurs(context, server.url, protocol, tabs, size)), say);
-  const measureBeside = async (starting: Promise<Peer>): Promise<WriteFigures> => {
-    const figures = await measurePeer(await starting, size);
+  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteResult> =>
+    logResult(await inBrowser((context) => measureQuorate(context, server.url, protocol, tabs, size)), log);
+  const measureOtherSystem = async (starting: Promise<ComparedSystem>): Promise<WriteResult> => {
+    const figures = await measureSystemWrites(await starting, size);
     await processes.stop();
-    return told(figures, say);
+    return logResult(figures, log);
   };
   try {
     const machine = await inBrowser(describeMachine);
-    const before = await inBrowser((context) => measureDurable(context, tabs, size));
+    const before = await inBrowser((context) => measureDurableBaseline(context, tabs, size));
     const raft = await measureCluster('raft');
-    const besideRaft = await measureBeside(startEtcd(processes, etcd, tabs));
+    const besideRaft = await measureOtherSystem(startEtcd(processes, etcd, tabs));
     const zab = await measureCluster('zab');
-    const besideZab = await measureBeside(startZookeeper(processes, { java, classes }, tabs));
-    const after = await inBrowser((context) => measureDurable(context, tabs, size));
+    const besideZab = await measureOtherSystem(startZookeeper(processes, { java, classes }, tabs));
+    const after = await inBrowser((context) => measureDurableBaseline(context, tabs, size));
     const pairs = [
       { ours: raft, peer: besideRaft },
       { ours: zab, peer: besideZab },
     ];
-    return { machine, tabs, size: size.name, bare: told(pooled(before, after), say), pairs };
+    return { machine, tabs, size: size.name, bare: logResult(pooled(before, after), log), pairs };
   } finally {
     await server.stop();
     processes.end();
   }
 }
 
-function told(figures: WriteFigures, say: Say): WriteFigures {
+function logResult(figures: WriteResult, log: Logger): WriteResult {
   const { name, latency, perSecond } = figures;
-  say(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
+  log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
   return figures;
 }
 
-function pooled(before: DurableFigures, after: DurableFigures): WriteFigures {
+function pooled(before: DurableBaselineResult, after: DurableBaselineResult): WriteResult {
   return {
     name: 'bare loop',
     latency: summarise([...before.tookMs, ...after.tookMs]),
@@ -91,13 +91,13 @@ function pooled(before: DurableFigures, after: DurableFigures): WriteFigures {
 }
 
 /** Measures a Quorate protocol from the leader's tab, which is in the foreground. */
-async function measureOurs(
+async function measureQuorate(
   context: BrowserContext,
   url: string,
   protocol: keyof typeof ours,
   tabs: number,
   size: BenchSize,
-): Promise<WriteFigures> {
+): Promise<WriteResult> {
   const { name, options } = ours[protocol];
   const cluster = await Cluster.open(context, url, tabs);
   await cluster.start(protocol, options);

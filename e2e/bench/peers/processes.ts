@@ -4,18 +4,18 @@ import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } fr
 import { createServer, type Server } from 'node:net';
 import path from 'node:path';
 import process from 'node:process';
-import { until } from '../detector/room.js';
+import { waitUntil } from '../detector/room.js';
 import { UsageError } from '../options.js';
 
 /**
  * A set of child processes and a temporary folder for their data. Both are cleaned up when this process
  * exits.
  */
-export class Processes {
+export class ChildProcesses {
   readonly folder: string;
   readonly #log: string;
   #running: readonly ChildProcess[] = [];
-  #elsewhere: readonly string[] = [];
+  #extraPaths: readonly string[] = [];
 
   /** Creates the temporary folder inside `within`. */
   constructor(within: string) {
@@ -36,23 +36,23 @@ export class Processes {
   }
 
   /** Registers a path outside the temporary folder for removal on exit. */
-  remove(place: string): void {
-    this.#elsewhere = [...this.#elsewhere, place];
+  removeOnExit(place: string): void {
+    this.#extraPaths = [...this.#extraPaths, place];
   }
 
   /** Polls until the condition is true. Throws with the children's output if one of them exits first. */
-  async until(isSo: () => Promise<boolean>, what: string): Promise<void> {
-    await until(() => {
-      const ended = this.#running.find((child) => !runs(child));
+  async until(condition: () => Promise<boolean>, what: string): Promise<void> {
+    await waitUntil(() => {
+      const ended = this.#running.find((child) => !isRunning(child));
       if (ended !== undefined)
         throw new Error(`${ended.spawnfile} ended:\n${readFileSync(this.#log, 'utf8')}`);
-      return isSo();
+      return condition();
     }, what);
   }
 
   /** Kills all child processes and resolves once they have exited. */
   async stop(): Promise<void> {
-    const ending = this.#running.filter(runs).map((child) => once(child, 'exit'));
+    const ending = this.#running.filter(isRunning).map((child) => once(child, 'exit'));
     this.#kill();
     await Promise.all(ending);
   }
@@ -60,24 +60,24 @@ export class Processes {
   /** Synchronously kills all child processes and deletes their data. */
   end(): void {
     this.#kill();
-    for (const place of [this.folder, ...this.#elsewhere])
+    for (const place of [this.folder, ...this.#extraPaths])
       rmSync(place, { recursive: true, force: true, maxRetries: 5 });
   }
 
   #kill(): void {
-    for (const child of this.#running.filter(runs))
+    for (const child of this.#running.filter(isRunning))
       if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
     this.#running = [];
   }
 }
 
-const runs = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
+const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
 
 /**
  * Returns the path of a program, searching PATH and then `debianFolder`. Throws a `UsageError` that names the
  * Debian package if it is missing.
  */
-export function find(program: string, debianFolder: string, debianPackage: string): string {
+export function findProgram(program: string, debianFolder: string, debianPackage: string): string {
   const folders = [...(process.env['PATH'] ?? '').split(path.delimiter), debianFolder];
   const found = folders.map((folder) => path.join(folder, program)).find((file) => existsSync(file));
   if (found === undefined)
@@ -101,7 +101,7 @@ function portOf(server: Server): number {
 }
 
 /** Returns the response body of a GET request, or an empty string if the server is not reachable. */
-export async function textOf(url: string): Promise<string> {
+export async function fetchText(url: string): Promise<string> {
   const response = await fetch(url).catch(() => null);
   return (await response?.text()) ?? '';
 }

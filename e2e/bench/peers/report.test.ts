@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { summarise } from '../statistics.js';
-import { type PeersFigures, peersJsonOf, peersTextOf } from './report.js';
-import type { WriteFigures } from './writes.js';
+import { type SystemComparison, formatComparisonJson, formatComparisonReport } from './report.js';
+import type { WriteResult } from './writes.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -14,14 +14,14 @@ const machine = {
   date: '2026-12-20',
 };
 
-const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteFigures => ({
+const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteResult => ({
   name,
   latency: summarise([ms]),
   perSecond,
   elections,
 });
 
-const figures: PeersFigures = {
+const figures: SystemComparison = {
   machine,
   tabs: 5,
   size: 'full',
@@ -30,7 +30,7 @@ const figures: PeersFigures = {
 };
 
 test('compares Quorate with the other system and the bare loop, and the other system with the bare loop only', () => {
-  const cells = peersTextOf(figures)
+  const cells = formatComparisonReport(figures)
     .split('\n')
     .slice(-3)
     .map((line) => line.split(/ {2,}/));
@@ -46,7 +46,7 @@ test('compares Quorate with the other system and the bare loop, and the other sy
 });
 
 test("includes each pair's ratios in the JSON output", () => {
-  expect(JSON.parse(peersJsonOf(figures))).toMatchObject({
+  expect(JSON.parse(formatComparisonJson(figures))).toMatchObject({
     tabs: 5,
     pairs: [
       {

@@ -1,19 +1,19 @@
-import type { Machine } from '../browser.js';
-import { aligned, milliseconds, perSecond, placeOf } from '../report-parts.js';
-import type { WriteFigures } from './writes.js';
+import type { MachineInfo } from '../browser.js';
+import { alignColumns, formatMs, formatRate, formatMachine } from '../report-parts.js';
+import type { WriteResult } from './writes.js';
 
-export type PeersFigures = {
-  readonly machine: Machine;
+export type SystemComparison = {
+  readonly machine: MachineInfo;
   readonly tabs: number;
   readonly size: string;
-  readonly bare: WriteFigures;
-  readonly pairs: readonly { readonly ours: WriteFigures; readonly peer: WriteFigures }[];
+  readonly bare: WriteResult;
+  readonly pairs: readonly { readonly ours: WriteResult; readonly peer: WriteResult }[];
 };
 
 /** Results divided by those of a reference, which is either the other system or the bare loop. */
 type Ratios = { readonly p50: number; readonly p95: number; readonly perSecond: number };
 
-function ratiosOf(figures: WriteFigures, reference: WriteFigures): Ratios {
+function ratiosOf(figures: WriteResult, reference: WriteResult): Ratios {
   return {
     p50: figures.latency.p50 / reference.latency.p50,
     p95: figures.latency.p95 / reference.latency.p95,
@@ -25,22 +25,22 @@ function ratiosOf(figures: WriteFigures, reference: WriteFigures): Ratios {
  * Formats the comparison as plain text. A latency ratio below 1, or a throughput ratio above 1, is better
  * than the reference.
  */
-export function peersTextOf({ machine, tabs, size, bare, pairs }: PeersFigures): string {
+export function formatComparisonReport({ machine, tabs, size, bare, pairs }: SystemComparison): string {
   const header = ['', 'p50', 'x peer', 'x bare', 'p95', 'x peer', 'x bare', 'writes', 'x peer', 'x bare'];
   const rows = pairs.flatMap(({ ours, peer }) => [rowOf(ours, peer, bare), rowOf(peer, null, bare)]);
   return [
     `${tabs} tabs compared with ${tabs} processes of other systems, ${size} run, ${machine.date}`,
-    placeOf(machine),
+    formatMachine(machine),
     'Latency of sequential durable 64-byte writes, and writes per second with 256 in flight. Quorate is measured from the leader’s tab, the only visible one.',
     '',
-    ...aligned([header, ...rows, rowOf(bare, null, null)]),
+    ...alignColumns([header, ...rows, rowOf(bare, null, null)]),
   ].join('\n');
 }
 
 function rowOf(
-  figures: WriteFigures,
-  peer: WriteFigures | null,
-  bare: WriteFigures | null,
+  figures: WriteResult,
+  peer: WriteResult | null,
+  bare: WriteResult | null,
 ): readonly string[] {
   const { name, elections, latency } = figures;
   const cells = (figure: string, kind: keyof Ratios): readonly string[] => [
@@ -51,13 +51,13 @@ function rowOf(
   ];
   return [
     elections > 0 ? `${name}, ${elections} elections` : name,
-    ...cells(milliseconds(latency.p50), 'p50'),
-    ...cells(milliseconds(latency.p95), 'p95'),
-    ...cells(perSecond(figures.perSecond), 'perSecond'),
+    ...cells(formatMs(latency.p50), 'p50'),
+    ...cells(formatMs(latency.p95), 'p95'),
+    ...cells(formatRate(figures.perSecond), 'perSecond'),
   ];
 }
 
-export function peersJsonOf(figures: PeersFigures): string {
+export function formatComparisonJson(figures: SystemComparison): string {
   const pairs = figures.pairs.map(({ ours, peer }) => ({
     ours,
     peer,

@@ -1,19 +1,19 @@
 import { inFlight, valueBytes } from '../commits.js';
 import type { BenchSize } from '../options.js';
-import { median, type Summary, summarise } from '../statistics.js';
+import { median, type SampleSummary, summarise } from '../statistics.js';
 
 /** A connection to the leader of a system that Quorate is compared with. */
-export type Peer = {
+export type ComparedSystem = {
   readonly name: string;
   /** Resolves once the write is committed. */
   readonly put: (key: string, value: string) => Promise<void>;
   readonly close: () => void;
 };
 
-export type WriteFigures = {
+export type WriteResult = {
   readonly name: string;
   /** Latency of sequential writes, in milliseconds. */
-  readonly latency: Summary;
+  readonly latency: SampleSummary;
   /** Writes per second with 256 in flight. */
   readonly perSecond: number;
   readonly elections: number;
@@ -23,7 +23,7 @@ export type WriteFigures = {
  * The same keys as in Quorate's own benchmark: 16 that sequential writes cycle through, and one for each
  * concurrent write.
  */
-export const keys = {
+export const benchKeys = {
   latency: Array.from({ length: 16 }, (_, i) => `/bench/latency/${i}`),
   load: Array.from({ length: inFlight }, (_, i) => `/bench/load/${i}`),
 } as const;
@@ -34,37 +34,37 @@ const value = 'v'.repeat(valueBytes);
  * Runs the workload of `commits.ts` against another system, with the same warm-up, counts and value size.
  * Closes the connection afterwards.
  */
-export async function measurePeer({ name, put, close }: Peer, size: BenchSize): Promise<WriteFigures> {
-  await putManyAtOnce(put, size.warmUpMs);
-  await putOneByOne(put, size.warmUp);
-  const tookMs = await putOneByOne(put, size.commits);
-  await putManyAtOnce(put, size.throughputMs / 4);
+export async function measureSystemWrites({ name, put, close }: ComparedSystem, size: BenchSize): Promise<WriteResult> {
+  await putConcurrently(put, size.warmUpMs);
+  await putSequentially(put, size.warmUp);
+  const tookMs = await putSequentially(put, size.commits);
+  await putConcurrently(put, size.throughputMs / 4);
   const repeats: number[] = [];
   for (let i = 0; i < size.throughputRepeats; i += 1)
-    repeats.push(await putManyAtOnce(put, size.throughputMs));
+    repeats.push(await putConcurrently(put, size.throughputMs));
   close();
   return { name, latency: summarise(tookMs), perSecond: median(repeats), elections: 0 };
 }
 
-async function putOneByOne(put: Peer['put'], count: number): Promise<readonly number[]> {
+async function putSequentially(put: ComparedSystem['put'], count: number): Promise<readonly number[]> {
   const tookMs: number[] = [];
   while (tookMs.length < count) {
-    const beganMs = performance.now();
-    await put(keys.latency[tookMs.length % keys.latency.length] ?? '', value);
-    tookMs.push(performance.now() - beganMs);
+    const startMs = performance.now();
+    await put(benchKeys.latency[tookMs.length % benchKeys.latency.length] ?? '', value);
+    tookMs.push(performance.now() - startMs);
   }
   return tookMs;
 }
 
-async function putManyAtOnce(put: Peer['put'], forMs: number): Promise<number> {
+async function putConcurrently(put: ComparedSystem['put'], forMs: number): Promise<number> {
   let committed = 0;
-  const beganMs = performance.now();
+  const startMs = performance.now();
   const lane = async (key: string): Promise<void> => {
-    while (performance.now() < beganMs + forMs) {
+    while (performance.now() < startMs + forMs) {
       await put(key, value);
       committed += 1;
     }
   };
-  await Promise.all(keys.load.map(lane));
-  return committed / ((performance.now() - beganMs) / 1_000);
+  await Promise.all(benchKeys.load.map(lane));
+  return committed / ((performance.now() - startMs) / 1_000);
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from './zookeeper-wire.js';
+import { connectRequest, createRequest, MessageFramer, parseReplyHeader, setDataRequest } from './zookeeper-wire.js';
 
 /**
  * The longest session timeout that a server with two-second ticks allows. This client sends no pings, so it
@@ -8,14 +8,14 @@ import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from
  */
 const sessionTimeoutMs = 40_000;
 
-type Waiting = { readonly resolve: (answer: Buffer) => void; readonly reject: (error: Error) => void };
+type PendingRequest = { readonly resolve: (answer: Buffer) => void; readonly reject: (error: Error) => void };
 
 /** A minimal ZooKeeper client with one session and pipelined requests. */
 export class ZookeeperClient {
   readonly #socket: Socket;
-  readonly #messages = new Messages();
+  readonly #messages = new MessageFramer();
   /** Pending requests. Responses arrive in request order. */
-  #waiting: Waiting[] = [];
+  #waiting: PendingRequest[] = [];
   #xid = 0;
 
   private constructor(socket: Socket) {
@@ -34,7 +34,7 @@ export class ZookeeperClient {
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
     const client = new ZookeeperClient(socket);
-    await client.#ask(connectRequest(sessionTimeoutMs));
+    await client.#send(connectRequest(sessionTimeoutMs));
     return client;
   }
 
@@ -53,12 +53,12 @@ export class ZookeeperClient {
   async #request(requestOf: (xid: number) => Buffer): Promise<void> {
     this.#xid += 1;
     const asked = this.#xid;
-    const { xid, error } = replyOf(await this.#ask(requestOf(asked)));
+    const { xid, error } = parseReplyHeader(await this.#send(requestOf(asked)));
     if (xid !== asked) throw new Error(`ZooKeeper answered request ${xid} instead of ${asked}`);
     if (error !== 0) throw new Error(`ZooKeeper answered with error ${error}`);
   }
 
-  #ask(request: Buffer): Promise<Buffer> {
+  #send(request: Buffer): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#socket.write(request, (error) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from './zookeeper-wire.js';
+import { connectRequest, createRequest, MessageFramer, parseReplyHeader, setDataRequest } from './zookeeper-wire.js';
 
 /** Parses hexadecimal bytes, ignoring spaces. */
 const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex');
@@ -25,14 +25,14 @@ test('encodes a setData request that matches any version', () => {
 });
 
 test('parses the request ID and error code of a response', () => {
-  expect(replyOf(bytes('00000007 0000000100000002 ffffff92'))).toEqual({ xid: 7, error: -110 });
+  expect(parseReplyHeader(bytes('00000007 0000000100000002 ffffff92'))).toEqual({ xid: 7, error: -110 });
 });
 
 test('reassembles messages wherever the stream is split', () => {
   const stream = bytes('00000002 aabb 00000000 00000001 cc');
   const expected = [bytes('aabb'), bytes(''), bytes('cc')];
   for (let cut = 0; cut <= stream.length; cut += 1) {
-    const messages = new Messages();
+    const messages = new MessageFramer();
     const taken = [...messages.take(stream.subarray(0, cut)), ...messages.take(stream.subarray(cut))];
     expect(taken).toEqual(expected);
   }

@@ -4,7 +4,7 @@
  */
 
 const types = { create: 1, setData: 5 } as const;
-const everything = 31;
+const allPermissions = 31;
 const anyVersion = -1;
 
 /** Encodes a request for a new session that expires after `sessionTimeoutMs` of inactivity. */
@@ -15,7 +15,7 @@ export function connectRequest(sessionTimeoutMs: number): Buffer {
 
 /** Encodes a request to create an empty persistent znode with an open ACL. */
 export function createRequest(xid: number, path: string): Buffer {
-  const access = [int(1), int(everything), text('world'), text('anyone')];
+  const access = [int(1), int(allPermissions), text('world'), text('anyone')];
   const persistent = int(0);
   return message(int(xid), int(types.create), text(path), text(''), ...access, persistent);
 }
@@ -25,12 +25,12 @@ export function setDataRequest(xid: number, path: string, data: string): Buffer 
 }
 
 /** Parses the header of any response except the connect response. `error` is 0 on success. */
-export function replyOf(answer: Buffer): { readonly xid: number; readonly error: number } {
+export function parseReplyHeader(answer: Buffer): { readonly xid: number; readonly error: number } {
   return { xid: answer.readInt32BE(0), error: answer.readInt32BE(12) };
 }
 
 /** Reassembles length-prefixed messages from a stream that may be split at any byte. */
-export class Messages {
+export class MessageFramer {
   #rest: Buffer = Buffer.alloc(0);
 
   /** Adds a chunk and returns the messages that it completes, without their length prefixes. */

@@ -2,8 +2,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { freePorts, type Processes } from './processes.js';
-import { keys, type Peer } from './writes.js';
+import { freePorts, type ChildProcesses } from './processes.js';
+import { benchKeys, type ComparedSystem } from './writes.js';
 import { ZookeeperClient } from './zookeeper-client.js';
 
 /** Paths of the Java executable and of ZooKeeper's JAR files. */
@@ -20,10 +20,10 @@ const timing = ['tickTime=2000', 'initLimit=10', 'syncLimit=5'] as const;
 
 /** Starts a ZooKeeper ensemble of `count` servers and connects to its leader. */
 export async function startZookeeper(
-  processes: Processes,
+  processes: ChildProcesses,
   { java, classes }: JavaPrograms,
   count: number,
-): Promise<Peer> {
+): Promise<ComparedSystem> {
   const ports = await freePorts(3 * count);
   const servers = Array.from({ length: count }, (_, i) => ({
     id: i + 1,
@@ -62,11 +62,11 @@ export async function startZookeeper(
  * Creates the znodes, which must exist before they can be written, and returns a writer that uses the
  * sessions in round-robin order.
  */
-async function writerTo(port: number): Promise<Pick<Peer, 'put' | 'close'>> {
+async function writerTo(port: number): Promise<Pick<ComparedSystem, 'put' | 'close'>> {
   const first = await ZookeeperClient.connect(port);
   const others = Array.from({ length: sessionCount - 1 }, () => ZookeeperClient.connect(port));
   const sessions = [first, ...(await Promise.all(others))];
-  for (const made of ['/bench', '/bench/latency', '/bench/load', ...keys.latency, ...keys.load])
+  for (const made of ['/bench', '/bench/latency', '/bench/load', ...benchKeys.latency, ...benchKeys.load])
     await first.create(made);
   let puts = 0;
   return {

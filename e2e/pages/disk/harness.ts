@@ -1,6 +1,6 @@
-import { DiskError, type DiskUnderTest, diskAcceptance } from '@quorate/shared/host';
+import { DiskError, type DiskUnderTest, diskAcceptanceCases } from '@quorate/shared/host';
 import { hasDisk, removeDisk } from '../../../client/src/node/disk/index.js';
-import type { Kind } from './protocol.js';
+import type { DiskKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
 
 /*
@@ -10,7 +10,7 @@ import { RemoteDisk } from './remote-disk.js';
 let made = 0;
 const held = new Map<number, RemoteDisk>();
 
-async function makeDisk(kind: Kind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
+async function makeDisk(kind: DiskKind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
   made += 1;
   const nodeId = `case-${Date.now().toString(36)}-${made}`;
   let disk = new RemoteDisk();
@@ -44,10 +44,10 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
 };
 
 const harness = {
-  cases: (): string[] => diskAcceptance.map(({ name }) => name),
+  cases: (): string[] => diskAcceptanceCases.map(({ name }) => name),
   /** Runs one acceptance case. Returns `ok` or the error message. */
-  run: async (name: string, kind: Kind): Promise<string> => {
-    const found = diskAcceptance.find((one) => one.name === name);
+  run: async (name: string, kind: DiskKind): Promise<string> => {
+    const found = diskAcceptanceCases.find((one) => one.name === name);
     if (found === undefined) return 'no such case';
     const drops: (() => void)[] = [];
     try {
@@ -65,7 +65,7 @@ const harness = {
    * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
    * the error code.
    */
-  hold: async (slot: number, kind: Kind, nodeId: string, generation: number | null, mustExist = false) => {
+  hold: async (slot: number, kind: DiskKind, nodeId: string, generation: number | null, mustExist = false) => {
     const disk = new RemoteDisk();
     held.set(slot, disk);
     try {
@@ -98,6 +98,6 @@ const harness = {
     held.get(slot)?.ask({ call: 'measure', writes, bytes }),
 };
 
-export type Harness = typeof harness;
+export type DiskHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

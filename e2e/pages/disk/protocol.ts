@@ -1,12 +1,12 @@
-import type { DiskErrorCode, DiskStats, StoredImage, StoredOp } from '@quorate/shared/host';
+import type { DiskErrorCode, DiskStats, StoredContents, StoredOp } from '@quorate/shared/host';
 
-export type Kind = 'opfs' | 'indexeddb' | 'any';
+export type DiskKind = 'opfs' | 'indexeddb' | 'any';
 
 /** A request from the test page to the worker that holds the disk. */
-export type Request =
+export type DiskRequest =
   | {
       readonly call: 'start';
-      readonly kind: Kind;
+      readonly kind: DiskKind;
       readonly nodeId: string;
       readonly generation: number | null;
       readonly mustExist: boolean;
@@ -17,9 +17,9 @@ export type Request =
   | { readonly call: 'list' | 'close' | 'stats' | 'failNext' }
   | { readonly call: 'measure'; readonly writes: number; readonly bytes: number };
 
-export type Answer = {
+export type DiskResponse = {
   readonly error: { readonly code: DiskErrorCode | null; readonly message: string } | null;
-  readonly image?: StoredImage;
+  readonly image?: StoredContents;
   readonly areas?: readonly string[];
   readonly stats?: DiskStats;
   readonly kind?: 'opfs' | 'indexeddb';
@@ -32,5 +32,5 @@ export type Answer = {
   readonly perSecond?: number;
 };
 
-export type ToWorker = { readonly id: number; readonly request: Request };
-export type FromWorker = { readonly id: number; readonly answer: Answer };
+export type ToWorker = { readonly id: number; readonly request: DiskRequest };
+export type FromWorker = { readonly id: number; readonly answer: DiskResponse };

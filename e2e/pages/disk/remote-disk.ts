@@ -1,21 +1,21 @@
-import { type Disk, DiskError, type StoredImage, type StoredOp } from '@quorate/shared/host';
-import type { Answer, FromWorker, Kind, Request, ToWorker } from './protocol.js';
+import { type Disk, DiskError, type StoredContents, type StoredOp } from '@quorate/shared/host';
+import type { DiskResponse, FromWorker, DiskKind, DiskRequest, ToWorker } from './protocol.js';
 
 /** A proxy for a disk that runs in its own worker, so that tests can kill it. */
 export class RemoteDisk implements Disk {
   readonly #worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
-  readonly #answers = new Map<number, (answer: Answer) => void>();
+  readonly #answers = new Map<number, (answer: DiskResponse) => void>();
   #nextId = 0;
 
   constructor() {
     this.#worker.onmessage = ({ data: { id, answer } }: MessageEvent<FromWorker>) => {
-      const take = this.#answers.get(id);
+      const onResponse = this.#answers.get(id);
       this.#answers.delete(id);
-      take?.(answer);
+      onResponse?.(answer);
     };
   }
 
-  start(kind: Kind, nodeId: string, generation: number | null = null, mustExist = false): Promise<Answer> {
+  start(kind: DiskKind, nodeId: string, generation: number | null = null, mustExist = false): Promise<DiskResponse> {
     return this.ask({ call: 'start', kind, nodeId, generation, mustExist });
   }
 
@@ -23,14 +23,14 @@ export class RemoteDisk implements Disk {
     this.#worker.terminate();
   }
 
-  async ask(request: Request): Promise<Answer> {
-    const answer = await new Promise<Answer>((resolve) => this.#post(request, resolve));
+  async ask(request: DiskRequest): Promise<DiskResponse> {
+    const answer = await new Promise<DiskResponse>((resolve) => this.#post(request, resolve));
     const error = errorOf(answer);
     if (error !== null) throw error;
     return answer;
   }
 
-  open(area: string, done: (error: Error | null, image: StoredImage) => void): void {
+  open(area: string, done: (error: Error | null, image: StoredContents) => void): void {
     const nothing = { values: new Map(), log: [], snapshot: null };
     this.#post({ call: 'open', area }, (answer) => done(errorOf(answer), answer.image ?? nothing));
   }
@@ -51,14 +51,14 @@ export class RemoteDisk implements Disk {
     this.#post({ call: 'close' }, done);
   }
 
-  #post(request: Request, take: (answer: Answer) => void): void {
+  #post(request: DiskRequest, onResponse: (answer: DiskResponse) => void): void {
     const id = this.#nextId++;
-    this.#answers.set(id, take);
+    this.#answers.set(id, onResponse);
     this.#worker.postMessage({ id, request } satisfies ToWorker);
   }
 }
 
-function errorOf({ error }: Answer): Error | null {
+function errorOf({ error }: DiskResponse): Error | null {
   if (error === null) return null;
   return error.code === null ? new Error(error.message) : new DiskError(error.code, error.message);
 }

@@ -1,22 +1,22 @@
 import { type Disk, DiskError, type DiskStats } from '@quorate/shared/host';
 import { openDisk, openIndexedDbDisk, openOpfsDisk } from '../../../client/src/node/disk/index.js';
-import type { Answer, FromWorker, Request, ToWorker } from './protocol.js';
+import type { DiskResponse, FromWorker, DiskRequest, ToWorker } from './protocol.js';
 
 /* Worker that holds a disk for the test page, in the same way as the node worker. */
 let disk: (Disk & { stats(): DiskStats }) | null = null;
 const openers = { opfs: openOpfsDisk, indexeddb: openIndexedDbDisk, any: openDisk };
 
 addEventListener('message', ({ data: { id, request } }: MessageEvent<ToWorker>) => {
-  const answer = (given: Answer): void => postMessage({ id, answer: given } satisfies FromWorker);
+  const answer = (given: DiskResponse): void => postMessage({ id, answer: given } satisfies FromWorker);
   handle(request, answer).catch((error: unknown) => answer({ error: describe(error) }));
 });
 
-function describe(error: unknown): Answer['error'] {
+function describe(error: unknown): DiskResponse['error'] {
   if (error === null) return null;
   return { code: error instanceof DiskError ? error.code : null, message: String(error) };
 }
 
-async function handle(request: Request, answer: (given: Answer) => void): Promise<void> {
+async function handle(request: DiskRequest, answer: (given: DiskResponse) => void): Promise<void> {
   if (request.call === 'start') {
     const { kind, nodeId, generation, mustExist } = request;
     const fence = generation === null ? null : { generation };

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { SoloApp } from '../../../client/src/live/solo-app.js';
-import { mount } from '../../../client/src/views/index.js';
+import { SimulatedApp } from '../../../client/src/live/solo-app.js';
+import { mountApp } from '../../../client/src/views/index.js';
 
 /*
  * Benchmark page that replays a simulated gossip trace in the cluster view. The page's clock advances by 1/60
@@ -9,25 +9,25 @@ import { mount } from '../../../client/src/views/index.js';
 
 const nodes = 30;
 /** One tenth of real time, at which messages are animated and nodes trace every event. */
-const pace = 0.1;
+const timeScale = 0.1;
 /** At this broadcast interval, the room emits about two thousand trace events per second. */
 const broadcastEveryMs = 130;
 const frameMs = 1_000 / 60;
 
-type Told = { readonly atMs: number; readonly events: readonly TraceEvent[] };
+type RecordedBatch = { readonly atMs: number; readonly events: readonly TraceEvent[] };
 
 /** An app whose UI receives the trace events that the harness replays, instead of those of its simulation. */
-class RecordedApp extends SoloApp {
-  tell: (events: readonly TraceEvent[]) => void = () => undefined;
+class RecordedApp extends SimulatedApp {
+  emit: (events: readonly TraceEvent[]) => void = () => undefined;
 
   override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
-    this.tell = listener;
+    this.emit = listener;
     return () => undefined;
   }
 }
 
 const app = new RecordedApp(nodes);
-const told: Told[] = [];
+const batches: RecordedBatch[] = [];
 /** The page's fake clock during playback. */
 let nowMs = performance.now();
 const beganMs = nowMs;
@@ -39,29 +39,29 @@ let drawn: HTMLCanvasElement[] = [];
 /** Records `seconds` of trace and returns the number of events per second. */
 async function record(seconds: number): Promise<number> {
   await app.host('Ada');
-  const { lesson } = app;
-  const { clock, host, tabs } = lesson;
-  await lesson.answer(host.quorate.start({ protocol: 'gossip' }));
-  lesson.advance(5_000);
+  const { sim } = app;
+  const { clock, host, tabs } = sim;
+  await sim.waitFor(host.quorate.start({ protocol: 'gossip' }));
+  sim.advance(5_000);
   const [fromMs, wallMs] = [clock.now(), host.room.page.wallMs()];
   for (const { id, room } of tabs) {
-    room.trace.look('own');
+    room.trace.setScope('own');
     room.trace.telemetry.on((events) => {
       const own = events.filter(({ node }) => node === id);
-      told.push({
+      batches.push({
         atMs: clock.now() - fromMs,
         events: own.map((event) => ({ ...event, wallMs: event.wallMs - wallMs })),
       });
     });
   }
-  await lesson.answer(host.quorate.pace.set(pace));
+  await sim.waitFor(host.quorate.pace.set(timeScale));
   for (let i = 0; clock.now() < fromMs + seconds * 1_000; i += 1) {
     tabs[i % nodes]?.quorate.broadcast(`word ${i}`).catch((error: unknown) => console.error(error));
-    lesson.advance(broadcastEveryMs);
+    sim.advance(broadcastEveryMs);
   }
   // Stop the simulation for the rest of the benchmark.
-  lesson.advance = () => undefined;
-  return told.reduce((sum, { events }) => sum + events.length, 0) / seconds;
+  sim.advance = () => undefined;
+  return batches.reduce((sum, { events }) => sum + events.length, 0) / seconds;
 }
 
 /** Mounts the cluster view, before any event is replayed. */
@@ -76,7 +76,7 @@ function show(): void {
     clearRect.apply(this, area);
   };
   location.hash = '#stage';
-  mount(app, place);
+  mountApp(app, place);
 }
 
 /** Plays `frames` frames and returns the number in which anything was drawn. */
@@ -85,9 +85,9 @@ async function play(frames: number): Promise<number> {
   for (let frame = 0; frame < frames; frame += 1) {
     await new Promise(nextFrame);
     nowMs += frameMs;
-    const due = told.findIndex(({ atMs }) => atMs > nowMs - beganMs);
-    for (const { events } of told.splice(0, due < 0 ? told.length : due))
-      app.tell(
+    const due = batches.findIndex(({ atMs }) => atMs > nowMs - beganMs);
+    for (const { events } of batches.splice(0, due < 0 ? batches.length : due))
+      app.emit(
         events.map((event) => ({ ...event, wallMs: event.wallMs + performance.timeOrigin + beganMs })),
       );
     drawn = [];
@@ -99,5 +99,5 @@ async function play(frames: number): Promise<number> {
 }
 
 const harness = { record, show, play };
-export type Harness = typeof harness;
+export type RenderingHarness = typeof harness;
 Object.assign(globalThis, { harness });

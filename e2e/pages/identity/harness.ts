@@ -1,12 +1,12 @@
 import { DiskError } from '@quorate/shared/host';
 import { removeDisk } from '../../../client/src/node/disk/index.js';
 import {
-  type Claim,
+  type IdentityClaim,
   type ClaimOptions,
   claimIdentity,
   createIdentity,
 } from '../../../client/src/node/identity/claim.js';
-import { forgetIdentity, IdentityHeld, keptIdentities } from '../../../client/src/node/identity/kept.js';
+import { forgetIdentity, IdentityInUseError, listStoredIdentities } from '../../../client/src/node/identity/kept.js';
 import { nodeIdOf, verify } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 
@@ -14,7 +14,7 @@ import { RemoteDisk } from '../disk/remote-disk.js';
  * Test page that claims a node identity and opens its disk in a worker, as the app does. With
  * `?room=ROOM&name=NAME` it does so on load.
  */
-let claimed: Claim | null = null;
+let claimed: IdentityClaim | null = null;
 let disk: RemoteDisk | null = null;
 let waited = 0;
 let succeeded = false;
@@ -22,20 +22,20 @@ let succeeded = false;
 type Outcome = {
   readonly nodeId: string;
   readonly name: string;
-  readonly origin: Claim['origin'];
+  readonly origin: IdentityClaim['origin'];
   readonly generation: number;
   readonly disk: string;
   /** Number of times that the claim reported waiting for a lease. */
   readonly waited: number;
 };
 
-async function become(options: ClaimOptions): Promise<Outcome> {
+async function claimAndOpenDisk(options: ClaimOptions): Promise<Outcome> {
   const claim = await claimIdentity({
     ...options,
     onWaiting: () => {
       waited += 1;
     },
-    onSucceeded: () => {
+    onSuperseded: () => {
       succeeded = true;
     },
   });
@@ -55,7 +55,7 @@ async function become(options: ClaimOptions): Promise<Outcome> {
 
 const query = new URLSearchParams(location.search);
 const room = query.get('room');
-const byLink = room === null ? null : become({ room, name: query.get('name') ?? '' });
+const byLink = room === null ? null : claimAndOpenDisk({ room, name: query.get('name') ?? '' });
 
 const harness = {
   /** Returns the identity that this tab claimed from its URL. */
@@ -63,11 +63,11 @@ const harness = {
     if (byLink === null) throw new Error('The URL has no room parameter.');
     return byLink;
   },
-  claim: (options: ClaimOptions) => become(options),
+  claim: (options: ClaimOptions) => claimAndOpenDisk(options),
   /** Claims an identity as the creator of a room, whose key is generated before the room code is known. */
   open: async (code: string, name: string) => {
     const fresh = await createIdentity();
-    const outcome = await become({ room: code, name, fresh });
+    const outcome = await claimAndOpenDisk({ room: code, name, fresh });
     return { ...outcome, fresh: fresh.nodeId };
   },
   /**
@@ -83,7 +83,7 @@ const harness = {
       !(await verify(publicKey, Uint8Array.of(1, 2, 4), signature))
     );
   },
-  succeeded: () => succeeded,
+  takenOver: () => succeeded,
   write: (): Promise<string> =>
     new Promise((resolve) => {
       disk?.open('a', () => {
@@ -99,19 +99,19 @@ const harness = {
         resolve();
       });
     }),
-  kept: () => keptIdentities(),
+  kept: () => listStoredIdentities(),
   forget: async (code: string, name: string): Promise<string> => {
     try {
       await forgetIdentity(code, name);
       return 'ok';
     } catch (error) {
-      return error instanceof IdentityHeld ? 'held' : String(error);
+      return error instanceof IdentityInUseError ? 'held' : String(error);
     }
   },
   removeDisk,
   hasLocks: () => 'locks' in navigator,
 };
 
-export type Harness = typeof harness;
+export type IdentityHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

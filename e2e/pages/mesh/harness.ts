@@ -18,7 +18,7 @@ type Signal = {
   readonly data: unknown;
 };
 
-export type Entry =
+export type MeshLogEntry =
   | { readonly what: 'up'; readonly peer: string }
   | { readonly what: 'down'; readonly peer: string; readonly reason: string; readonly atMs: number }
   | { readonly what: 'violation' | 'accused'; readonly peer: string; readonly code: string }
@@ -73,7 +73,7 @@ const isWhole = (frame: Uint8Array): boolean => {
   return true;
 };
 
-const log: Entry[] = [];
+const log: MeshLogEntry[] = [];
 const echoes = new Set<number>();
 const identity = {
   ...virtualIdentity(self, queueMicrotask),
@@ -86,7 +86,7 @@ mesh.on({
   onUp: (peer) => log.push({ what: 'up', peer }),
   onDown: (peer, reason) => log.push({ what: 'down', peer, reason, atMs: Date.now() }),
   onViolation: (peer, { code }) => log.push({ what: 'violation', peer, code }),
-  onAccused: (peer, code) => log.push({ what: 'accused', peer, code }),
+  onViolationReported: (peer, code) => log.push({ what: 'accused', peer, code }),
   onFrame: (peer, lane, frame) => {
     const name = frame[0] ?? 0;
     if (echoes.has(name)) mesh.send(peer, lane, frame);
@@ -139,6 +139,6 @@ const harness = {
     }),
 };
 
-export type Harness = typeof harness;
+export type MeshHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

@@ -1,9 +1,9 @@
 import {
   type FromWorker,
-  headBytes,
-  type Job,
+  headerBytes,
+  type RoundTripJob,
   type JobResult,
-  kinds,
+  frameKinds,
   type OutFrame,
   type ToWorker,
 } from './protocol.js';
@@ -40,13 +40,13 @@ function frameOf(kind: number, serial: number, bytes: number): Uint8Array {
 }
 
 class Rounds {
-  readonly #job: Job;
+  readonly #job: RoundTripJob;
   readonly #open = new Map<number, { readonly beganMs: number; answers: number }>();
   readonly #tookMs: number[] = [];
   readonly #beganMs = performance.now();
   #begun = 0;
 
-  constructor(job: Job) {
+  constructor(job: RoundTripJob) {
     this.#job = job;
     for (let i = 0; i < job.inFlight; i += 1) this.#begin();
   }
@@ -70,7 +70,7 @@ class Rounds {
     const serial = this.#begun;
     this.#open.set(serial, { beganMs: performance.now(), answers: 0 });
     for (const peer of peers) send(peer, frameOf(kind, serial, frameBytes));
-    if (kind !== kinds.store) return;
+    if (kind !== frameKinds.store) return;
     // The microtask that sends the frames was queued first, so the peers write concurrently with this node.
     queueMicrotask(() => {
       store(frameOf(kind, serial, frameBytes));
@@ -134,10 +134,10 @@ scope.onmessage = ({ data }) => {
   const { from, frame } = data;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const [kind, serial] = [view.getUint8(0), view.getUint32(1)];
-  if (kind === kinds.echo) send(from, frameOf(kinds.answer, serial, frame.length));
-  else if (kind === kinds.acknowledge) send(from, frameOf(kinds.answer, serial, headBytes));
-  else if (kind === kinds.store) {
+  if (kind === frameKinds.echo) send(from, frameOf(frameKinds.answer, serial, frame.length));
+  else if (kind === frameKinds.acknowledge) send(from, frameOf(frameKinds.answer, serial, headerBytes));
+  else if (kind === frameKinds.store) {
     store(frame);
-    send(from, frameOf(kinds.answer, serial, headBytes));
+    send(from, frameOf(frameKinds.answer, serial, headerBytes));
   } else rounds?.answered(serial);
 };

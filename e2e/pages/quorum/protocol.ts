@@ -5,17 +5,17 @@
  * - `answer`: a response
  * - `store`: the peer writes the frame to disk, then returns the header
  */
-export const kinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
-export const headBytes = 5;
+export const frameKinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
+export const headerBytes = 5;
 
 export type OutFrame = { readonly to: string; readonly frame: Uint8Array };
 
 /**
  * A measurement of `rounds` round trips with frames of `frameBytes`, of which `inFlight` run concurrently.
  */
-export type Job = {
+export type RoundTripJob = {
   readonly peers: readonly string[];
-  readonly kind: Exclude<(typeof kinds)[keyof typeof kinds], typeof kinds.answer>;
+  readonly kind: Exclude<(typeof frameKinds)[keyof typeof frameKinds], typeof frameKinds.answer>;
   readonly rounds: number;
   readonly inFlight: number;
   readonly frameBytes: number;
@@ -29,7 +29,7 @@ export type JobResult = { readonly tookMs: readonly number[]; readonly allMs: nu
 /** A message from the page to the worker. `frame` is forwarded in the same way as to the node worker. */
 export type ToWorker =
   | { readonly type: 'frame'; readonly from: string; readonly frame: Uint8Array }
-  | { readonly type: 'job'; readonly job: Job }
+  | { readonly type: 'job'; readonly job: RoundTripJob }
   | { readonly type: 'flushes'; readonly count: number; readonly bytes: number };
 
 export type FromWorker =

@@ -5,7 +5,7 @@ import { nextInt, seedRandom } from '@quorate/shared/core';
 import { httpAttacks } from './http-attacks.js';
 import { socketAttacks } from './socket-attacks.js';
 import { stunAttack } from './stun-attack.js';
-import type { Target } from './target.js';
+import type { FuzzTargetServer } from './target.js';
 import { fetchText } from './transports.js';
 
 const attacks = Object.entries({ ...httpAttacks, ...socketAttacks, STUN: stunAttack });
@@ -20,19 +20,19 @@ const healthTimeoutMs = 60_000;
 
 /** After each attack, the fuzzer rests for this multiple of the server's latency, which leaves CPU time for the tabs. */
 const restFactor = 4;
-const restMsMax = 2000;
+const maxRestMs = 2000;
 
 /**
  * Attacks a server over HTTP, WebSocket, long polling and STUN. Each round runs every kind of attack once. The seed and
  * an attack's number determine its inputs; how concurrent attacks interleave is left to the operating system.
  */
-export class Fuzzer {
+export class ServerFuzzer {
   /** Attacks run, inputs sent and responses received, by kind. */
   readonly counts = new Map<string, number>();
   #next = 0;
 
   constructor(
-    private readonly target: Target,
+    private readonly target: FuzzTargetServer,
     private readonly seed: number,
   ) {}
 
@@ -80,6 +80,6 @@ export class Fuzzer {
     if (health === undefined) count('failed health checks');
     const latencyMs = performance.now() - startedAtMs;
     count(`health checks ${latencyMs < 1000 ? 'within' : 'slower than'} 1 s`);
-    await sleep(Math.min(restFactor * latencyMs, restMsMax));
+    await sleep(Math.min(restFactor * latencyMs, maxRestMs));
   }
 }

@@ -5,7 +5,7 @@ import { type Attack, type AttackContext, oneOf, several } from './attack.js';
 import { exchange, oddHeaders } from './http-attacks.js';
 import {
   enginePath,
-  frame,
+  encodeWebSocketFrame,
   type Packet,
   PollingSession,
   requestText,
@@ -120,8 +120,8 @@ function binaryEvent(random: RandomState, event: string, to: string): Packet[] {
     0,
     1,
     1000,
-    signalingLimits.relayPacketBytesMax,
-    signalingLimits.relayPacketBytesMax + 1,
+    signalingLimits.maxRelayPacketBytes,
+    signalingLimits.maxRelayPacketBytes + 1,
   ]);
   return [`451-["${event}","${to}",{"_placeholder":true,"num":${index}}]`, new Uint8Array(size)];
 }
@@ -143,7 +143,7 @@ function oddPackets(random: RandomState, client: Client, room: Room): Packet[] {
       binaryEvent(random, pick(random, [event, 'error', 'relay']), room.peer).slice(nextInt(random, 0, 1)),
     () => [`43${nextInt(random, 0, 9)}[${extremeJson(random)}]`],
     () => [pick(random, ['', '4', '42', '41', '2', '2probe', '3', '5', '6', hello])],
-    () => [`42["ping","${'x'.repeat(signalingLimits.packetBytesMax)}"]`],
+    () => [`42["ping","${'x'.repeat(signalingLimits.maxPacketBytes)}"]`],
     () => Array(nextInt(random, 30, 1000)).fill(`42${JSON.stringify([event, request])}`),
   ]);
 }
@@ -206,9 +206,9 @@ const oddFrames: Attack = async (context) => {
   const next = () =>
     oneOf<Uint8Array>(random, [
       () =>
-        frame(pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]), randomBytes(random, 130)),
-      () => frame(nextInt(random, 0, 0xff), '42["ping",{}]'),
-      () => Buffer.concat(Array(500).fill(frame(pick(random, [0x00, 0x89]), 'x'))),
+        encodeWebSocketFrame(pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]), randomBytes(random, 130)),
+      () => encodeWebSocketFrame(nextInt(random, 0, 0xff), '42["ping",{}]'),
+      () => Buffer.concat(Array(500).fill(encodeWebSocketFrame(pick(random, [0x00, 0x89]), 'x'))),
       () => Uint8Array.of(0x81, 0xff, ...randomBytes(random, 12)),
     ]);
   await session.connection.write(Buffer.concat(several(random, 1, 6, next)));

@@ -7,15 +7,15 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
-import { root } from '../root.js';
-import { portOf } from '../server.js';
+import { repositoryRoot } from '../root.js';
+import { readServerPort } from '../server.js';
 import { volatileFiles } from './http-attacks.js';
 
 /** A small heap limit, so that a memory leak crashes the server much sooner than with Node's default. */
 const heapMegabytes = 256;
 
 /** The real server process under attack, with its own copy of the built client. */
-export class Target {
+export class FuzzTargetServer {
   /**
    * All stderr output except the server's logged warnings: logged errors, Node's own warnings and crash
    * stacks.
@@ -30,10 +30,10 @@ export class Target {
     readonly stunPort: number,
   ) {}
 
-  static async start(serverArgs: readonly string[]): Promise<Target> {
+  static async start(serverArgs: readonly string[]): Promise<FuzzTargetServer> {
     const home = await mkdtemp(path.join(tmpdir(), 'quorate-fuzz-'));
     const staticDir = path.join(home, 'static');
-    await cp(path.join(root, 'client/dist'), staticDir, {
+    await cp(path.join(repositoryRoot, 'client/dist'), staticDir, {
       recursive: true,
       filter: (file) => !file.endsWith('.map'),
     });
@@ -44,7 +44,7 @@ export class Target {
     const stunPort = await freeUdpPort();
     const args = [
       `--max-old-space-size=${heapMegabytes}`,
-      path.join(root, 'signaling-server/dist/src/main.js'),
+      path.join(repositoryRoot, 'signaling-server/dist/src/main.js'),
       ...['--host', '0.0.0.0', '--port', '0', '--stun', `${stunPort}`, '--static', staticDir],
       // Each attack claims its own address, so that the limits per address do not shield the handlers.
       ...['--trust-proxy', 'loopback'],
@@ -52,12 +52,12 @@ export class Target {
     ];
     const env = { ...process.env, HOME: home, USERPROFILE: home };
     const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'pipe'] });
-    const target = new Target(child, home, serverArgs.includes('--https'), stunPort);
+    const target = new FuzzTargetServer(child, home, serverArgs.includes('--https'), stunPort);
     createInterface(child.stderr).on('line', (line) => {
       if (!line.startsWith('{"level":40,') && target.errors.length < 100)
         target.errors.push(line.slice(0, 1000));
     });
-    target.port = await portOf(child);
+    target.port = await readServerPort(child);
     return target;
   }
 

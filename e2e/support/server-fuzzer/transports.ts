@@ -85,7 +85,7 @@ export const upgradeHeaders = [
 ];
 
 /** Encodes a WebSocket frame (RFC 6455, section 5.2) with a mask of zeros. `firstByte` holds FIN, RSV and the opcode. */
-export function frame(firstByte: number, payload: Packet): Buffer {
+export function encodeWebSocketFrame(firstByte: number, payload: Packet): Buffer {
   const bytes = Buffer.from(payload);
   const { length } = bytes;
   let size = [0x80 | length];
@@ -115,7 +115,7 @@ export class WebSocketSession implements Session {
   }
 
   send(...packets: readonly Packet[]): Promise<void> {
-    const frames = packets.map((packet) => frame(typeof packet === 'string' ? 0x81 : 0x82, packet));
+    const frames = packets.map((packet) => encodeWebSocketFrame(typeof packet === 'string' ? 0x81 : 0x82, packet));
     return this.connection.write(Buffer.concat(frames));
   }
 

@@ -9,12 +9,12 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: 'if (!add(origin.received, sequence)) return;',
-        replace: 'add(origin.received, sequence);',
+        find: "if (!addSequence(origin.received, sequence)) return;",
+        replace: 'addSequence(origin.received, sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
@@ -28,7 +28,7 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
@@ -42,7 +42,7 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
@@ -52,29 +52,29 @@ const mutants: readonly Mutant[] = [
       {
         file: server,
         find: '} else if (state.isIncarnationDurable) {',
-        replace: '} else if (state.incarnation > 0) {',
+        replace: '} else if (state.originIncarnation > 0) {',
       },
     ],
     nodes: 3,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
-    name: 'take-earlier-ones-for-received',
+    name: 'skip-gaps-below-received',
     breaks: 'A receiver skips only the sequence numbers below the sender’s base.',
     edits: [
       {
         file: server,
-        find: 'else advance(origin.received, base - 1);',
-        replace: 'else advance(origin.received, sequence - 1);',
+        find: "else advanceWatermark(origin.received, base - 1);",
+        replace: 'else advanceWatermark(origin.received, sequence - 1);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
-    name: 'owe-nothing-to-who-is-away',
+    name: 'drop-pending-on-disconnect',
     breaks: 'No message is lost when a link closes and reopens (module 2.3, reliable delivery).',
     edits: [
       {
@@ -84,7 +84,7 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
@@ -93,16 +93,16 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: "output: { type: 'delivery', origin: from, incarnation, sequence, payload },",
+        find: "output: { type: 'delivery', origin: from, incarnation: originIncarnation, sequence, payload },",
         replace:
-          "output: { type: 'delivery', origin: from, incarnation: incarnation + 1, sequence, payload },",
+          "output: { type: 'delivery', origin: from, incarnation: originIncarnation + 1, sequence, payload },",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['integrity'],
   },
 ];
 
 /** The mutants of best-effort broadcast and its underlying links, each of which breaks one rule. */
-export const bestEffort: MutantList = { protocol: 'best-effort', mutants };
+export const bestEffortMutants: MutantList = { protocol: 'best-effort', mutants };

@@ -13,16 +13,16 @@ const messages: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/receipt/streams`,
-        find: 'return stream !== null && contains(stream.ranges, id.sequence);',
-        replace: 'return stream === null && contains([], id.sequence);',
+        find: "return stream !== null && rangesContain(stream.ranges, id.sequence);",
+        replace: 'return stream === null && rangesContain([], id.sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['no-duplication', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['no-duplication', 'node-assertion'],
   },
   {
-    name: 'keep-own-broadcasts-from-oneself',
+    name: 'skip-local-delivery',
     breaks: 'A node delivers its own broadcasts (Plumtree, Algorithm 1).',
     edits: [
       {
@@ -32,7 +32,7 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
@@ -46,7 +46,7 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['durable-incarnation'],
   },
   {
@@ -60,7 +60,7 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
@@ -68,7 +68,7 @@ const messages: readonly Mutant[] = [
     breaks: 'With the fifo option, a message waits for its origin’s earlier messages.',
     edits: [{ file: receive, find: 'if (!options.fifo) deliver', replace: 'if (true) deliver' }],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['fifo'],
   },
   {
@@ -77,12 +77,12 @@ const messages: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/receipt/store`,
-        find: 'while (receipt.order.length > options.storedMessagesMax ||',
+        find: "while (store.order.length > options.storedMessagesMax ||",
         replace: 'while (',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['stores-bounded'],
   },
   {
@@ -96,28 +96,28 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement'],
   },
   {
-    name: 'repair-with-forgotten-lives',
+    name: 'repair-with-forgotten-incarnations',
     breaks:
       'Messages of forgotten incarnations are not sent in repairs. (The mutant also lowers the incarnation and repair limits to two.)',
     edits: [
-      { file: `${folder}/limits`, find: 'incarnationsMax = 64', replace: 'incarnationsMax = 2' },
-      { file: `${folder}/limits`, find: 'repairMessagesMax = 64', replace: 'repairMessagesMax = 2' },
-      { file: `${folder}/receipt/streams`, find: 'dropStored(receipt, life);', replace: '' },
+      { file: `${folder}/limits`, find: "maxIncarnationsPerOrigin = 64", replace: 'maxIncarnationsPerOrigin = 2' },
+      { file: `${folder}/limits`, find: "maxRepairMessages = 64", replace: 'maxRepairMessages = 2' },
+      { file: `${folder}/receipt/streams`, find: "dropStreamMessages(store, streamId);", replace: '' },
     ],
     nodes: 5,
-    seedsMax: 40,
+    maxSeeds: 40,
     foundBy: ['agreement'],
   },
   {
-    name: 'give-up-what-is-on-its-way',
+    name: 'abandon-gaps-too-early',
     breaks: 'A gap is abandoned only when its messages can no longer arrive.',
-    edits: [{ file: `${folder}/limits`, find: 'rangesMax = 4_096;', replace: 'rangesMax = 2;' }],
+    edits: [{ file: `${folder}/limits`, find: "maxRangesPerStream = 4_096;", replace: 'maxRangesPerStream = 2;' }],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement'],
   },
 ];
@@ -135,7 +135,7 @@ const tree: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['spanning-tree'],
   },
   {
@@ -150,7 +150,7 @@ const tree: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 1_000,
+    maxSeeds: 1_000,
     foundBy: ['spanning-tree'],
   },
   {
@@ -165,7 +165,7 @@ const tree: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['spanning-tree'],
   },
 ];
@@ -182,30 +182,30 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 9,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['views-capped'],
   },
   {
     name: 'keep-a-neighbour-in-the-passive-view',
     breaks: 'The active and passive views are disjoint (HyParView).',
-    edits: [{ file: views, find: 'remove(membership.passive, node); // A peer', replace: '// A peer' }],
+    edits: [{ file: views, find: 'removeFirst(membership.passive, node); // A peer', replace: '// A peer' }],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['views-disjoint'],
   },
   {
-    name: 'keep-lazy-links-of-who-has-gone',
+    name: 'keep-lazy-links-of-departed-peers',
     breaks: 'A departed neighbour is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
     edits: [
       {
         file: `${folder}/plumtree/links`,
-        find: 'remove(tree.eager, node) || remove(tree.lazy, node);',
-        replace: 'remove(tree.eager, node) || tree.lazy.includes(node);',
+        find: "removeFirst(tree.eager, node) || removeFirst(tree.lazy, node);",
+        replace: 'removeFirst(tree.eager, node) || tree.lazy.includes(node);',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
-    foundBy: ['tree-on-active-view', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['tree-on-active-view', 'node-assertion'],
   },
   {
     name: 'never-compare-views',
@@ -224,18 +224,18 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 9,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['symmetry'],
   },
   {
-    name: 'look-for-nobody-who-was-lost',
+    name: 'never-probe-lost-peers',
     breaks:
       'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
     edits: [
       { file: `${folder}/hyparview/repair`, find: 'if (membership.probeIn > 0) return;', replace: 'return;' },
     ],
     nodes: 5,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['connectivity'],
   },
   {
@@ -249,21 +249,21 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['few-tries'],
   },
   {
-    name: 'accept-nobody-by-low-priority',
+    name: 'refuse-all-low-priority-requests',
     breaks: 'An active view with free space accepts a request of any priority (HyParView).',
     edits: [
       {
         file: neighbours,
-        find: 'isActive(membership, from) || membership.active.length < options.activeViewMax;',
-        replace: 'isActive(membership, from);',
+        find: "isInActiveView(membership, from) || membership.active.length < options.activeViewMax;",
+        replace: 'isInActiveView(membership, from);',
       },
     ],
     nodes: 5,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['connectivity'],
   },
   {
@@ -278,10 +278,10 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['connectivity'],
   },
 ];
 
 /** The mutants of gossip broadcast, each of which breaks one rule. */
-export const gossip: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };
+export const gossipMutants: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };

@@ -1,3 +1,3 @@
-export { bestEffort } from './best-effort.js';
-export { gossip } from './gossip.js';
-export { reliable } from './reliable.js';
+export { bestEffortMutants } from './best-effort.js';
+export { gossipMutants } from './gossip.js';
+export { reliableMutants } from './reliable.js';

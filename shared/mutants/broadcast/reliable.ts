@@ -17,7 +17,7 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -27,11 +27,11 @@ const durability: readonly Mutant[] = [
       {
         file: `${folder}/store`,
         find: 'origin.writing.push(message.sequence);',
-        replace: 'add(origin.have, message.sequence);',
+        replace: 'addSequence(origin.have, message.sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -40,13 +40,13 @@ const durability: readonly Mutant[] = [
     edits: [
       {
         file: delivery,
-        find: "append(step, { kind: 'delivered', origin: name, sequence });",
+        find: "appendEntry(step, { kind: 'delivered', origin: name, sequence });",
         replace:
-          "append(step, { kind: 'delivered', origin: name, sequence }); deliver(step, origin, origin.messages[sequence]);",
+          "appendEntry(step, { kind: 'delivered', origin: name, sequence }); deliver(step, origin, origin.messages[sequence]);",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-disk'],
   },
   {
@@ -55,14 +55,14 @@ const durability: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/reliable`,
-        find: 'recover(state, event.disk); return onStart(step);',
-        replace: `recover(state, event.disk); onStart(step);
+        find: "recoverFromDisk(state, event.disk); return onStart(step);",
+        replace: `recoverFromDisk(state, event.disk); onStart(step);
           if (state.options.uniform) for (const { delivered } of Object.values(state.origins)) { delivered.upTo = 0; delivered.ahead = []; }
           return;`,
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
@@ -76,11 +76,11 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation'],
   },
   {
-    name: 'count-anew-on-restart',
+    name: 'reset-sequence-on-restart',
     breaks: 'A restarted origin continues numbering after its last broadcast on disk.',
     edits: [
       {
@@ -90,8 +90,8 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['agreement', 'uniform-agreement', 'validity', 'fifo-order', 'own-code', 'progress'],
+    maxSeeds: 20,
+    foundBy: ['agreement', 'uniform-agreement', 'validity', 'fifo-order', 'node-assertion', 'progress'],
   },
 ];
 
@@ -108,7 +108,7 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['agreement', 'uniform-agreement'],
   },
   {
@@ -116,7 +116,7 @@ const relaying: readonly Mutant[] = [
     breaks: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [{ file: links, find: 'now - sent.sentAtMs < waitMs', replace: 'now >= 0' }],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
   {
@@ -130,7 +130,7 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
   {
@@ -144,7 +144,7 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
 ];
@@ -152,17 +152,17 @@ const relaying: readonly Mutant[] = [
 /** Mutants of the conditions for delivery. */
 const deliveries: readonly Mutant[] = [
   {
-    name: 'take-what-is-there-again',
+    name: 'accept-duplicates',
     breaks: 'A duplicate is acknowledged again but not delivered again (no duplication).',
     edits: [
       {
         file: delivery,
-        find: 'if (includes(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
+        find: "if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;",
         replace: 'if (origin.writing.includes(sequence)) return true;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
@@ -172,7 +172,7 @@ const deliveries: readonly Mutant[] = [
       { file: delivery, find: 'holders.length >= majority(voters.length)', replace: 'holders.length >= 1' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-majority'],
   },
   {
@@ -186,7 +186,7 @@ const deliveries: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-majority'],
   },
   {
@@ -196,7 +196,7 @@ const deliveries: readonly Mutant[] = [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['fifo-order'],
   },
   {
@@ -205,18 +205,18 @@ const deliveries: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/store`,
-        find: 'if (index > state.durableIndex || !mayBeDropped(state, entryAt(state, index))) break;',
+        find: "if (index > state.durableIndex || !canDrop(state, entryAt(state, index))) break;",
         replace: 'if (index > state.durableIndex) break;',
       },
     ],
     nodes: 3,
-    seedsMax: 40,
-    foundBy: ['own-code', 'uniform-agreement', 'validity'],
+    maxSeeds: 40,
+    foundBy: ['node-assertion', 'uniform-agreement', 'validity'],
   },
 ];
 
 /** The mutants of reliable broadcast, each of which breaks one rule. */
-export const reliable: MutantList = {
+export const reliableMutants: MutantList = {
   protocol: 'reliable',
   mutants: [...durability, ...relaying, ...deliveries],
 };

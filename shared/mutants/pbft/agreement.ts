@@ -5,7 +5,7 @@ const slots = 'consensus/pbft/slots';
 const execution = 'consensus/pbft/execution';
 
 /** Mutants of PBFT's normal-case operation: preparing, committing and executing (section 4.2). */
-export const agreement: readonly Mutant[] = [
+export const agreementMutants: readonly Mutant[] = [
   {
     name: 'prepare-one-short',
     breaks: 'A batch prepares only with votes from a quorum, including the primary (4.2).',
@@ -18,7 +18,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['prepared-needs-quorum'],
   },
   {
@@ -32,7 +32,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -46,7 +46,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -60,7 +60,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -74,7 +74,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['prepared-needs-quorum'],
   },
   {
@@ -83,9 +83,9 @@ export const agreement: readonly Mutant[] = [
     edits: [
       {
         file: normal,
-        find: "slot.ownPrepare = statementOf(state, 'prepare', accepted.body);",
+        find: "slot.ownPrepare = createStatement(state, 'prepare', accepted.body);",
         replace:
-          "slot.ownPrepare = statementOf(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
+          "slot.ownPrepare = createStatement(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
       },
       {
         file: normal,
@@ -94,7 +94,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['prepared-needs-quorum'],
   },
   {
@@ -108,7 +108,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
   },
   {
@@ -117,13 +117,13 @@ export const agreement: readonly Mutant[] = [
     edits: [
       {
         file: execution,
-        find: 'const slot = state.slots[state.handed + 1]; if (slot === undefined || !isCommitted',
+        find: "const slot = state.slots[state.lastSubmitted + 1]; if (slot === undefined || !isCommitted",
         replace:
-          'const slot = Object.values(state.slots).find((each) => each.sequence > state.handed && isCommitted(state, each)); if (slot === undefined || !isCommitted',
+          'const slot = Object.values(state.slots).find((each) => each.sequence > state.lastSubmitted && isCommitted(state, each)); if (slot === undefined || !isCommitted',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['executed-in-order'],
   },
   {
@@ -137,21 +137,21 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['watermarks'],
   },
   {
-    name: 'ask-for-nothing-again',
+    name: 'never-send-status',
     breaks: 'Lost messages are requested again (journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',
-        find: 'broadcast(step, statusOf(state));',
+        find: "broadcast(step, createStatusMessage(state));",
         replace: 'state.statusTicks = 0;',
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['progress'],
   },
   {
@@ -165,11 +165,11 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['tentative-needs-certificate'],
   },
   {
-    name: 'keep-what-a-view-change-undoes',
+    name: 'skip-tentative-rollback',
     breaks: 'A view change rolls back tentative execution (5.1.2).',
     edits: [
       {
@@ -179,7 +179,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['own-code'],
+    maxSeeds: 60,
+    foundBy: ['node-assertion'],
   },
 ];

@@ -3,19 +3,19 @@ import type { Mutant } from '../mutant.js';
 const checkpointsFile = 'consensus/pbft/checkpoints';
 
 /** Mutants of PBFT's checkpoints (section 4.3) and state transfer. */
-export const checkpoints: readonly Mutant[] = [
+export const checkpointMutants: readonly Mutant[] = [
   {
     name: 'stable-one-short',
     breaks: 'A checkpoint is stable only with statements from a quorum (4.3).',
     edits: [
       {
         file: checkpointsFile,
-        find: 'provenAmong(state.group.quorum, Object',
-        replace: 'provenAmong(state.group.quorum - 1, Object',
+        find: "findCheckpointProof(state.group.quorum, Object",
+        replace: 'findCheckpointProof(state.group.quorum - 1, Object',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['stable-needs-quorum'],
   },
   {
@@ -29,8 +29,8 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 40,
-    foundBy: ['view-change-tells-all', 'committed-survives'],
+    maxSeeds: 40,
+    foundBy: ['view-change-complete', 'committed-survives'],
   },
   {
     name: 'keep-below-the-checkpoint',
@@ -43,7 +43,7 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['watermarks'],
   },
   {
@@ -58,8 +58,8 @@ export const checkpoints: readonly Mutant[] = [
       },
       {
         file: 'consensus/pbft/execution',
-        find: 'return handed % options.checkpointInterval === 0 && handed > taken;',
-        replace: 'return handed - (handed % options.checkpointInterval) > taken;',
+        find: "return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;",
+        replace: 'return lastSubmitted - (lastSubmitted % options.checkpointInterval) > taken;',
       },
       {
         file: 'consensus/pbft/execution',
@@ -68,11 +68,11 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['equal-checkpoints', 'executed-in-order'],
   },
   {
-    name: 'tell-nobody-of-a-checkpoint',
+    name: 'never-resend-checkpoint',
     breaks: 'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
@@ -82,7 +82,7 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['progress', 'catches-up'],
   },
 ];

@@ -3,19 +3,19 @@ import type { Mutant } from '../mutant.js';
 const client = 'consensus/pbft/client';
 
 /** Mutants of PBFT's client (section 4.1), sessions and read-only requests (section 5.1.3). */
-export const clients: readonly Mutant[] = [
+export const pbftClientMutants: readonly Mutant[] = [
   {
     name: 'retry-under-a-new-number',
     breaks: 'A client retransmits a command under its original number (4.1).',
     edits: [
       {
         file: client,
-        find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, isWorthRenewing(state, sent) ? renewed(state, sent) : sent, state.group.replicas);',
+        find: "if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);",
         replace: 'orderRead(step, sent);',
       },
     ],
     nodes: 4,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['linearizability', 'progress'],
   },
   {
@@ -29,7 +29,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['linearizability'],
   },
   {
@@ -39,11 +39,11 @@ export const clients: readonly Mutant[] = [
       {
         file: 'consensus/pbft/votes',
         find: 'if (ofView.length >= group.quorum) return result;',
-        replace: 'if (ofView.length >= group.faults) return result;',
+        replace: 'if (ofView.length >= group.maxFaulty) return result;',
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['linearizability'],
   },
   {
@@ -52,12 +52,12 @@ export const clients: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/pbft/reads',
-        find: 'state.installing !== null || state.handed < state.readsFrom;',
+        find: "state.installing !== null || state.lastSubmitted < state.readsFrom;",
         replace: 'state.installing !== null;',
       },
     ],
     nodes: 4,
-    seedsMax: 1000,
+    maxSeeds: 1000,
     foundBy: ['linearizability'],
   },
 ];

@@ -4,7 +4,7 @@ const normal = 'consensus/pbft/normal';
 const recovery = 'consensus/pbft/recovery';
 
 /** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
-export const durability: readonly Mutant[] = [
+export const durabilityMutants: readonly Mutant[] = [
   {
     name: 'pre-prepare-before-durable',
     breaks:
@@ -17,7 +17,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -31,7 +31,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -45,7 +45,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -59,7 +59,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -73,7 +73,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -87,7 +87,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -96,12 +96,12 @@ export const durability: readonly Mutant[] = [
     edits: [
       {
         file: recovery,
-        find: 'recoverAccepted(state, slotAt(state, sequence), accepted);',
-        replace: 'slotAt(state, sequence);',
+        find: "recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);",
+        replace: 'getOrCreateSlot(state, sequence);',
       },
     ],
     nodes: 4,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['no-contradiction'],
   },
   {
@@ -115,8 +115,8 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 40,
-    foundBy: ['view-change-tells-all', 'committed-survives'],
+    maxSeeds: 40,
+    foundBy: ['view-change-complete', 'committed-survives'],
   },
   {
     name: 'forget-view-on-restart',
@@ -124,13 +124,13 @@ export const durability: readonly Mutant[] = [
     edits: [
       {
         file: recovery,
-        find: 'if (held !== undefined) Object.assign(state, v.parse(viewSchema, held));',
-        replace: 'void held;',
+        find: "if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));",
+        replace: 'void stored;',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-never-back'],
+    maxSeeds: 20,
+    foundBy: ['view-monotonic'],
   },
   {
     name: 'propose-again-after-restart',
@@ -143,7 +143,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-contradiction'],
   },
 ];

@@ -1,15 +1,15 @@
 import type { MutantList } from '../mutant.js';
-import { agreement } from './agreement.js';
-import { checkpoints } from './checkpoints.js';
-import { clients } from './clients.js';
-import { durability } from './durability.js';
-import { lies } from './lies.js';
-import { views } from './views.js';
+import { agreementMutants } from './agreement.js';
+import { checkpointMutants } from './checkpoints.js';
+import { pbftClientMutants } from './clients.js';
+import { durabilityMutants } from './durability.js';
+import { byzantineMutants } from './lies.js';
+import { viewChangeMutants } from './views.js';
 
 /**
  * The mutants of PBFT and of the runtime's defences against Byzantine nodes, each of which breaks one rule.
  */
-export const pbft: MutantList = {
+export const pbftMutants: MutantList = {
   protocol: 'pbft',
-  mutants: [...agreement, ...durability, ...views, ...checkpoints, ...clients, ...lies],
+  mutants: [...agreementMutants, ...durabilityMutants, ...viewChangeMutants, ...checkpointMutants, ...pbftClientMutants, ...byzantineMutants],
 };

@@ -5,9 +5,9 @@ const slots = 'consensus/pbft/slots';
 const certificates = 'consensus/pbft/certificates';
 
 /** Mutants that only a Byzantine node can exploit: missing checks of signatures, digests and senders. */
-export const lies: readonly Mutant[] = [
+export const byzantineMutants: readonly Mutant[] = [
   {
-    name: 'host-checks-no-signature',
+    name: 'runtime-skips-signature-check',
     breaks: 'The runtime delivers no statement with an invalid signature.',
     edits: [
       {
@@ -17,28 +17,28 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: [
       'prepared-needs-quorum',
       'stable-needs-quorum',
-      'new-view-as-demanded',
+      'new-view-valid',
       'one-prepared',
       'commit-needs-quorum',
     ],
   },
   {
-    name: 'believe-a-new-view',
+    name: 'accept-unchecked-new-view',
     breaks: 'A backup enters a view only if its NEW-VIEW matches the view changes (4.4).',
     edits: [
       {
         file: 'consensus/pbft/new-view',
-        find: 'if (!isAsDemanded(state.group, newView, viewChanges)) {',
+        find: "if (!isValidNewView(state.group, newView, viewChanges)) {",
         replace: 'if (viewChanges.length === 0) {',
       },
     ],
     nodes: 4,
-    seedsMax: 300,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 300,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'count-a-backup-twice-in-certificates',
@@ -51,9 +51,9 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    lie: 'lie-in-view-change',
-    seedsMax: 200,
-    foundBy: ['new-view-as-demanded'],
+    byzantineStrategy: 'lie-in-view-change',
+    maxSeeds: 200,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'take-any-prepares-in-certificates',
@@ -66,9 +66,9 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    lie: 'lie-in-view-change',
-    seedsMax: 2_000,
-    foundBy: ['new-view-as-demanded'],
+    byzantineStrategy: 'lie-in-view-change',
+    maxSeeds: 2_000,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'take-the-earliest-certificate',
@@ -81,8 +81,8 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 600,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 600,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'count-prepares-of-another-batch',
@@ -95,7 +95,7 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['prepared-needs-quorum'],
   },
   {
@@ -109,11 +109,11 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['commit-needs-quorum'],
   },
   {
-    name: 'stable-whatever-is-stated',
+    name: 'stable-with-mismatched-digests',
     breaks: 'A checkpoint is stable only with matching statements (4.3).',
     edits: [
       {
@@ -124,21 +124,21 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 300,
+    maxSeeds: 300,
     foundBy: ['stable-needs-quorum', 'equal-checkpoints'],
   },
   {
-    name: 'believe-one-replica',
+    name: 'accept-single-reply',
     breaks: 'A client waits for f + 1 matching replies, at least one of which is from a correct replica (4.1).',
     edits: [
       {
         file: 'consensus/pbft/votes',
-        find: 'if (!needsQuorum && firm.length > group.faults) return result;',
-        replace: 'if (!needsQuorum && firm.length > 0) return result;',
+        find: "if (!needsQuorum && finalVotes.length > group.maxFaulty) return result;",
+        replace: 'if (!needsQuorum && finalVotes.length > 0) return result;',
       },
     ],
     nodes: 4,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['linearizability'],
   },
   {
@@ -148,11 +148,11 @@ export const lies: readonly Mutant[] = [
       {
         file: 'consensus/pbft/normal',
         find: "note(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });",
-        replace: 'if (batchDigest(batch) === digest) accept(step, known, prePrepare, batch);',
+        replace: 'if (batchDigest(batch) === digest) acceptPrePrepare(step, known, prePrepare, batch);',
       },
     ],
     nodes: 4,
-    seedsMax: 100,
+    maxSeeds: 100,
     // The replica's own PREPARE for the first batch may be counted for the second.
     foundBy: ['no-contradiction', 'prepared-needs-quorum'],
   },
@@ -168,7 +168,7 @@ export const lies: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
 ];

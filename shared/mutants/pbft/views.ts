@@ -4,9 +4,9 @@ const newView = 'consensus/pbft/new-view';
 const viewChange = 'consensus/pbft/view-change';
 
 /** Mutants of PBFT's VIEW-CHANGE and NEW-VIEW messages (section 4.4). */
-export const views: readonly Mutant[] = [
+export const viewChangeMutants: readonly Mutant[] = [
   {
-    name: 'tell-no-certificates',
+    name: 'omit-all-certificates',
     breaks: 'A view change includes every batch that prepared above its stable checkpoint (4.4, P).',
     edits: [
       {
@@ -16,11 +16,11 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-change-tells-all'],
+    maxSeeds: 20,
+    foundBy: ['view-change-complete'],
   },
   {
-    name: 'tell-what-is-not-executed',
+    name: 'omit-executed-certificates',
     breaks: 'A view change also includes executed batches, because other replicas may not have executed them.',
     edits: [
       {
@@ -31,8 +31,8 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-change-tells-all'],
+    maxSeeds: 20,
+    foundBy: ['view-change-complete'],
   },
   {
     name: 'propose-null-for-what-prepared',
@@ -45,8 +45,8 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 20,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'leave-out-gaps',
@@ -60,8 +60,8 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 60,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'begin-a-view-one-short',
@@ -74,8 +74,8 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 20,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'take-the-first-checkpoint',
@@ -88,8 +88,8 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 60,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'propose-over-the-new-view',
@@ -102,7 +102,7 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-contradiction', 'committed-survives'],
   },
   {
@@ -110,11 +110,11 @@ export const views: readonly Mutant[] = [
     breaks: 'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
     edits: [{ file: viewChange, find: 'state.isActive = false;', replace: '' }],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['committed-survives'],
   },
   {
-    name: 'keep-the-word-of-an-earlier-view',
+    name: 'keep-durable-flag-across-views',
     breaks: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
@@ -124,21 +124,21 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['prepared-needs-quorum', 'promise-needs-disk'],
   },
   {
-    name: 'never-ask-for-a-view',
+    name: 'never-start-view-change',
     breaks: 'A backup starts a view change if a request is not executed in time (4.4).',
     edits: [
       {
         file: viewChange,
-        find: "if (timer === 'request' && state.isActive && mayLeave(state))",
+        find: "if (timer === 'request' && state.isActive && mayStartViewChange(state))",
         replace: "if (timer === 'request' && state.view < 0)",
       },
     ],
     nodes: 4,
-    seedsMax: 300,
+    maxSeeds: 300,
     foundBy: ['progress'],
   },
 ];

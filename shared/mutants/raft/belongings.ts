@@ -8,20 +8,20 @@ const ownership = 'consensus/client/ownership';
 /**
  * Mutants of ephemeral entries, watches and watch events. This code is shared by every protocol with a log.
  */
-export const belongings: readonly Mutant[] = [
+export const sessionResourceMutants: readonly Mutant[] = [
   {
     name: 'watch-fires-twice',
     breaks: 'A watch fires once.',
     edits: [
       {
         file: owned,
-        find: 'if (watches === undefined) return; this.#watches.delete(place);',
+        find: "if (watches === undefined) return; this.#watches.delete(key);",
         replace: 'if (watches === undefined) return;',
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-once'],
+    maxSeeds: 100,
+    foundBy: ['watch-once'],
   },
   {
     name: 'answer-without-events',
@@ -29,14 +29,14 @@ export const belongings: readonly Mutant[] = [
     edits: [
       {
         file: store,
-        find: 'return withNews(result, this.#contents.belongings.tell(session));',
-        replace: `const news = this.#contents.belongings.tell(session);
-          return withNews(result, news && { ...news, events: [] });`,
+        find: "return withUpdate(result, this.#contents.resources.takeUpdate(session));",
+        replace: `const update = this.#contents.resources.takeUpdate(session);
+          return withUpdate(result, update && { ...update, events: [] });`,
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-first'],
+    maxSeeds: 100,
+    foundBy: ['watch-before-read'],
   },
   {
     name: 'read-without-events',
@@ -44,22 +44,22 @@ export const belongings: readonly Mutant[] = [
     edits: [
       {
         file: store,
-        find: 'return encodeAnswer(withNews(result, this.#contents.belongings.news(session, heard)));',
-        replace: `const news = this.#contents.belongings.news(session, heard);
-          return encodeAnswer(withNews(result, news && { ...news, events: [] }));`,
+        find: "return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));",
+        replace: `const update = this.#contents.resources.pendingUpdate(session, lastEventSeen);
+          return encodeAnswer(withUpdate(result, update && { ...update, events: [] }));`,
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-first'],
+    maxSeeds: 100,
+    foundBy: ['watch-before-read'],
   },
   {
-    name: 'tell-an-event-again',
+    name: 'deliver-event-twice',
     breaks: 'A client delivers a watch event once, however many replies carry it.',
-    edits: [{ file: ownership, find: 'if (number <= ownership.heard) continue;', replace: '' }],
+    edits: [{ file: ownership, find: "if (number <= ownership.lastEventSeen) continue;", replace: '' }],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-once'],
+    maxSeeds: 100,
+    foundBy: ['watch-once'],
   },
   {
     name: 'answer-before-the-event',
@@ -67,22 +67,22 @@ export const belongings: readonly Mutant[] = [
     edits: [
       {
         file: session,
-        find: 'takeNews(step, answer.news, request.sequence); if (request.request === null) endRenewal',
+        find: "applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) completeRenewal",
         replace: `reply(step, request, answer.result);
-          takeNews(step, answer.news, request.sequence); if (request.request === null) endRenewal`,
+          applySessionUpdate(step, answer.update, request.sequence); if (request.request === null) completeRenewal`,
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-first'],
+    maxSeeds: 100,
+    foundBy: ['watch-before-read'],
   },
   {
-    name: 'forget-what-nobody-heard',
+    name: 'drop-unacknowledged-events',
     breaks: 'A session keeps a watch event until its client acknowledges it.',
-    edits: [{ file: owned, find: 'number > heard); } /**', replace: 'false); } /**' }],
+    edits: [{ file: owned, find: "number > lastEventSeen); } /**", replace: 'false); } /**' }],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-first'],
+    maxSeeds: 100,
+    foundBy: ['watch-before-read'],
   },
   {
     name: 'read-beside-a-watch',
@@ -91,13 +91,13 @@ export const belongings: readonly Mutant[] = [
       { file: session, find: 'if (isRead(mode) && ownership.sessionMs > 0)', replace: 'if (false)' },
       {
         file: session,
-        find: 'if (isWithout && session !== null && ownership.sessionMs > 0)',
+        find: "if (lacksEnvelope && session !== null && ownership.sessionMs > 0)",
         replace: 'if (false)',
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['event-first'],
+    maxSeeds: 100,
+    foundBy: ['watch-before-read'],
   },
   {
     name: 'snapshot-without-watches',
@@ -105,24 +105,24 @@ export const belongings: readonly Mutant[] = [
     edits: [
       {
         file: owned,
-        find: 'for (const [watch, place, session] of all.sort(([a], [b]) => a - b))',
-        replace: 'for (const [watch, place, session] of [])',
+        find: "for (const [watch, key, session] of all.sort(([a], [b]) => a - b))",
+        replace: 'for (const [watch, key, session] of [])',
       },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['equal-stores', 'event-first'],
+    maxSeeds: 100,
+    foundBy: ['equal-stores', 'watch-before-read'],
   },
   {
     name: 'outlive-its-owner',
     breaks: 'An ephemeral entry is deleted when its session ends.',
     edits: [{ file: owned, find: 'return [...owned.ephemerals].sort();', replace: 'return [];' }],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['progress'],
   },
   {
-    name: 'lose-all-in-silence',
+    name: 'omit-expiry-notification',
     breaks: 'A client is notified when its session and its resources have expired.',
     edits: [
       {
@@ -132,16 +132,16 @@ export const belongings: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['owned-stays', 'event-first'],
+    maxSeeds: 200,
+    foundBy: ['ephemeral-retention', 'watch-before-read'],
   },
   {
-    name: 'claim-without-silence',
+    name: 'expire-active-session',
     breaks: 'A server proposes to expire a session only after it has been silent for its whole timeout.',
     edits: [{ file: 'host/store/silence', find: 'now - silent.sinceMs >= sessionMs', replace: 'true' }],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['session-lives'],
+    maxSeeds: 100,
+    foundBy: ['session-liveness'],
   },
   {
     name: 'renew-too-late',
@@ -150,7 +150,7 @@ export const belongings: readonly Mutant[] = [
       { file: ownership, find: 'Math.floor(ownership.sessionMs / 3)', replace: '1.1 * ownership.sessionMs' },
     ],
     nodes: 3,
-    seedsMax: 100,
-    foundBy: ['session-lives'],
+    maxSeeds: 100,
+    foundBy: ['session-liveness'],
   },
 ];

@@ -1,10 +1,10 @@
-import { leaseControls } from '../lease-controls.js';
+import { leaseControlMutants } from '../lease-controls.js';
 import type { Mutant } from '../mutant.js';
 
 const reads = 'consensus/raft/reads';
 
 /** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
-export const clients: readonly Mutant[] = [
+export const raftClientMutants: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
     breaks: 'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
@@ -16,7 +16,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 190,
+    maxSeeds: 190,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -30,7 +30,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 140,
+    maxSeeds: 140,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -44,7 +44,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 190,
+    maxSeeds: 190,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -54,14 +54,14 @@ export const clients: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/raft/leader',
-        find: 'timeRound(leader.lease, leader.round, step.now);',
-        replace: `timeRound(leader.lease, leader.round, step.now);
+        find: "recordRoundStart(leader.lease, leader.round, step.now);",
+        replace: `recordRoundStart(leader.lease, leader.round, step.now);
           leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
       },
     ],
     nodes: 3,
-    seedsMax: 340,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 340,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-longer-than-promised',
@@ -74,10 +74,10 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 340,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 340,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControls,
+  ...leaseControlMutants,
   {
     name: 'duplicate-applied-again',
     breaks:
@@ -86,11 +86,11 @@ export const clients: readonly Mutant[] = [
       {
         file: 'store/store',
         find: 'return known.answer ?? encodeAnswer(resultDiscarded);',
-        replace: 'return encodeAnswer(this.#carryOut(index, envelope));',
+        replace: 'return encodeAnswer(this.#execute(index, envelope));',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['linearizability'],
   },
   {
@@ -104,7 +104,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['linearizability'],
   },
   {
@@ -113,13 +113,13 @@ export const clients: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/raft/transfer',
-        find: 'transfer.timeoutNowSent = true; forgoLease(leader.lease);',
+        find: "transfer.timeoutNowSent = true; disableLease(leader.lease);",
         replace: 'transfer.timeoutNowSent = true;',
       },
     ],
     nodes: 3,
-    seedsMax: 680,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 680,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'write-in-any-session',
@@ -132,10 +132,10 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
+    maxSeeds: 600,
     // Resources created in another client's session have no owner, so a store cannot be restored from such a
     // snapshot.
-    foundBy: ['linearizability', 'progress', 'own-code'],
+    foundBy: ['linearizability', 'progress', 'node-assertion'],
   },
   {
     name: 'write-in-any-name',
@@ -148,7 +148,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
+    maxSeeds: 600,
     foundBy: ['linearizability', 'progress'],
   },
 ];

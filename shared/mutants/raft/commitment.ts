@@ -5,7 +5,7 @@ const leader = 'consensus/raft/leader';
 const applying = 'consensus/log/applying';
 
 /** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
-export const commitment: readonly Mutant[] = [
+export const commitmentMutants: readonly Mutant[] = [
   {
     name: 'commit-old-term-by-count',
     breaks: 'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
@@ -17,7 +17,7 @@ export const commitment: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -26,12 +26,12 @@ export const commitment: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: 'return reachedBy(nodes.map(value), majority(nodes.length));',
-        replace: 'return reachedBy(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
+        find: "return kthLargest(nodes.map(value), majority(nodes.length));",
+        replace: 'return kthLargest(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -45,7 +45,7 @@ export const commitment: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -60,7 +60,7 @@ export const commitment: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 130,
+    maxSeeds: 130,
     foundBy: ['state-machine-safety'],
   },
   {
@@ -69,8 +69,8 @@ export const commitment: readonly Mutant[] = [
     edits: [
       {
         file: applying,
-        find: 'state.commitIndex <= state.handedIndex) return;',
-        replace: 'log.offset + log.entries.length <= state.handedIndex) return;',
+        find: "state.commitIndex <= state.dispatchedIndex) return;",
+        replace: 'log.offset + log.entries.length <= state.dispatchedIndex) return;',
       },
       {
         file: applying,
@@ -79,12 +79,12 @@ export const commitment: readonly Mutant[] = [
       },
       {
         file: applying,
-        find: 'state.handedIndex = state.commitIndex;',
-        replace: 'state.handedIndex = log.offset + log.entries.length;',
+        find: "state.dispatchedIndex = state.commitIndex;",
+        replace: 'state.dispatchedIndex = log.offset + log.entries.length;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['index-order', 'state-machine-safety'],
   },
 ];

@@ -4,7 +4,7 @@ const election = 'consensus/raft/election';
 const recovery = 'consensus/raft/recovery';
 
 /** Mutants of Raft's terms, votes and election restriction (sections 5.1, 5.2 and 5.4.1). */
-export const elections: readonly Mutant[] = [
+export const electionMutants: readonly Mutant[] = [
   {
     name: 'vote-twice',
     breaks: 'A server votes for at most one candidate in a term (5.2).',
@@ -17,7 +17,7 @@ export const elections: readonly Mutant[] = [
       { file: election, find: 'if (votedFor === null) {', replace: 'if (votedFor !== from) {' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['one-vote-a-term', 'election-safety'],
   },
   {
@@ -31,7 +31,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 50,
+    maxSeeds: 50,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
@@ -45,7 +45,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
@@ -59,7 +59,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 550,
+    maxSeeds: 550,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
@@ -70,7 +70,7 @@ export const elections: readonly Mutant[] = [
       { file: recovery, find: 'state.votedFor = hardState.votedFor;', replace: 'state.votedFor = null;' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['one-vote-a-term'],
   },
   {
@@ -84,8 +84,8 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['term-never-back'],
+    maxSeeds: 20,
+    foundBy: ['term-monotonic'],
   },
   {
     name: 'vote-before-durable',
@@ -98,7 +98,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -112,7 +112,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
   {
@@ -127,7 +127,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
   {
@@ -141,7 +141,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
 ];

@@ -7,9 +7,9 @@ const heldSends = 'host/messages/held-sends';
 /**
  * Mutants of the runtime, each of which breaks its contract with protocols in `shared/src/core/process.ts`.
  */
-export const host: readonly Mutant[] = [
+export const runtimeMutants: readonly Mutant[] = [
   {
-    name: 'host-sends-without-waiting',
+    name: 'runtime-sends-without-waiting',
     breaks: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
     edits: [
       {
@@ -19,11 +19,11 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'election-needs-quorum'],
   },
   {
-    name: 'host-releases-all-at-any-write',
+    name: 'runtime-releases-all-at-any-write',
     breaks:
       'A completed write releases only the messages that waited for it or for earlier writes (`send.after`).',
     edits: [
@@ -34,11 +34,11 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'election-needs-quorum'],
   },
   {
-    name: 'host-tells-persisted-too-early',
+    name: 'runtime-reports-persisted-too-early',
     breaks: 'The `persisted` event is delivered only once the write is durable.',
     edits: [
       {
@@ -49,16 +49,16 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
   },
   {
-    name: 'host-forgets-the-store',
+    name: 'runtime-skips-snapshot-restore',
     breaks: 'After a restart, the store is restored from the snapshot on disk.',
-    edits: [{ file: instance, find: 'this.#stores.committed.restore(image.snapshot.data);', replace: '' }],
+    edits: [{ file: instance, find: "this.#stores.committed.restore(contents.snapshot.data);", replace: '' }],
     nodes: 3,
-    seedsMax: 30,
-    foundBy: ['own-code'],
+    maxSeeds: 30,
+    foundBy: ['node-assertion'],
   },
   {
     name: 'disk-hides-a-failed-write',
@@ -71,11 +71,11 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 60,
-    foundBy: ['durable-stays'],
+    maxSeeds: 60,
+    foundBy: ['durability'],
   },
   {
-    name: 'host-goes-by-the-clock-alone',
+    name: 'runtime-ignores-wall-clock',
     breaks:
       'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
     edits: [
@@ -86,7 +86,7 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 300,
+    maxSeeds: 300,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
@@ -100,11 +100,11 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
-    foundBy: ['own-code'],
+    maxSeeds: 200,
+    foundBy: ['node-assertion'],
   },
   {
-    name: 'keep-the-rooms-of-received-snapshots',
+    name: 'never-release-received-snapshots',
     breaks: 'A received snapshot is released after the step that handles it, which frees its slot for the next.',
     edits: [
       {
@@ -114,21 +114,21 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['progress'],
   },
   {
-    name: 'host-obeys-anybody',
+    name: 'runtime-skips-administrator-check',
     breaks: 'Only an administrator may change the voters or the leader.',
     edits: [
       {
         file: authorisation,
-        find: 'asker === null || this.#host.isAdministrator(asker)',
+        find: "requester === null || this.#runtime.isAdministrator(requester)",
         replace: 'true',
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['administrators'],
   },
   {
@@ -142,7 +142,7 @@ export const host: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 60,
-    foundBy: ['commit-needs-quorum', 'log-matching', 'state-machine-safety', 'own-code'],
+    maxSeeds: 60,
+    foundBy: ['commit-needs-quorum', 'log-matching', 'state-machine-safety', 'node-assertion'],
   },
 ];

@@ -1,24 +1,24 @@
 import type { MutantList } from '../mutant.js';
-import { belongings } from './belongings.js';
-import { clients } from './clients.js';
-import { commitment } from './commitment.js';
-import { elections } from './elections.js';
-import { host } from './host.js';
-import { membership } from './membership.js';
-import { replication } from './replication.js';
-import { snapshots } from './snapshots.js';
+import { sessionResourceMutants } from './belongings.js';
+import { raftClientMutants } from './clients.js';
+import { commitmentMutants } from './commitment.js';
+import { electionMutants } from './elections.js';
+import { runtimeMutants } from './host.js';
+import { membershipMutants } from './membership.js';
+import { replicationMutants } from './replication.js';
+import { snapshotMutants } from './snapshots.js';
 
 /** The mutants of Raft and of the runtime under Raft, each of which breaks one rule. */
-export const raft: MutantList = {
+export const raftMutants: MutantList = {
   protocol: 'raft',
   mutants: [
-    ...elections,
-    ...replication,
-    ...commitment,
-    ...snapshots,
-    ...clients,
-    ...belongings,
-    ...membership,
-    ...host,
+    ...electionMutants,
+    ...replicationMutants,
+    ...commitmentMutants,
+    ...snapshotMutants,
+    ...raftClientMutants,
+    ...sessionResourceMutants,
+    ...membershipMutants,
+    ...runtimeMutants,
   ],
 };

@@ -5,19 +5,19 @@ const history = 'consensus/raft/configuration-history';
 const membershipFile = 'consensus/raft/membership';
 
 /** Mutants of Raft's membership changes (section 6; dissertation, chapter 4). */
-export const membership: readonly Mutant[] = [
+export const membershipMutants: readonly Mutant[] = [
   {
     name: 'count-a-learner',
     breaks: 'A learner does not count towards a majority (dissertation 4.2.1).',
     edits: [
       {
         file: configuration,
-        find: 'const reached = reachedByMajority(voters, value);',
-        replace: 'const reached = reachedByMajority([...voters, ...arguments[0].learners], value);',
+        find: "const reached = majorityValue(voters, value);",
+        replace: 'const reached = majorityValue([...voters, ...arguments[0].learners], value);',
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -26,12 +26,12 @@ export const membership: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: 'Math.min(reached, reachedByMajority(incoming, value))',
-        replace: 'reachedByMajority(incoming, value)',
+        find: "Math.min(reached, majorityValue(incoming, value))",
+        replace: 'majorityValue(incoming, value)',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -40,12 +40,12 @@ export const membership: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: 'return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));',
-        replace: 'return isMajority(incoming ?? voters, holds);',
+        find: "return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));",
+        replace: 'return isMajority(incoming ?? voters, predicate);',
       },
     ],
     nodes: 5,
-    seedsMax: 290,
+    maxSeeds: 290,
     foundBy: ['election-needs-quorum'],
   },
   {
@@ -54,12 +54,12 @@ export const membership: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: 'return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));',
-        replace: 'return isMajority(voters, holds);',
+        find: "return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));",
+        replace: 'return isMajority(voters, predicate);',
       },
     ],
     nodes: 5,
-    seedsMax: 600,
+    maxSeeds: 600,
     foundBy: ['election-needs-quorum'],
   },
   {
@@ -73,7 +73,7 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 40,
+    maxSeeds: 40,
     foundBy: ['one-change-at-a-time'],
   },
   {
@@ -82,12 +82,12 @@ export const membership: readonly Mutant[] = [
     edits: [
       {
         file: membershipFile,
-        find: 'enter(step, leader, { voters, incoming: target, learners: [] });',
-        replace: 'enter(step, leader, { voters: target, incoming: null, learners: [] });',
+        find: "appendConfiguration(step, leader, { voters, incoming: target, learners: [] });",
+        replace: 'appendConfiguration(step, leader, { voters: target, incoming: null, learners: [] });',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['joint-first'],
   },
   {
@@ -102,7 +102,7 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['change-needs-own-commit'],
   },
   {
@@ -118,7 +118,7 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['configuration-in-force'],
   },
   {
@@ -132,7 +132,7 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 400,
+    maxSeeds: 400,
     foundBy: ['configuration-in-force'],
   },
 ];

@@ -4,7 +4,7 @@ const follower = 'consensus/raft/follower';
 const durability = 'consensus/log/durability';
 
 /** Mutants of Raft's log replication and of followers' acknowledgements (section 5.3). */
-export const replication: readonly Mutant[] = [
+export const replicationMutants: readonly Mutant[] = [
   {
     name: 'append-without-consistency-check',
     breaks:
@@ -17,7 +17,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 140,
+    maxSeeds: 140,
     foundBy: ['log-matching', 'state-machine-safety'],
   },
   {
@@ -32,7 +32,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'promise-needs-disk', 'log-matching', 'state-machine-safety'],
   },
   {
@@ -48,7 +48,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'leader-completeness'],
   },
   {
@@ -57,12 +57,12 @@ export const replication: readonly Mutant[] = [
     edits: [
       {
         file: follower,
-        find: 'promise(step, from, { ...response, term: state.currentTerm }, write);',
-        replace: 'promise(step, from, { ...response, term: state.currentTerm });',
+        find: "sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);",
+        replace: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm });',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -76,7 +76,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -90,7 +90,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2900,
+    maxSeeds: 2900,
     foundBy: ['commit-needs-quorum'],
   },
   {
@@ -104,7 +104,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 550,
+    maxSeeds: 550,
     foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
   },
   {
@@ -118,7 +118,7 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 400,
+    maxSeeds: 400,
     foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
   },
   {
@@ -132,14 +132,14 @@ export const replication: readonly Mutant[] = [
       },
       {
         file: 'consensus/raft/leader',
-        find: 'timeRound(leader.lease, leader.round, step.now); }',
-        replace: `timeRound(leader.lease, leader.round, step.now); }
+        find: "recordRoundStart(leader.lease, leader.round, step.now); }",
+        replace: `recordRoundStart(leader.lease, leader.round, step.now); }
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['leader-append-only', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['leader-append-only', 'node-assertion'],
   },
 ];

@@ -3,19 +3,19 @@ import type { Mutant } from '../mutant.js';
 const snapshotsFile = 'consensus/raft/snapshots';
 
 /** Mutants of how Raft takes, sends and installs snapshots (section 7). */
-export const snapshots: readonly Mutant[] = [
+export const snapshotMutants: readonly Mutant[] = [
   {
     name: 'snapshot-with-a-later-configuration',
     breaks: 'A snapshot carries the configuration of its last included index (7).',
     edits: [
       {
         file: snapshotsFile,
-        find: 'const configuration = inForceAt(state, index);',
+        find: "const configuration = configurationAt(state, index);",
         replace: 'const configuration = state.configurations.at(-1);',
       },
     ],
     nodes: 3,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['configuration-in-force'],
   },
   {
@@ -26,11 +26,11 @@ export const snapshots: readonly Mutant[] = [
         file: snapshotsFile,
         find: "step.effects.push({ type: 'installSnapshot', index, meta, ops });",
         replace:
-          "step.effects.push({ type: 'installSnapshot', index, meta, ops }); promise(step, from, { type: 'installSnapshotResponse', term: state.currentTerm, matchIndex: index });",
+          "step.effects.push({ type: 'installSnapshot', index, meta, ops }); sendWhenDurable(step, from, { type: 'installSnapshotResponse', term: state.currentTerm, matchIndex: index });",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['promise-needs-disk'],
   },
   {
@@ -38,8 +38,8 @@ export const snapshots: readonly Mutant[] = [
     breaks: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
     edits: [{ file: 'store/store', find: 'sessions: this.#sessions.state(),', replace: 'sessions: [],' }],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['equal-stores', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['equal-stores', 'node-assertion'],
   },
   {
     name: 'install-a-stale-snapshot',
@@ -52,7 +52,7 @@ export const snapshots: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
-    foundBy: ['commit-never-back', 'own-code'],
+    maxSeeds: 600,
+    foundBy: ['commit-monotonic', 'node-assertion'],
   },
 ];

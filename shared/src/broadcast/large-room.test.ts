@@ -31,14 +31,14 @@ describe.each(protocols)(
   (_name, process, options) => {
     test('delivers broadcasts from voters and non-voters to every node exactly once', () => {
       const room = new SparseRoom(process, { options, voters, others });
-      room.pass(1_000);
+      room.advanceTime(1_000);
       expect(room.linkCount).toBe(linksOfVoters);
       for (const from of ['n1', 'v1', 'n2', 'n1']) {
         room.broadcast(from, `${from} says`);
-        room.pass(10_000);
+        room.advanceTime(10_000);
       }
       for (const node of all)
-        expect([node, ...room.heard(node)]).toEqual([node, 'n1 says', 'v1 says', 'n2 says', 'n1 says']);
+        expect([node, ...room.delivered(node)]).toEqual([node, 'n1 says', 'v1 says', 'n2 says', 'n1 says']);
     });
   },
 );
@@ -48,29 +48,29 @@ test('reaches all of two hundred nodes while opening only a limited number of li
   if (process === undefined) expect.fail();
   const crowd = Array.from({ length: 197 }, (_, i) => `n${i + 1}`);
   const room = new SparseRoom(process, { options, voters, others: crowd });
-  room.pass(1_000);
+  room.advanceTime(1_000);
   const linksBefore = room.linkCount;
   room.broadcast('n1', 'hello');
   for (let i = 0; i < 100; i++) {
-    room.pass(100);
+    room.advanceTime(100);
     // Some links that the sender has released have not closed yet.
     expect(room.linkCount - linksBefore).toBeLessThanOrEqual(2 * 64);
   }
-  expect(crowd.filter((node) => room.heard(node).join() !== 'hello')).toEqual([]);
+  expect(crowd.filter((node) => room.delivered(node).join() !== 'hello')).toEqual([]);
 });
 
 test('keeps a sender’s extra links for a minute after its last broadcast, and then closes them', () => {
   const [[, process, options] = []] = protocols;
   if (process === undefined) expect.fail();
   const room = new SparseRoom(process, { options, voters, others });
-  room.pass(1_000);
+  room.advanceTime(1_000);
   room.broadcast('n1', 'one');
-  room.pass(10_000);
+  room.advanceTime(10_000);
   expect(room.linkCount).toBe(linksOfVoters + 16);
   room.broadcast('n1', 'two');
-  room.pass(55_000);
+  room.advanceTime(55_000);
   expect(room.linkCount).toBe(linksOfVoters + 16);
-  room.pass(10_000);
+  room.advanceTime(10_000);
   expect(room.linkCount).toBe(linksOfVoters);
-  expect(all.filter((node) => room.heard(node).join() !== 'one,two')).toEqual([]);
+  expect(all.filter((node) => room.delivered(node).join() !== 'one,two')).toEqual([]);
 });

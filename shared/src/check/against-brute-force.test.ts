@@ -5,9 +5,9 @@ import type { Json } from '../store/index.js';
 import type { OperationLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
 
-type Asked = Pick<OperationLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
-type Ran = {
-  readonly asked: Asked;
+type Invocation = Pick<OperationLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
+type ExecutedOperation = {
+  readonly asked: Invocation;
   readonly from: number;
   readonly until: number;
   readonly type: 'ok' | 'fail' | 'info';
@@ -17,9 +17,9 @@ type Entry = { readonly value: Json; readonly version: number };
 type Tree = ReadonlyMap<string, Entry>;
 
 /** A second, deliberately naive implementation of the store, written from its documentation. */
-function carryOut(
+function execute(
   tree: Tree,
-  { f, key, value, ifVersion }: Asked,
+  { f, key, value, ifVersion }: Invocation,
 ): { readonly tree: Tree; readonly ok: boolean; readonly found: Json } {
   const current = tree.get(key) ?? { value: null, version: 0 };
   const refused = { tree, ok: false, found: value };
@@ -50,13 +50,13 @@ function carryOut(
 }
 
 /** Checks linearizability by trying every order. */
-function hasOrder(left: readonly Ran[], tree: Tree): boolean {
+function hasOrder(left: readonly ExecutedOperation[], tree: Tree): boolean {
   if (left.every(({ type }) => type === 'info')) return true;
   const firstEnd = Math.min(...left.filter(({ type }) => type !== 'info').map(({ until }) => until));
   return left.some((ran) => {
     if (ran.from > firstEnd) return false;
     const others = left.filter((other) => other !== ran);
-    const { tree: after, ok, found } = carryOut(tree, ran.asked);
+    const { tree: after, ok, found } = execute(tree, ran.asked);
     if (ran.type === 'info') return (ok && hasOrder(others, after)) || hasOrder(others, tree);
     if (ok !== (ran.type === 'ok')) return false;
     if (ok && JSON.stringify(found) !== JSON.stringify(ran.found)) return false;
@@ -64,7 +64,7 @@ function hasOrder(left: readonly Ran[], tree: Tree): boolean {
   });
 }
 
-function linesOf(ran: readonly Ran[]): OperationLine[] {
+function linesOf(ran: readonly ExecutedOperation[]): OperationLine[] {
   return ran.flatMap(({ asked, from, until, type, found }, op) => {
     const { f, key, value, ifVersion } = asked;
     const condition = ifVersion === undefined ? {} : { ifVersion };
@@ -76,7 +76,7 @@ function linesOf(ran: readonly Ran[]): OperationLine[] {
   });
 }
 
-function drawAsked(random: RandomState, keys: readonly string[], withLists: boolean): Asked {
+function sampleInvocation(random: RandomState, keys: readonly string[], withLists: boolean): Invocation {
   const key = pick(random, keys);
   const value = nextInt(random, 0, 2);
   const condition = nextChance(random, 0.3) ? { ifVersion: nextInt(random, 0, 2) } : {};
@@ -96,28 +96,28 @@ function drawAsked(random: RandomState, keys: readonly string[], withLists: bool
 }
 
 /** Generates a history of a correct store with random timing, and sometimes corrupts one result. */
-function drawHistory(seed: number, operations: number, keys: readonly string[], withLists: boolean): Ran[] {
+function sampleHistory(seed: number, operations: number, keys: readonly string[], withLists: boolean): ExecutedOperation[] {
   const random = seedRandom(seed, 'history');
   let tree: Tree = new Map();
-  const ran: Ran[] = [];
+  const ran: ExecutedOperation[] = [];
   for (let at = 0; at < operations; at++) {
-    const asked = drawAsked(random, keys, withLists);
+    const asked = sampleInvocation(random, keys, withLists);
     const lost = nextChance(random, 0.2);
-    const came = lost && nextChance(random, 0.5) ? { ok: true, found: asked.value } : carryOut(tree, asked);
-    if ('tree' in came) tree = came.tree;
+    const outcome = lost && nextChance(random, 0.5) ? { ok: true, found: asked.value } : execute(tree, asked);
+    if ('tree' in outcome) tree = outcome.tree;
     ran.push({
       asked,
       from: at - nextFloat(random) * 3,
       until: at + nextFloat(random) * 3,
-      type: lost ? 'info' : came.ok ? 'ok' : 'fail',
-      found: came.found,
+      type: lost ? 'info' : outcome.ok ? 'ok' : 'fail',
+      found: outcome.found,
     });
   }
-  if (nextChance(random, 0.6)) spoil(ran, random);
+  if (nextChance(random, 0.6)) corruptResult(ran, random);
   return ran;
 }
 
-function spoil(ran: Ran[], random: RandomState): void {
+function corruptResult(ran: ExecutedOperation[], random: RandomState): void {
   const at = nextInt(random, 0, ran.length - 1);
   const one = ran[at];
   if (one === undefined || one.type === 'info') return;
@@ -134,7 +134,7 @@ describe('the checker agrees with a brute-force search', () => {
     const seen = new Set<string>();
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 8 }), (seed, operations) => {
-        const ran = drawHistory(seed, operations, keys, withLists);
+        const ran = sampleHistory(seed, operations, keys, withLists);
         const expected = hasOrder(ran, new Map()) ? 'linearizable' : 'violated';
         seen.add(expected);
         expect(checkLinearizability(linesOf(ran)).verdict).toBe(expected);
@@ -177,7 +177,7 @@ describe('the checker decides large histories within its step limit', () => {
       const until = from + 1 + nextFloat(random) * 5;
       free[process] = until + nextFloat(random);
       const key = `/k${nextInt(random, 1, keys)}`;
-      const asked: Asked = nextChance(random, 0.4)
+      const asked: Invocation = nextChance(random, 0.4)
         ? { f: 'get', key, value: null }
         : nextChance(random, 0.1)
           ? { f: 'delete', key, value: null }
@@ -191,14 +191,14 @@ describe('the checker decides large histories within its step limit', () => {
       .toSorted((a, b) => a.effect - b.effect)
       .map(({ op, process, from, until, asked }) => {
         const lost = nextChance(random, lostRate);
-        const came = lost && nextChance(random, 0.5) ? null : carryOut(tree, asked);
-        if (came !== null) tree = came.tree;
-        const type: OperationLine['type'] = lost ? 'info' : came?.ok === false ? 'fail' : 'ok';
+        const outcome = lost && nextChance(random, 0.5) ? null : execute(tree, asked);
+        if (outcome !== null) tree = outcome.tree;
+        const type: OperationLine['type'] = lost ? 'info' : outcome?.ok === false ? 'fail' : 'ok';
         const { f, key, value } = asked;
         const line = { op, process: `p${process}`, f, key };
         return [
           { ...line, type: 'invoke' as const, value, timeMs: from },
-          { ...line, type, value: type === 'ok' ? (came?.found ?? null) : value, timeMs: until },
+          { ...line, type, value: type === 'ok' ? (outcome?.found ?? null) : value, timeMs: until },
         ];
       });
     return ran.flat();

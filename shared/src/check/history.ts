@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Json, PlainCommand } from '../store/index.js';
+import type { Json, BasicCommand } from '../store/index.js';
 
 /**
  * One line of an operation history, as returned by `window.quorate.history()`. Each operation has an
@@ -13,7 +13,7 @@ export type OperationLine = {
   readonly op: number;
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly f: PlainCommand['op'];
+  readonly f: BasicCommand['op'];
   readonly key: string;
   readonly value: Json;
   readonly ifVersion?: number;

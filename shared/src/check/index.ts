@@ -1,3 +1,3 @@
 export { HistoryError, type OperationLine, parseHistory } from './history.js';
-export { type CheckOptions, checkLinearizability, stepsMaxDefault, type Verdict } from './linearizability.js';
-export { type Break, type EventRef, ReportJudge, type RuleVerdict, type Safety } from './reports/index.js';
+export { type LinearizabilityOptions, checkLinearizability, defaultMaxSearchSteps, type LinearizabilityVerdict } from './linearizability.js';
+export { type TraceViolation, type TraceEventRef, TraceChecker, type InvariantVerdict, type SafetyReport } from './reports/index.js';

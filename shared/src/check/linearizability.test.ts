@@ -3,48 +3,48 @@ import type { Json } from '../store/index.js';
 import { HistoryError, type OperationLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
 
-type Written = {
+type Invocation = {
   readonly f: OperationLine['f'];
   readonly key: string;
   readonly value?: Json;
   readonly ifVersion?: number;
 };
-type Came = { readonly type: 'ok' | 'fail' | 'info'; readonly found?: Json } | 'open';
+type Completion = { readonly type: 'ok' | 'fail' | 'info'; readonly found?: Json } | 'open';
 
 /** One operation of a test history: its process, interval, invocation and completion. */
-type Told = {
+type TestOperation = {
   readonly by: string;
   readonly from: number;
   readonly until: number;
-  readonly asked: Written;
-  readonly came: Came;
+  readonly asked: Invocation;
+  readonly completion: Completion;
 };
 
-const ok = (found?: Json): Came => (found === undefined ? { type: 'ok' } : { type: 'ok', found });
-const fail: Came = { type: 'fail' };
-const info: Came = { type: 'info' };
-const put = (key: string, value: Json, ifVersion?: number): Written => ({
+const ok = (found?: Json): Completion => (found === undefined ? { type: 'ok' } : { type: 'ok', found });
+const fail: Completion = { type: 'fail' };
+const info: Completion = { type: 'info' };
+const put = (key: string, value: Json, ifVersion?: number): Invocation => ({
   f: 'put',
   key,
   value,
   ...(ifVersion === undefined ? {} : { ifVersion }),
 });
-const remove = (key: string, ifVersion?: number): Written => ({
+const remove = (key: string, ifVersion?: number): Invocation => ({
   f: 'delete',
   key,
   ...(ifVersion === undefined ? {} : { ifVersion }),
 });
-const cas = (key: string, from: Json, to: Json): Written => ({ f: 'cas', key, value: [from, to] });
-const get = (key: string): Written => ({ f: 'get', key });
-const list = (key: string): Written => ({ f: 'list', key });
+const cas = (key: string, from: Json, to: Json): Invocation => ({ f: 'cas', key, value: [from, to] });
+const get = (key: string): Invocation => ({ f: 'get', key });
+const list = (key: string): Invocation => ({ f: 'list', key });
 
-function tell(by: string, from: number, until: number, asked: Written, came: Came = ok()): Told {
-  return { by, from, until, asked, came };
+function operation(by: string, from: number, until: number, asked: Invocation, completion: Completion = ok()): TestOperation {
+  return { by, from, until, asked, completion };
 }
 
-function historyOf(told: readonly Told[]): OperationLine[] {
+function historyOf(operations: readonly TestOperation[]): OperationLine[] {
   const lines: OperationLine[] = [];
-  told.forEach(({ by, from, until, asked, came }, at) => {
+  operations.forEach(({ by, from, until, asked, completion }, at) => {
     const { f, key, value = null, ifVersion } = asked;
     const line = (type: OperationLine['type'], shown: Json, timeMs: number): OperationLine => ({
       op: at + 1,
@@ -57,13 +57,13 @@ function historyOf(told: readonly Told[]): OperationLine[] {
       timeMs,
     });
     lines.push(line('invoke', value, from));
-    if (came !== 'open')
-      lines.push(line(came.type, came.type === 'ok' && came.found !== undefined ? came.found : value, until));
+    if (completion !== 'open')
+      lines.push(line(completion.type, completion.type === 'ok' && completion.found !== undefined ? completion.found : value, until));
   });
   return lines;
 }
 
-const verdictOf = (...told: readonly Told[]): string => checkLinearizability(historyOf(told)).verdict;
+const verdictOf = (...operations: readonly TestOperation[]): string => checkLinearizability(historyOf(operations)).verdict;
 
 describe('checkLinearizability accepts', () => {
   it('an empty history', () => {
@@ -73,14 +73,14 @@ describe('checkLinearizability accepts', () => {
   it('sequential operations of one process', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, get('/a'), ok(null)),
-        tell('p', 2, 3, put('/a', 1)),
-        tell('p', 4, 5, get('/a'), ok(1)),
-        tell('p', 6, 7, cas('/a', 1, { b: 2, a: 1 })),
-        tell('p', 8, 9, cas('/a', { a: 1, b: 2 }, 3)),
-        tell('p', 10, 11, cas('/a', 4, 5), fail),
-        tell('p', 12, 13, remove('/a')),
-        tell('p', 14, 15, get('/a'), ok(null)),
+        operation('p', 0, 1, get('/a'), ok(null)),
+        operation('p', 2, 3, put('/a', 1)),
+        operation('p', 4, 5, get('/a'), ok(1)),
+        operation('p', 6, 7, cas('/a', 1, { b: 2, a: 1 })),
+        operation('p', 8, 9, cas('/a', { a: 1, b: 2 }, 3)),
+        operation('p', 10, 11, cas('/a', 4, 5), fail),
+        operation('p', 12, 13, remove('/a')),
+        operation('p', 14, 15, get('/a'), ok(null)),
       ),
     ).toBe('linearizable');
   });
@@ -88,9 +88,9 @@ describe('checkLinearizability accepts', () => {
   it('two overlapping reads during a write, of which only the earlier one sees it', () => {
     expect(
       verdictOf(
-        tell('w', 0, 10, put('/a', 1)),
-        tell('p', 1, 5, get('/a'), ok(1)),
-        tell('q', 2, 6, get('/a'), ok(null)),
+        operation('w', 0, 10, put('/a', 1)),
+        operation('p', 1, 5, get('/a'), ok(1)),
+        operation('q', 2, 6, get('/a'), ok(null)),
       ),
     ).toBe('linearizable');
   });
@@ -98,16 +98,16 @@ describe('checkLinearizability accepts', () => {
   it('a write of unknown outcome that takes effect long after its timeout', () => {
     expect(
       verdictOf(
-        tell('w', 0, 1, put('/a', 1), info),
-        tell('p', 2, 3, get('/a'), ok(null)),
-        tell('p', 4, 5, put('/a', 2)),
-        tell('p', 6, 7, get('/a'), ok(1)),
+        operation('w', 0, 1, put('/a', 1), info),
+        operation('p', 2, 3, get('/a'), ok(null)),
+        operation('p', 4, 5, put('/a', 2)),
+        operation('p', 6, 7, get('/a'), ok(1)),
       ),
     ).toBe('linearizable');
   });
 
   it('a write that never completes and never takes effect', () => {
-    expect(verdictOf(tell('w', 0, 0, put('/a', 1), 'open'), tell('p', 2, 3, get('/a'), ok(null)))).toBe(
+    expect(verdictOf(operation('w', 0, 0, put('/a', 1), 'open'), operation('p', 2, 3, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
@@ -115,18 +115,18 @@ describe('checkLinearizability accepts', () => {
   it('versions that start at one and restart after a deletion', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 1, 0)),
-        tell('p', 2, 3, put('/a', 2, 1)),
-        tell('p', 4, 5, put('/a', 3, 1), fail),
-        tell('p', 6, 7, remove('/a', 2)),
-        tell('p', 8, 9, put('/a', 4, 0)),
-        tell('p', 10, 11, put('/a', 5, 1)),
+        operation('p', 0, 1, put('/a', 1, 0)),
+        operation('p', 2, 3, put('/a', 2, 1)),
+        operation('p', 4, 5, put('/a', 3, 1), fail),
+        operation('p', 6, 7, remove('/a', 2)),
+        operation('p', 8, 9, put('/a', 4, 0)),
+        operation('p', 10, 11, put('/a', 5, 1)),
       ),
     ).toBe('linearizable');
   });
 
   it('a rejected unconditional write that changes nothing', () => {
-    expect(verdictOf(tell('p', 0, 1, put('/a', 1), fail), tell('p', 2, 3, get('/a'), ok(null)))).toBe(
+    expect(verdictOf(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
@@ -134,23 +134,23 @@ describe('checkLinearizability accepts', () => {
   it('list results that each reflect a single instant', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a/x', 1)),
-        tell('p', 2, 10, put('/a/y/z', null)),
-        tell('q', 3, 4, list('/a'), ok(['/a/x', '/a/y'])),
-        tell('q', 5, 6, list('/'), ok(['/a'])),
-        tell('q', 7, 8, list('/b'), ok([])),
+        operation('p', 0, 1, put('/a/x', 1)),
+        operation('p', 2, 10, put('/a/y/z', null)),
+        operation('q', 3, 4, list('/a'), ok(['/a/x', '/a/y'])),
+        operation('q', 5, 6, list('/'), ok(['/a'])),
+        operation('q', 7, 8, list('/b'), ok([])),
       ),
     ).toBe('linearizable');
   });
 
   it('a read of the old value that starts at the timestamp at which a write completes', () => {
-    expect(verdictOf(tell('p', 0, 5, put('/a', 1)), tell('q', 5, 6, get('/a'), ok(null)))).toBe(
+    expect(verdictOf(operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null)))).toBe(
       'linearizable',
     );
   });
 
   it('a reopened tab that reuses the number of an operation that is still open', () => {
-    const lines = historyOf([tell('p', 0, 0, put('/a', 1), 'open'), tell('p', 5, 6, get('/a'), ok(1))]);
+    const lines = historyOf([operation('p', 0, 0, put('/a', 1), 'open'), operation('p', 5, 6, get('/a'), ok(1))]);
     expect(checkLinearizability(lines.map((line) => ({ ...line, op: 1 }))).verdict).toBe('linearizable');
   });
 });
@@ -159,24 +159,24 @@ describe('checkLinearizability reports a violation', () => {
   it('for a stale read', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 1)),
-        tell('p', 2, 3, put('/a', 2)),
-        tell('q', 4, 5, get('/a'), ok(1)),
+        operation('p', 0, 1, put('/a', 1)),
+        operation('p', 2, 3, put('/a', 2)),
+        operation('q', 4, 5, get('/a'), ok(1)),
       ),
     ).toBe('violated');
   });
 
   it('for a lost update', () => {
-    expect(verdictOf(tell('p', 0, 1, put('/a', 1)), tell('q', 2, 3, get('/a'), ok(null)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('q', 2, 3, get('/a'), ok(null)))).toBe('violated');
   });
 
   it('for a command that was applied twice', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 1)),
-        tell('q', 2, 3, put('/a', 2)),
-        tell('q', 4, 5, get('/a'), ok(2)),
-        tell('q', 6, 7, get('/a'), ok(1)),
+        operation('p', 0, 1, put('/a', 1)),
+        operation('q', 2, 3, put('/a', 2)),
+        operation('q', 4, 5, get('/a'), ok(2)),
+        operation('q', 6, 7, get('/a'), ok(1)),
       ),
     ).toBe('violated');
   });
@@ -184,29 +184,29 @@ describe('checkLinearizability reports a violation', () => {
   it('for a command of unknown outcome that was applied twice', () => {
     expect(
       verdictOf(
-        tell('w', 0, 1, put('/a', 1), info),
-        tell('p', 2, 3, get('/a'), ok(1)),
-        tell('p', 4, 5, put('/a', 2)),
-        tell('p', 6, 7, get('/a'), ok(2)),
-        tell('p', 8, 9, get('/a'), ok(1)),
+        operation('w', 0, 1, put('/a', 1), info),
+        operation('p', 2, 3, get('/a'), ok(1)),
+        operation('p', 4, 5, put('/a', 2)),
+        operation('p', 6, 7, get('/a'), ok(2)),
+        operation('p', 8, 9, get('/a'), ok(1)),
       ),
     ).toBe('violated');
   });
 
   it('for a read of a value that is only written later', () => {
-    expect(verdictOf(tell('q', 0, 1, get('/a'), ok(1)), tell('p', 2, 3, put('/a', 1)))).toBe('violated');
+    expect(verdictOf(operation('q', 0, 1, get('/a'), ok(1)), operation('p', 2, 3, put('/a', 1)))).toBe('violated');
   });
 
   it('for a read of a value that was never written', () => {
-    expect(verdictOf(tell('p', 0, 3, put('/a', 1)), tell('q', 1, 2, get('/a'), ok(9)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 3, put('/a', 1)), operation('q', 1, 2, get('/a'), ok(9)))).toBe('violated');
   });
 
   it('for a read that returns an older value than an earlier read', () => {
     expect(
       verdictOf(
-        tell('w', 0, 10, put('/a', 1)),
-        tell('p', 1, 2, get('/a'), ok(1)),
-        tell('q', 3, 4, get('/a'), ok(null)),
+        operation('w', 0, 10, put('/a', 1)),
+        operation('p', 1, 2, get('/a'), ok(1)),
+        operation('q', 3, 4, get('/a'), ok(null)),
       ),
     ).toBe('violated');
   });
@@ -214,27 +214,27 @@ describe('checkLinearizability reports a violation', () => {
   it('for two processes that both win the same compare-and-set', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 0)),
-        tell('p', 2, 5, cas('/a', 0, 1)),
-        tell('q', 2, 5, cas('/a', 0, 2)),
+        operation('p', 0, 1, put('/a', 0)),
+        operation('p', 2, 5, cas('/a', 0, 1)),
+        operation('q', 2, 5, cas('/a', 0, 2)),
       ),
     ).toBe('violated');
   });
 
   it('for a compare-and-set that failed although its condition held', () => {
-    expect(verdictOf(tell('p', 0, 1, put('/a', 1)), tell('p', 2, 3, cas('/a', 1, 2), fail))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('p', 2, 3, cas('/a', 1, 2), fail))).toBe('violated');
   });
 
   it('for two processes that both create the same path', () => {
-    expect(verdictOf(tell('p', 0, 3, put('/a', 1, 0)), tell('q', 0, 3, put('/a', 2, 0)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 3, put('/a', 1, 0)), operation('q', 0, 3, put('/a', 2, 0)))).toBe('violated');
   });
 
   it('for a deletion that succeeds with an outdated version', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 1)),
-        tell('p', 2, 3, put('/a', 2)),
-        tell('q', 4, 5, remove('/a', 1)),
+        operation('p', 0, 1, put('/a', 1)),
+        operation('p', 2, 3, put('/a', 2)),
+        operation('q', 4, 5, remove('/a', 1)),
       ),
     ).toBe('violated');
   });
@@ -242,27 +242,27 @@ describe('checkLinearizability reports a violation', () => {
   it('for a list result that mixes two instants, although each path alone is consistent', () => {
     expect(
       verdictOf(
-        tell('p', 0, 1, put('/a', 1)),
-        tell('q', 2, 20, list('/'), ok(['/b'])),
-        tell('p', 3, 4, put('/b', 1)),
-        tell('p', 5, 6, put('/c', 1)),
-        tell('p', 7, 8, remove('/a')),
+        operation('p', 0, 1, put('/a', 1)),
+        operation('q', 2, 20, list('/'), ok(['/b'])),
+        operation('p', 3, 4, put('/b', 1)),
+        operation('p', 5, 6, put('/c', 1)),
+        operation('p', 7, 8, remove('/a')),
       ),
     ).toBe('violated');
   });
 
   it('for a list result that includes an unwritten path or omits a written one', () => {
-    expect(verdictOf(tell('p', 0, 1, list('/'), ok(['/ghost'])))).toBe('violated');
-    expect(verdictOf(tell('p', 0, 1, put('/a/b', 1)), tell('p', 2, 3, list('/a'), ok([])))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, list('/'), ok(['/ghost'])))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a/b', 1)), operation('p', 2, 3, list('/a'), ok([])))).toBe('violated');
   });
 
   it('on one path among many correct ones, with that path and the reason', () => {
-    const told = [
-      ...Array.from({ length: 5 }, (_, i) => tell('p', 10 * i, 10 * i + 1, put(`/fine/${i}`, i))),
-      tell('p', 60, 61, put('/bad', 1)),
-      tell('q', 62, 63, get('/bad'), ok('old')),
+    const operations = [
+      ...Array.from({ length: 5 }, (_, i) => operation('p', 10 * i, 10 * i + 1, put(`/fine/${i}`, i))),
+      operation('p', 60, 61, put('/bad', 1)),
+      operation('q', 62, 63, get('/bad'), ok('old')),
     ];
-    const verdict = checkLinearizability(historyOf(told));
+    const verdict = checkLinearizability(historyOf(operations));
     expect(verdict).toMatchObject({ verdict: 'violated', key: '/bad' });
     if (verdict.verdict !== 'violated') return;
     expect(verdict.why).toBe(
@@ -272,12 +272,12 @@ describe('checkLinearizability reports a violation', () => {
   });
 
   it('for events with equal timestamps when a single recorder observed their order', () => {
-    const lines = historyOf([tell('p', 0, 5, put('/a', 1)), tell('q', 5, 6, get('/a'), ok(null))]);
+    const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 5, 6, get('/a'), ok(null))]);
     expect(checkLinearizability(lines, { order: 'lines' }).verdict).toBe('violated');
   });
 
   it('for a stale read only if the clock error cannot explain it', () => {
-    const lines = historyOf([tell('p', 0, 5, put('/a', 1)), tell('q', 7, 8, get('/a'), ok(null))]);
+    const lines = historyOf([operation('p', 0, 5, put('/a', 1)), operation('q', 7, 8, get('/a'), ok(null))]);
     expect(checkLinearizability(lines).verdict).toBe('violated');
     expect(checkLinearizability(lines, { clockErrorMs: 1 }).verdict).toBe('linearizable');
     expect(checkLinearizability(lines, { clockErrorMs: 0.9 }).verdict).toBe('violated');
@@ -287,12 +287,12 @@ describe('checkLinearizability reports a violation', () => {
 describe('the bounded search', () => {
   /** Concurrent writes and a read of a value that none of them wrote, so that every subset must be tried. */
   const hard = historyOf([
-    ...Array.from({ length: 14 }, (_, i) => tell(`w${i}`, 0, 100, put('/a', i))),
-    tell('q', 101, 102, get('/a'), ok('none of them')),
+    ...Array.from({ length: 14 }, (_, i) => operation(`w${i}`, 0, 100, put('/a', i))),
+    operation('q', 101, 102, get('/a'), ok('none of them')),
   ]);
 
   it('returns undecided, not linearizable, when it exceeds the step limit', () => {
-    expect(checkLinearizability(hard, { stepsMax: 1_000 })).toMatchObject({
+    expect(checkLinearizability(hard, { maxSteps: 1_000 })).toMatchObject({
       verdict: 'undecided',
       key: '/a',
     });
@@ -303,11 +303,11 @@ describe('the bounded search', () => {
   });
 
   it('still reports a violation on another path when one path is undecided', () => {
-    const bad = historyOf([tell('q', 200, 201, get('/b'), ok('future'))]).map((line) => ({
+    const bad = historyOf([operation('q', 200, 201, get('/b'), ok('future'))]).map((line) => ({
       ...line,
       op: 99,
     }));
-    expect(checkLinearizability([...hard, ...bad], { stepsMax: 1_000 })).toMatchObject({
+    expect(checkLinearizability([...hard, ...bad], { maxSteps: 1_000 })).toMatchObject({
       verdict: 'violated',
       key: '/b',
     });
@@ -315,7 +315,7 @@ describe('the bounded search', () => {
 });
 
 describe('checkLinearizability throws for an inconsistent history with', () => {
-  const [invoked, completed] = historyOf([tell('p', 0, 1, put('/a', 1))]);
+  const [invoked, completed] = historyOf([operation('p', 0, 1, put('/a', 1))]);
   if (invoked === undefined || completed === undefined) throw new Error('two lines');
 
   it.each([
@@ -323,8 +323,8 @@ describe('checkLinearizability throws for an inconsistent history with', () => {
     ['a second completion', [invoked, completed, completed], 'completes twice'],
     ['a completion for a different path', [invoked, { ...completed, key: '/b' }], 'was invoked as put /a'],
     ['a completion before its invocation', [invoked, { ...completed, timeMs: -1 }], 'before it is invoked'],
-    ['a get that failed', historyOf([tell('p', 0, 1, get('/a'), fail)]), 'no condition'],
-    ['a list result that is not an array of paths', historyOf([tell('p', 0, 1, list('/a'), ok(1))]), 'must return an array of paths'],
+    ['a get that failed', historyOf([operation('p', 0, 1, get('/a'), fail)]), 'no condition'],
+    ['a list result that is not an array of paths', historyOf([operation('p', 0, 1, list('/a'), ok(1))]), 'must return an array of paths'],
     ['a cas without two values', [{ ...invoked, f: 'cas' as const }], '[from, to]'],
   ])('%s', (_, lines, why) => {
     expect(() => checkLinearizability(lines)).toThrow(HistoryError);

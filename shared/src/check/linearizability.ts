@@ -1,22 +1,22 @@
 import type { Json } from '../store/index.js';
 import type { OperationLine } from './history.js';
-import { childOf, Model, type State, type Step } from './model.js';
-import { nameOf, type Operation, type Ordering, pairOperations } from './operations.js';
-import { findOrder, type SearchLimits } from './search.js';
+import { childOf, StoreModel, type ModelState, type ModelStep } from './model.js';
+import { describeOperation, type HistoryOperation, type HistoryOrdering, pairOperations } from './operations.js';
+import { findLinearization, type SearchLimits } from './search.js';
 
 /**
  * Default limit on search steps per partition. It allows a few seconds of work, about a thousand times what a
  * typical history needs.
  */
-export const stepsMaxDefault = 2_000_000;
+export const defaultMaxSearchSteps = 2_000_000;
 
-export type CheckOptions = Partial<Ordering & SearchLimits>;
+export type LinearizabilityOptions = Partial<HistoryOrdering & SearchLimits>;
 
 /**
  * The result of a linearizability check. `key` is the affected path. `operations` holds the lines of the
  * operation that cannot be ordered and of those concurrent with it.
  */
-export type Verdict =
+export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable' }
   | {
       readonly verdict: 'violated';
@@ -35,12 +35,12 @@ export type Verdict =
  * returns true. The verdict is `linearizable` only if an order was found. Throws `HistoryError` if the lines
  * are inconsistent.
  */
-export function checkLinearizability(lines: readonly OperationLine[], options: CheckOptions = {}): Verdict {
-  const { order = 'time', clockErrorMs = 0, stepsMax = stepsMaxDefault, expired = () => false } = options;
-  let undecided: Verdict | null = null;
+export function checkLinearizability(lines: readonly OperationLine[], options: LinearizabilityOptions = {}): LinearizabilityVerdict {
+  const { order = 'time', clockErrorMs = 0, maxSteps = defaultMaxSearchSteps, expired = () => false } = options;
+  let undecided: LinearizabilityVerdict | null = null;
   for (const operations of partition(pairOperations(lines, { order, clockErrorMs }))) {
-    const model = new Model(operations);
-    const found = findOrder(model, { stepsMax, expired });
+    const model = new StoreModel(operations);
+    const found = findLinearization(model, { maxSteps, expired });
     const key = operations.find(({ invoke }) => invoke.f === 'list')?.invoke.key ?? model.paths[0] ?? '/';
     if (found.kind === 'none') {
       const { stuck, concurrent, states } = found;
@@ -53,7 +53,7 @@ export function checkLinearizability(lines: readonly OperationLine[], options: C
       };
     }
     if (found.kind === 'undecided') {
-      const bound = found.expired ? 'the time limit' : `the limit of ${stepsMax} steps`;
+      const bound = found.expired ? 'the time limit' : `the limit of ${maxSteps} steps`;
       const why = `${bound} was reached with ${operations.length} operations; check fewer operations or raise the limit`;
       undecided ??= { verdict: 'undecided', key, why };
     }
@@ -61,20 +61,20 @@ export function checkLinearizability(lines: readonly OperationLine[], options: C
   return undecided ?? { verdict: 'linearizable' };
 }
 
-function linesOf({ operation: { invoke, completion } }: Step): OperationLine[] {
+function linesOf({ operation: { invoke, completion } }: ModelStep): OperationLine[] {
   return completion === null ? [invoke] : [invoke, completion];
 }
 
 function explain(
-  model: Model,
-  { operation: { invoke, completion } }: Step,
-  states: readonly State[],
+  model: StoreModel,
+  { operation: { invoke, completion } }: ModelStep,
+  states: readonly ModelState[],
 ): string {
   const possible = states.map((state) => model.describe(state, invoke.f, invoke.key)).join(' or ');
-  return `${nameOf(invoke)} ${did(invoke, completion)}, which no order of the operations explains: by then it held ${possible}`;
+  return `${describeOperation(invoke)} ${describeOutcome(invoke, completion)}, which no order of the operations explains: by then it held ${possible}`;
 }
 
-function did(invoke: OperationLine, completion: OperationLine | null): string {
+function describeOutcome(invoke: OperationLine, completion: OperationLine | null): string {
   const text = (value: Json): string => JSON.stringify(value);
   if (invoke.f === 'get' || invoke.f === 'list') return `found ${text(completion?.value ?? null)}`;
   const condition = invoke.ifVersion === undefined ? '' : ` at version ${invoke.ifVersion}`;
@@ -85,7 +85,7 @@ function did(invoke: OperationLine, completion: OperationLine | null): string {
 }
 
 /** Groups operations by path. Paths covered by the same list operation form one group. */
-function partition(operations: readonly Operation[]): Operation[][] {
+function partition(operations: readonly HistoryOperation[]): HistoryOperation[][] {
   const paths = [...new Set(operations.map(({ invoke }) => invoke.key))];
   const leaders = new Map(paths.map((path) => [path, path]));
   const leaderOf = (path: string): string => {
@@ -103,7 +103,7 @@ function partition(operations: readonly Operation[]): Operation[][] {
       if (childOf(parent, path) !== null) leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
     }
   }
-  const groups = new Map<string, Operation[]>();
+  const groups = new Map<string, HistoryOperation[]>();
   for (const operation of operations) {
     const { f, key } = operation.invoke;
     const leader = leaderOf(f === 'list' ? listingOf(key) : key);

@@ -1,13 +1,13 @@
 import type { Json } from '../store/index.js';
 import { encodeCanonical } from '../wire/index.js';
 import type { OperationLine } from './history.js';
-import { isList, type Operation } from './operations.js';
+import { isList, type HistoryOperation } from './operations.js';
 
 /**
  * The condition under which an operation can take effect. `cell` is the index of a path and `wanted` is a
  * value ID or version; see `StoreModel`.
  */
-export type Condition =
+export type StepCondition =
   | { readonly kind: 'none' }
   | {
       readonly kind: 'value' | 'version';
@@ -22,52 +22,52 @@ export type Condition =
     }
   | { readonly kind: 'never' };
 
-export type Effect = { readonly kind: 'put' | 'delete'; readonly cell: number; readonly value: number };
+export type StepEffect = { readonly kind: 'put' | 'delete'; readonly cell: number; readonly value: number };
 
 /**
  * An operation as the linearizability search sees it. `effect` is null for a read-only step. An `optional`
  * step has an unknown outcome and may never take effect.
  */
-export type Step = {
-  readonly operation: Operation;
+export type ModelStep = {
+  readonly operation: HistoryOperation;
   readonly optional: boolean;
-  readonly condition: Condition;
-  readonly effect: Effect | null;
+  readonly condition: StepCondition;
+  readonly effect: StepEffect | null;
 };
 
 /** The values and versions of all paths. States are interned, so equal states are the same object. */
-export type State = {
+export type ModelState = {
   readonly id: number;
   readonly values: readonly number[];
   readonly versions: readonly number[];
 };
 
 /** The value ID of an absent path. It is also the ID of `null`, which get and cas treat in the same way. */
-const nothing = 0;
+const absentValueId = 0;
 
 /**
  * A sequential model of the store for the paths of one partition. Versions are capped at the highest number
  * that any condition in the history distinguishes: 0 if none uses them, and 1 if only existence matters.
  */
-export class Model {
+export class StoreModel {
   readonly paths: readonly string[];
-  readonly steps: readonly Step[];
-  readonly initial: State;
+  readonly steps: readonly ModelStep[];
+  readonly initial: ModelState;
   readonly #cellOf: ReadonlyMap<string, number>;
   readonly #versionCaps: number[];
   readonly #valueIds: Map<string, number>;
   readonly #values: Json[] = [null];
-  readonly #states = new Map<string, State>();
+  readonly #states = new Map<string, ModelState>();
 
-  constructor(operations: readonly Operation[]) {
+  constructor(operations: readonly HistoryOperation[]) {
     this.paths = [
       ...new Set(operations.filter((o) => o.invoke.f !== 'list').map((o) => o.invoke.key)),
     ].sort();
     this.#cellOf = new Map(this.paths.map((path, cell) => [path, cell]));
     this.#versionCaps = this.paths.map(() => 0);
-    this.#valueIds = new Map([[keyOf(null), nothing]]);
+    this.#valueIds = new Map([[keyOf(null), absentValueId]]);
     for (const operation of operations) this.#raiseCaps(operation);
-    this.steps = withoutUseless(
+    this.steps = dropUnobservableSteps(
       operations.map((operation) => this.#stepOf(operation)).filter((step) => step !== null),
     );
     const zeros = this.paths.map(() => 0);
@@ -75,7 +75,7 @@ export class Model {
   }
 
   /** Returns whether `step` can take effect in `state`. */
-  holds({ condition }: Step, { values, versions }: State): boolean {
+  isEnabled({ condition }: ModelStep, { values, versions }: ModelState): boolean {
     switch (condition.kind) {
       case 'none':
         return true;
@@ -93,7 +93,7 @@ export class Model {
   }
 
   /** Returns the state after `step` takes effect in `state`. */
-  after({ effect }: Step, state: State): State {
+  apply({ effect }: ModelStep, state: ModelState): ModelState {
     if (effect === null) return state;
     const { cell, kind, value } = effect;
     const cap = this.#versionCaps[cell] ?? 0;
@@ -103,24 +103,24 @@ export class Model {
   }
 
   /** Describes, for error messages, what an operation `f` on `path` would observe in `state`. */
-  describe(state: State, f: OperationLine['f'], path: string): string {
+  describe(state: ModelState, f: OperationLine['f'], path: string): string {
     if (f === 'list') {
       const children = this.paths.map((at, cell) => (state.versions[cell] === 0 ? null : childOf(path, at)));
       return `[${[...new Set(children.filter((child) => child !== null))].join(', ')}]`;
     }
     const cell = this.#cellOf.get(path) ?? 0;
-    const value = JSON.stringify(this.#values[state.values[cell] ?? nothing]);
+    const value = JSON.stringify(this.#values[state.values[cell] ?? absentValueId]);
     const cap = this.#versionCaps[cell] ?? 0;
     const version = state.versions[cell] ?? 0;
     if (cap === 0) return value;
     return `${value} at version ${version}${version === cap ? ' or later' : ''}`;
   }
 
-  #intern(values: readonly number[], versions: readonly number[]): State {
+  #intern(values: readonly number[], versions: readonly number[]): ModelState {
     const key = `${values.join()};${versions.join()}`;
     const known = this.#states.get(key);
     if (known !== undefined) return known;
-    const state: State = { id: this.#states.size, values, versions };
+    const state: ModelState = { id: this.#states.size, values, versions };
     this.#states.set(key, state);
     return state;
   }
@@ -134,7 +134,7 @@ export class Model {
     return id;
   }
 
-  #raiseCaps({ invoke }: Operation): void {
+  #raiseCaps({ invoke }: HistoryOperation): void {
     if (invoke.f === 'list') {
       this.paths.forEach((path, cell) => {
         if (childOf(invoke.key, path) !== null) this.#raiseCap(cell, 1);
@@ -153,7 +153,7 @@ export class Model {
    * Converts an operation to a step. Returns null if it constrains nothing, such as a read without a response
    * or a rejected unconditional write.
    */
-  #stepOf(operation: Operation): Step | null {
+  #stepOf(operation: HistoryOperation): ModelStep | null {
     const { invoke, completion } = operation;
     const type = completion?.type ?? 'info';
     const optional = type === 'info';
@@ -175,15 +175,15 @@ export class Model {
         const equal = type !== 'fail';
         if (invoke.ifVersion === undefined && !equal) return null;
         const wanted = invoke.ifVersion;
-        const condition: Condition =
+        const condition: StepCondition =
           wanted === undefined ? { kind: 'none' } : { kind: 'version', cell, wanted, equal };
-        const value = invoke.f === 'put' ? this.#valueId(invoke.value) : nothing;
+        const value = invoke.f === 'put' ? this.#valueId(invoke.value) : absentValueId;
         return { operation, optional, condition, effect: equal ? { kind: invoke.f, cell, value } : null };
       }
       case 'cas': {
         const [from = null, to = null] = isList(invoke.value) ? invoke.value : [];
         const equal = type !== 'fail';
-        const condition: Condition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
+        const condition: StepCondition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
         return {
           operation,
           optional,
@@ -194,7 +194,7 @@ export class Model {
     }
   }
 
-  #listed(parent: string, found: Json): Condition {
+  #listed(parent: string, found: Json): StepCondition {
     const shown = new Set(isList(found) ? found : []);
     const cellsBelow = new Map<string, number[]>();
     this.paths.forEach((path, cell) => {
@@ -235,7 +235,7 @@ function keyOf(value: Json): string {
  * version, requires their value or requires a different value. Removing such a write from a valid order
  * leaves it valid.
  */
-function withoutUseless(steps: readonly Step[]): readonly Step[] {
+function dropUnobservableSteps(steps: readonly ModelStep[]): readonly ModelStep[] {
   const wanted = new Set<string>();
   const sensitive = new Set<number>();
   for (const { condition } of steps) {

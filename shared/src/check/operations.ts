@@ -2,7 +2,7 @@ import type { Json } from '../store/index.js';
 import { HistoryError, type OperationLine } from './history.js';
 
 /** An operation of a history, with the interval in which it can have taken effect. */
-export type Operation = {
+export type HistoryOperation = {
   readonly invoke: OperationLine;
   /**
    * The completion line. If it is null or `info`, the operation may take effect at any time after `from`, or
@@ -17,7 +17,7 @@ export type Operation = {
   readonly until: number;
 };
 
-export type Ordering = {
+export type HistoryOrdering = {
   /**
    * How events are ordered. `time`: by `timeMs`, for histories from several recorders, where equal times
    * count as concurrent. `lines`: by line order, for a single recorder.
@@ -30,7 +30,7 @@ export type Ordering = {
   readonly clockErrorMs: number;
 };
 
-type Open = {
+type PairedLines = {
   readonly invoke: OperationLine;
   completion: OperationLine | null;
   invokedAt: number;
@@ -42,34 +42,34 @@ type Open = {
  * was reopened, the earlier open operation keeps an unknown outcome. Throws `HistoryError` for inconsistent
  * lines.
  */
-export function pairOperations(lines: readonly OperationLine[], ordering: Ordering): Operation[] {
-  const all: Open[] = [];
-  const latest = new Map<string, Open>();
+export function pairOperations(lines: readonly OperationLine[], ordering: HistoryOrdering): HistoryOperation[] {
+  const all: PairedLines[] = [];
+  const latest = new Map<string, PairedLines>();
   lines.forEach((line, at) => {
     const name = `${line.process}\n${line.op}`;
     if (line.type === 'invoke') {
       checkInvocation(line);
-      const open: Open = { invoke: line, completion: null, invokedAt: at, completedAt: -1 };
+      const open: PairedLines = { invoke: line, completion: null, invokedAt: at, completedAt: -1 };
       latest.set(name, open);
       all.push(open);
       return;
     }
     const open = latest.get(name);
-    if (open === undefined) throw new HistoryError(`${nameOf(line)} completes but was never invoked`);
-    if (open.completion !== null) throw new HistoryError(`${nameOf(line)} completes twice`);
+    if (open === undefined) throw new HistoryError(`${describeOperation(line)} completes but was never invoked`);
+    if (open.completion !== null) throw new HistoryError(`${describeOperation(line)} completes twice`);
     checkCompletion(open.invoke, line);
     open.completion = line;
     open.completedAt = at;
   });
-  return place(all, ordering);
+  return assignPositions(all, ordering);
 }
 
 /** Describes an operation and its process for error messages. */
-export function nameOf({ f, key, process, op }: OperationLine): string {
+export function describeOperation({ f, key, process, op }: OperationLine): string {
   return `${f} ${key} (operation ${op} of ${process})`;
 }
 
-function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operation[] {
+function assignPositions(all: readonly PairedLines[], { order, clockErrorMs }: HistoryOrdering): HistoryOperation[] {
   const known = all.filter(({ completion }) => completion !== null && completion.type !== 'info');
   if (order === 'lines') {
     return all.map(({ invoke, completion, invokedAt, completedAt }) => {
@@ -97,20 +97,20 @@ function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operati
 
 function checkInvocation(line: OperationLine): void {
   if (line.f === 'cas' && (!isList(line.value) || line.value.length !== 2)) {
-    throw new HistoryError(`${nameOf(line)}: a cas must be invoked with [from, to]`);
+    throw new HistoryError(`${describeOperation(line)}: a cas must be invoked with [from, to]`);
   }
 }
 
 function checkCompletion(invoke: OperationLine, line: OperationLine): void {
   if (line.f !== invoke.f || line.key !== invoke.key) {
-    throw new HistoryError(`${nameOf(line)} completes an operation that was invoked as ${nameOf(invoke)}`);
+    throw new HistoryError(`${describeOperation(line)} completes an operation that was invoked as ${describeOperation(invoke)}`);
   }
-  if (line.timeMs < invoke.timeMs) throw new HistoryError(`${nameOf(line)} completes before it is invoked`);
+  if (line.timeMs < invoke.timeMs) throw new HistoryError(`${describeOperation(line)} completes before it is invoked`);
   if (line.type === 'fail' && (line.f === 'get' || line.f === 'list')) {
-    throw new HistoryError(`${nameOf(line)}: a ${line.f} has no condition that could fail`);
+    throw new HistoryError(`${describeOperation(line)}: a ${line.f} has no condition that could fail`);
   }
   if (line.type === 'ok' && line.f === 'list' && !(isList(line.value) && line.value.every(isText))) {
-    throw new HistoryError(`${nameOf(line)}: a list must return an array of paths`);
+    throw new HistoryError(`${describeOperation(line)}: a list must return an array of paths`);
   }
 }
 

@@ -1,15 +1,15 @@
-import type { Model, State, Step } from './model.js';
+import type { StoreModel, ModelState, ModelStep } from './model.js';
 
 export type SearchLimits = {
   /**
    * Maximum number of search steps. Each configuration visited and each operation tried counts as one step.
    */
-  readonly stepsMax: number;
+  readonly maxSteps: number;
   /** Polled periodically. Returning true aborts the search. */
   readonly expired: () => boolean;
 };
 
-export type Found =
+export type SearchResult =
   | { readonly kind: 'order' }
   /**
    * No valid order exists. `stuck` is the first completed operation that no order could get past, and
@@ -17,9 +17,9 @@ export type Found =
    */
   | {
       readonly kind: 'none';
-      readonly stuck: Step;
-      readonly concurrent: readonly Step[];
-      readonly states: readonly State[];
+      readonly stuck: ModelStep;
+      readonly concurrent: readonly ModelStep[];
+      readonly states: readonly ModelState[];
     }
   | { readonly kind: 'undecided'; readonly steps: number; readonly expired: boolean };
 
@@ -30,26 +30,26 @@ export type Found =
  */
 type Configuration = {
   readonly at: number;
-  readonly state: State;
+  readonly state: ModelState;
   readonly done: readonly number[];
   readonly used: readonly number[];
 };
 
 /** The ranks of the operations that must read one value of one cell, and of those that write it. */
-type Need = { readonly readers: number[]; readonly writers: number[]; readonly optionalWriters: number[] };
+type ValueUsers = { readonly readers: number[]; readonly writers: number[]; readonly optionalWriters: number[] };
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
 /**
  * A step that may be linearized next. `rank` is its index among the completed operations or, if `optional`,
  * among those of unknown outcome.
  */
-type Candidate = { readonly step: Step; readonly rank: number; readonly optional: boolean };
+type Candidate = { readonly step: ModelStep; readonly rank: number; readonly optional: boolean };
 type Pending = {
   readonly reads: readonly number[];
   readonly writes: readonly number[];
   readonly optionals: number;
 };
 
-const statesShownMax = 5;
+const maxStatesShown = 5;
 /** Number of steps between two calls of `expired`. */
 const expiryInterval = 1_024;
 
@@ -64,30 +64,30 @@ const expiryInterval = 1_024;
  *   it.
  * - An operation of unknown outcome takes effect only directly before an operation that needs it.
  */
-export function findOrder(model: Model, limits: SearchLimits): Found {
+export function findLinearization(model: StoreModel, limits: SearchLimits): SearchResult {
   return new Search(model, limits).run();
 }
 
 class Search {
-  readonly #model: Model;
+  readonly #model: StoreModel;
   readonly #limits: SearchLimits;
   /**
    * Completed operations, sorted by completion. `#optional` holds those of unknown outcome, sorted by
    * invocation.
    */
-  readonly #completed: readonly Step[];
-  readonly #optional: readonly Step[];
+  readonly #completed: readonly ModelStep[];
+  readonly #optional: readonly ModelStep[];
   readonly #pending: readonly Pending[];
-  readonly #needs: ReadonlyMap<string, Need>;
+  readonly #needs: ReadonlyMap<string, ValueUsers>;
   readonly #seen = new Map<string, (readonly number[])[]>();
   #steps = 0;
   #furthest = -1;
-  #stuckStates: State[] = [];
+  #stuckStates: ModelState[] = [];
 
-  constructor(model: Model, limits: SearchLimits) {
+  constructor(model: StoreModel, limits: SearchLimits) {
     this.#model = model;
     this.#limits = limits;
-    const byPlace = (a: Step, b: Step): number => a.operation.from - b.operation.from;
+    const byPlace = (a: ModelStep, b: ModelStep): number => a.operation.from - b.operation.from;
     this.#completed = model.steps
       .filter(({ optional }) => !optional)
       .sort((a, b) => a.operation.until - b.operation.until || byPlace(a, b));
@@ -96,7 +96,7 @@ class Search {
     this.#needs = needsOf(this.#completed, this.#optional);
   }
 
-  run(): Found {
+  run(): SearchResult {
     const stack: Frame[] = [];
     const visit = (configuration: Configuration): boolean => {
       const settled = this.#settle(configuration);
@@ -108,19 +108,19 @@ class Search {
       return false;
     };
     if (visit({ at: 0, state: this.#model.initial, done: [], used: [] })) return { kind: 'order' };
-    let lookedAt = 0;
+    let lastExpiryCheck = 0;
     for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
-      if (this.#steps - lookedAt >= expiryInterval) {
-        lookedAt = this.#steps;
+      if (this.#steps - lastExpiryCheck >= expiryInterval) {
+        lastExpiryCheck = this.#steps;
         if (this.#limits.expired()) return { kind: 'undecided', steps: this.#steps, expired: true };
       }
-      if (this.#steps > this.#limits.stepsMax)
+      if (this.#steps > this.#limits.maxSteps)
         return { kind: 'undecided', steps: this.#steps, expired: false };
       const next = this.#advance(frame);
       if (next === null) stack.pop();
       else if (visit(next)) return { kind: 'order' };
     }
-    return this.#nothingFits();
+    return this.#violation();
   }
 
   /**
@@ -134,8 +134,8 @@ class Search {
       this.#steps += 1;
       for (const rank of this.#pending[at]?.reads ?? []) {
         const step = this.#completed[rank];
-        if (step !== undefined && !done.includes(rank) && this.#model.holds(step, state))
-          done = withNumber(done, rank);
+        if (step !== undefined && !done.includes(rank) && this.#model.isEnabled(step, state))
+          done = insertSorted(done, rank);
       }
       // `done` is sorted and contains no operation that completed earlier.
       if (done[0] !== at) break;
@@ -174,11 +174,11 @@ class Search {
   #try(from: Configuration, { step, rank, optional }: Candidate): Configuration | null {
     this.#steps += 1;
     const { at, state } = from;
-    if (!this.#model.holds(step, state)) return null;
-    const after = this.#model.after(step, state);
+    if (!this.#model.isEnabled(step, state)) return null;
+    const after = this.#model.apply(step, state);
     if (optional && after === state) return null;
-    const done = optional ? from.done : withNumber(from.done, rank);
-    const used = optional ? withNumber(from.used, rank) : from.used;
+    const done = optional ? from.done : insertSorted(from.done, rank);
+    const used = optional ? insertSorted(from.used, rank) : from.used;
     const next = { at, state: after, done, used };
     return step.effect !== null && this.#losesValue(state, next, step.effect.cell) ? null : next;
   }
@@ -187,7 +187,7 @@ class Search {
    * Returns whether a value was overwritten that a completed operation has yet to read and that no remaining
    * write can restore.
    */
-  #losesValue(before: State, { at, state, done, used }: Configuration, cell: number): boolean {
+  #losesValue(before: ModelState, { at, state, done, used }: Configuration, cell: number): boolean {
     const value = before.values[cell] ?? 0;
     if (state.values[cell] === value) return false;
     const need = this.#needs.get(`${cell} ${value}`);
@@ -215,13 +215,13 @@ class Search {
       if (!used.includes(rank)) optionals.push(...this.#candidate(rank, true));
     }
     const reads = pending.reads.filter(open).flatMap((rank) => this.#candidate(rank, false));
-    const wishes = new Wishes(this.#model, state, [...reads, ...writes, ...optionals]);
+    const blocked = new BlockedConditions(this.#model, state, [...reads, ...writes, ...optionals]);
     this.#steps += reads.length + writes.length + optionals.length;
     const candidates = [
       ...writes.filter(({ rank }) => rank !== at),
-      ...optionals.filter(({ step }) => wishes.areServedBy(step)),
+      ...optionals.filter(({ step }) => blocked.areUnblockedBy(step)),
     ];
-    const fits = ({ step }: Candidate): boolean => this.#model.holds(next, this.#model.after(step, state));
+    const fits = ({ step }: Candidate): boolean => this.#model.isEnabled(next, this.#model.apply(step, state));
     return [...candidates.filter(fits), ...candidates.filter((candidate) => !fits(candidate))];
   }
 
@@ -250,11 +250,11 @@ class Search {
     if (at < this.#furthest) return;
     if (at > this.#furthest) this.#stuckStates = [];
     this.#furthest = at;
-    if (this.#stuckStates.length < statesShownMax && !this.#stuckStates.includes(state))
+    if (this.#stuckStates.length < maxStatesShown && !this.#stuckStates.includes(state))
       this.#stuckStates.push(state);
   }
 
-  #nothingFits(): Found {
+  #violation(): SearchResult {
     const stuck = this.#completed[this.#furthest];
     if (stuck === undefined) throw new RangeError('A failed search must have a stuck operation.');
     const { from, until } = stuck.operation;
@@ -266,7 +266,7 @@ class Search {
 }
 
 /** Returns, for each completion, the operations that were invoked before it and do not complete earlier. */
-function pendingAt(completed: readonly Step[], optional: readonly Step[]): Pending[] {
+function pendingAt(completed: readonly ModelStep[], optional: readonly ModelStep[]): Pending[] {
   const byInvocation = completed
     .map((_, rank) => rank)
     .sort((a, b) => placeOf(completed, a) - placeOf(completed, b));
@@ -287,9 +287,9 @@ function pendingAt(completed: readonly Step[], optional: readonly Step[]): Pendi
   });
 }
 
-function needsOf(completed: readonly Step[], optional: readonly Step[]): ReadonlyMap<string, Need> {
-  const needs = new Map<string, Need>();
-  const needOf = (cell: number, value: number): Need => {
+function needsOf(completed: readonly ModelStep[], optional: readonly ModelStep[]): ReadonlyMap<string, ValueUsers> {
+  const needs = new Map<string, ValueUsers>();
+  const needOf = (cell: number, value: number): ValueUsers => {
     const key = `${cell} ${value}`;
     const need = needs.get(key) ?? { readers: [], writers: [], optionalWriters: [] };
     needs.set(key, need);
@@ -307,18 +307,18 @@ function needsOf(completed: readonly Step[], optional: readonly Step[]): Readonl
 }
 
 /** The conditions of the candidate operations that cannot take effect in the current state. */
-class Wishes {
-  readonly #model: Model;
-  readonly #state: State;
+class BlockedConditions {
+  readonly #model: StoreModel;
+  readonly #state: ModelState;
   readonly #values = new Set<string>();
-  readonly #others: Step[] = [];
+  readonly #others: ModelStep[] = [];
 
-  constructor(model: Model, state: State, candidates: readonly Candidate[]) {
+  constructor(model: StoreModel, state: ModelState, candidates: readonly Candidate[]) {
     this.#model = model;
     this.#state = state;
     for (const { step } of candidates) {
       const { condition } = step;
-      if (condition.kind === 'none' || condition.kind === 'never' || model.holds(step, state)) continue;
+      if (condition.kind === 'none' || condition.kind === 'never' || model.isEnabled(step, state)) continue;
       if (condition.kind === 'value' && condition.equal)
         this.#values.add(`${condition.cell} ${condition.wanted}`);
       else this.#others.push(step);
@@ -329,22 +329,22 @@ class Wishes {
    * Returns whether applying `step` now would unblock another operation or change a version. Otherwise, any
    * following operation could also occur without it.
    */
-  areServedBy(step: Step): boolean {
+  areUnblockedBy(step: ModelStep): boolean {
     const { effect } = step;
-    if (effect === null || !this.#model.holds(step, this.#state)) return false;
-    const after = this.#model.after(step, this.#state);
+    if (effect === null || !this.#model.isEnabled(step, this.#state)) return false;
+    const after = this.#model.apply(step, this.#state);
     if (after.versions[effect.cell] !== this.#state.versions[effect.cell]) return true;
     if (this.#values.has(`${effect.cell} ${effect.value}`)) return true;
-    return this.#others.some((other) => this.#model.holds(other, after));
+    return this.#others.some((other) => this.#model.isEnabled(other, after));
   }
 }
 
-function placeOf(steps: readonly Step[], rank: number): number {
+function placeOf(steps: readonly ModelStep[], rank: number): number {
   return steps[rank]?.operation.from ?? 0;
 }
 
 /** Returns a copy of the sorted `numbers` with `added` inserted in order. */
-function withNumber(numbers: readonly number[], added: number): readonly number[] {
+function insertSorted(numbers: readonly number[], added: number): readonly number[] {
   const at = numbers.findIndex((number) => number > added);
   return at === -1 ? [...numbers, added] : numbers.toSpliced(at, 0, added);
 }

@@ -6,8 +6,8 @@ export class AssertionFailed extends Error {
 }
 
 /** Throws `AssertionFailed` unless `condition` is true. `message` states the condition that must hold. */
-export function assert(condition: boolean, rule: string): asserts condition {
-  if (!condition) throw new AssertionFailed(rule);
+export function assert(condition: boolean, message: string): asserts condition {
+  if (!condition) throw new AssertionFailed(message);
 }
 
 /** Marks an unreachable branch. The call stops compiling when a new member of the union is not handled. */

@@ -4,20 +4,20 @@ export function utf8Length(text: string): number {
   for (let at = 0; at < text.length; at += 1) {
     const unit = text.charCodeAt(at);
     // A surrogate pair encodes to four bytes, so each surrogate counts as two.
-    const isHalf = unit >= 0xd800 && unit < 0xe000;
-    length += unit < 0x80 ? 1 : unit < 0x800 || isHalf ? 2 : 3;
+    const isSurrogate = unit >= 0xd800 && unit < 0xe000;
+    length += unit < 0x80 ? 1 : unit < 0x800 || isSurrogate ? 2 : 3;
   }
   return length;
 }
 
-const halfCharacter = /[\ud800-\udfff]/u;
+const loneSurrogate = /[\ud800-\udfff]/u;
 
 /**
  * Returns whether a string has no lone surrogates. A lone surrogate may change when it is encoded and
  * decoded.
  */
 export function isWellFormed(text: string): boolean {
-  return !halfCharacter.test(text);
+  return !loneSurrogate.test(text);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Coalesced } from './coalesced.js';
+import { Throttle } from './coalesced.js';
 
 const timers = { after: (ms: number, run: () => void) => setTimeout(run, ms) };
 
@@ -12,8 +12,8 @@ afterEach(() => {
 
 test('runs the first request immediately and merges the following ones into one call', () => {
   const run = vi.fn();
-  const coalesced = new Coalesced(run, () => 200, timers);
-  for (let i = 0; i < 50; i += 1) coalesced.ask();
+  const throttle = new Throttle(run, () => 200, timers);
+  for (let i = 0; i < 50; i += 1) throttle.request();
   expect(run).toHaveBeenCalledTimes(1);
   vi.advanceTimersByTime(199);
   expect(run).toHaveBeenCalledTimes(1);
@@ -21,25 +21,25 @@ test('runs the first request immediately and merges the following ones into one 
   expect(run).toHaveBeenCalledTimes(2);
   vi.advanceTimersByTime(1_000);
   expect(run).toHaveBeenCalledTimes(2);
-  coalesced.ask();
+  throttle.request();
   expect(run).toHaveBeenCalledTimes(3);
 });
 
 test('defers a request made inside the callback, and keeps working after the callback throws', () => {
   let runs = 0;
-  const coalesced = new Coalesced(
+  const throttle = new Throttle(
     () => {
       runs += 1;
-      if (runs === 1) coalesced.ask();
+      if (runs === 1) throttle.request();
       if (runs === 2) throw new Error('broken');
     },
     () => 200,
     timers,
   );
-  coalesced.ask();
+  throttle.request();
   expect(runs).toBe(1);
   expect(() => vi.advanceTimersByTime(200)).toThrow('broken');
   vi.advanceTimersByTime(200);
-  coalesced.ask();
+  throttle.request();
   expect(runs).toBe(3);
 });

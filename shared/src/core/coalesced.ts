@@ -4,12 +4,12 @@ type Timers = { readonly after: (ms: number, run: () => void) => unknown };
  * Throttles a callback. The first request runs it immediately, and further requests within the interval are
  * merged into one call at the end of the interval.
  */
-export class Coalesced {
+export class Throttle {
   readonly #run: () => void;
   readonly #everyMs: () => number;
   readonly #scheduler: Timers;
-  #isResting = false;
-  #isAsked = false;
+  #isCoolingDown = false;
+  #isPending = false;
 
   /**
    * `everyMs` returns the minimum interval between calls. If it returns 0, every request runs immediately.
@@ -20,15 +20,15 @@ export class Coalesced {
     this.#scheduler = scheduler;
   }
 
-  ask(): void {
-    this.#isAsked = this.#isResting;
-    if (this.#isResting) return;
-    const restMs = this.#everyMs();
-    this.#isResting = restMs > 0;
-    if (this.#isResting)
-      this.#scheduler.after(restMs, () => {
-        this.#isResting = false;
-        if (this.#isAsked) this.ask();
+  request(): void {
+    this.#isPending = this.#isCoolingDown;
+    if (this.#isCoolingDown) return;
+    const cooldownMs = this.#everyMs();
+    this.#isCoolingDown = cooldownMs > 0;
+    if (this.#isCoolingDown)
+      this.#scheduler.after(cooldownMs, () => {
+        this.#isCoolingDown = false;
+        if (this.#isPending) this.request();
       });
     this.#run();
   }

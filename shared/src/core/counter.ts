@@ -5,21 +5,21 @@ import * as v from 'valibot';
  * as a Unix time in ms, it is the year 10889. Twice this value is still a safe integer, so a peer's value
  * cannot make arithmetic inexact.
  */
-export const counterMax = 2 ** 48;
+export const maxCounter = 2 ** 48;
 
 /** Validates a counter received from a peer: an integer from 0 to `maxCounter`. */
-export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
+export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
 
 /**
  * Returns one more than the highest known value. It saturates at `maxCounter`, so that peers still accept the
  * result.
  */
-export function nextCounter(...beyond: readonly number[]): number {
-  return Math.min(counterMax, Math.max(...beyond) + 1);
+export function nextCounter(...known: readonly number[]): number {
+  return Math.min(maxCounter, Math.max(...known) + 1);
 }
 
 /** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Honest nodes never drift this far apart. */
-export const jumpMax = 2 ** 32;
+export const maxJump = 2 ** 32;
 
 /** The part of a Process's state that `admitJump` uses. */
 export type JumpGuard = {
@@ -34,8 +34,8 @@ export type JumpGuard = {
  */
 export function admitJump(guard: JumpGuard, received: number, known: number): boolean {
   const jump = received - known;
-  if (jump <= jumpMax) return true;
-  const isAdmitted = jump <= jumpMax * (guard.rejectedJumps + 1);
+  if (jump <= maxJump) return true;
+  const isAdmitted = jump <= maxJump * (guard.rejectedJumps + 1);
   guard.rejectedJumps = isAdmitted ? 0 : guard.rejectedJumps + 1;
   return isAdmitted;
 }

@@ -7,7 +7,7 @@ import type { NodeId } from './ids.js';
 export type BroadcastId = {
   readonly origin: NodeId;
   /** The origin's incarnation number, starting at 1. */
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   /**
    * Sequence number, starting at 1. A protocol that persists its broadcasts may continue the previous
    * incarnation's count.
@@ -29,7 +29,7 @@ export type Delivery = BroadcastId & {
  * any new delivery, and does not deliver them again. A crash between the write and the indication means that
  * the layer above may have missed the last few, which it detects by their ids.
  */
-export type Recovery = { readonly type: 'recovery'; readonly deliveries: readonly Delivery[] };
+export type RecoveredDeliveries = { readonly type: 'recovery'; readonly deliveries: readonly Delivery[] };
 
 /** Returns whether an instance's output is a delivered broadcast. */
 export function isDelivery(output: unknown): output is Delivery {
@@ -37,13 +37,13 @@ export function isDelivery(output: unknown): output is Delivery {
 }
 
 /** Returns whether an instance's output is the list of deliveries recovered from its earlier incarnations. */
-export function isRecovery(output: unknown): output is Recovery {
+export function isRecoveredDeliveries(output: unknown): output is RecoveredDeliveries {
   return hasType(output, 'recovery') && 'deliveries' in output && Array.isArray(output.deliveries);
 }
 
 /** Formats a broadcast id as `origin/incarnation/sequence`, for use as a map key or for display. */
-export function broadcastName({ origin, incarnation, sequence }: BroadcastId): string {
-  return `${origin}/${incarnation}/${sequence}`;
+export function formatBroadcastId({ origin, originIncarnation, sequence }: BroadcastId): string {
+  return `${origin}/${originIncarnation}/${sequence}`;
 }
 
 function hasType(output: unknown, type: string): output is { readonly type: string } {

@@ -27,7 +27,7 @@ export type DiskMirror = {
   readonly pending: PendingWrite[];
 };
 
-export function createMirror(): DiskMirror {
+export function createDiskMirror(): DiskMirror {
   return { values: new Map(), snapshot: null, offset: 0, log: [], pending: [] };
 }
 
@@ -87,7 +87,7 @@ function begin(
 }
 
 /** Returns the value that is guaranteed to be on disk under `key` once the write `after` has completed. */
-export function valueHeldBy({ values, pending }: DiskMirror, after: WriteId, key: string): unknown {
+export function durableValueAfter({ values, pending }: DiskMirror, after: WriteId, key: string): unknown {
   let held = values.get(key);
   for (const { write, ops } of pending) {
     if (write === null) continue;
@@ -98,13 +98,13 @@ export function valueHeldBy({ values, pending }: DiskMirror, after: WriteId, key
 }
 
 /** Returns the last log index that is guaranteed to be on disk once the write `after` has completed. */
-export function lastIndexHeldBy(mirror: DiskMirror, after: WriteId): Index {
+export function durableLastIndexAfter(mirror: DiskMirror, after: WriteId): Index {
   const covered = mirror.pending.findLast(({ write }) => write !== null && write <= after);
   return Math.max(covered?.lastIndex ?? mirror.offset + mirror.log.length, mirror.snapshot?.index ?? 0);
 }
 
 /** Returns the durable log entry at `index` in its stored form, or undefined if it is absent or compacted. */
-export function logEntryHeld({ offset, log }: DiskMirror, index: Index): unknown {
+export function durableLogEntry({ offset, log }: DiskMirror, index: Index): unknown {
   return log[index - offset - 1];
 }
 

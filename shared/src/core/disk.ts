@@ -1,4 +1,4 @@
-import type { Index, Reign } from './ids.js';
+import type { Index, Epoch } from './ids.js';
 
 /**
  * One operation of a `persist` effect. An instance's disk has a few named values, one indexed log and at most
@@ -12,7 +12,7 @@ export type DiskOp =
   | { readonly kind: 'compactTo'; readonly index: Index };
 
 /** A command that a disk write stores at a log index or slot, with the epoch of the entry. */
-export type WrittenEntry = { readonly index: Index; readonly reign: Reign; readonly command: Uint8Array };
+export type WrittenEntry = { readonly index: Index; readonly epoch: Epoch; readonly command: Uint8Array };
 
 /**
  * A batch of commands that a node has accepted for one sequence number. `digest` is the prefix of the batch's
@@ -20,7 +20,7 @@ export type WrittenEntry = { readonly index: Index; readonly reign: Reign; reado
  */
 export type Proposal = {
   readonly sequence: number;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   readonly digest: string;
   readonly commands: readonly Uint8Array[];
 };
@@ -29,7 +29,7 @@ export type Proposal = {
  * The contents of an instance's disk when it starts. `log` is contiguous and ascending. `snapshot` covers all
  * entries up to its index.
  */
-export type DiskImage = {
+export type DiskContents = {
   readonly values: { readonly [key: string]: unknown };
   readonly log: readonly { readonly index: Index; readonly value: unknown }[];
   /**
@@ -40,4 +40,4 @@ export type DiskImage = {
 };
 
 /** The disk contents of a node that starts for the first time. */
-export const emptyDisk: DiskImage = { values: {}, log: [], snapshot: null };
+export const emptyDisk: DiskContents = { values: {}, log: [], snapshot: null };

@@ -5,7 +5,7 @@ import { nextInt, pick, type RandomState } from './random.js';
  * The Byzantine strategies that need protocol-specific message mutation. Withholding, delaying and replaying
  * messages work for any protocol and are not listed.
  */
-export const forgedStrategies = [
+export const mutationStrategies = [
   'equivocating',
   'corrupt-digest',
   'vote-for-all',
@@ -15,10 +15,10 @@ export const forgedStrategies = [
   'lie-to-clients',
   'colluding',
 ] as const;
-export type ForgedStrategy = (typeof forgedStrategies)[number];
+export type MutationStrategy = (typeof mutationStrategies)[number];
 
 /** The mutation strategies that apply to protocols without signatures, whose nodes trust each other. */
-export const strategiesWhereTrusted: readonly ForgedStrategy[] = [
+export const unsignedMutationStrategies: readonly MutationStrategy[] = [
   'equivocating',
   'corrupt-digest',
   'vote-for-all',
@@ -31,7 +31,7 @@ export const strategiesWhereTrusted: readonly ForgedStrategy[] = [
  * The protocol-independent classification of a message, from which a Byzantine strategy decides how to mutate
  * it.
  */
-export type Word = {
+export type MessageClass = {
   readonly kind: 'proposal' | 'vote' | 'view-change' | 'new-view' | 'checkpoint' | 'reply' | 'other';
   /** The leader of the epoch that the message refers to, or null if it refers to no epoch. */
   readonly leader: NodeId | null;
@@ -45,7 +45,7 @@ export type Word = {
  * - `left-out`: omits information that the message should report.
  * - `other-state`, `other-result`: reports a false state or execution result.
  */
-export type Lie =
+export type MutationKind =
   | 'other-order'
   | 'other-digest'
   | 'other-sequence'
@@ -53,7 +53,7 @@ export type Lie =
   | 'other-state'
   | 'other-result';
 
-export type LiarContext<Message = never> = {
+export type MutationContext<Message = never> = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
@@ -63,11 +63,11 @@ export type LiarContext<Message = never> = {
    */
   readonly isColluding?: boolean;
   /** Maps each proposal seen so far, by a protocol-specific key, to the digest of its reordered variant. */
-  readonly otherOrders: Map<string, string>;
+  readonly reorderedDigests: Map<string, string>;
   /**
    * Messages that the Byzantine node has saved to reuse as misleading evidence, by protocol-specific keys.
    */
-  readonly kept: Map<string, Message>;
+  readonly savedMessages: Map<string, Message>;
 };
 
 /**
@@ -76,25 +76,25 @@ export type LiarContext<Message = never> = {
  * signature. All randomness comes from the context, so colluders with the same seed produce the same
  * mutations.
  */
-export interface Forgery<Message> {
+export interface MessageMutator<Message> {
   /**
    * The strategies that this protocol supports. Others are neither offered nor accepted. Defaults to all
    * strategies.
    */
-  readonly strategies?: readonly ForgedStrategy[];
-  wordOf(message: Message, voters: readonly NodeId[]): Word;
+  readonly strategies?: readonly MutationStrategy[];
+  classify(message: Message, voters: readonly NodeId[]): MessageClass;
   /** Records a proposal, sent or received, for use in later mutations. */
-  learn(message: Message, context: LiarContext<Message>): void;
+  recordProposal(message: Message, context: MutationContext<Message>): void;
   /** Returns a mutated copy of the message, or null if this kind of mutation does not apply to it. */
-  forge(message: Message, lie: Lie, context: LiarContext<Message>): Message | null;
+  mutate(message: Message, mutation: MutationKind, context: MutationContext<Message>): Message | null;
   /** Returns votes for the proposal in `message`, whether or not the proposal is valid. */
-  agree(message: Message, context: LiarContext<Message>): readonly Message[];
+  voteFor(message: Message, context: MutationContext<Message>): readonly Message[];
   /** Returns a copy of the message that claims to come from node `as`, without that node's signature. */
-  impersonate(message: Message, as: NodeId, context: LiarContext<Message>): Message | null;
+  impersonate(message: Message, as: NodeId, context: MutationContext<Message>): Message | null;
 }
 
 /** Returns a copy of `bytes` with one random bit flipped. */
-export function otherBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
+export function corruptBytes(bytes: Uint8Array, random: RandomState): Uint8Array {
   const other = bytes.slice();
   const at = other.length === 0 ? 0 : nextInt(random, 0, other.length - 1);
   other[at] = (other[at] ?? 0) ^ pick(random, [1, 2, 4, 8]);

@@ -49,18 +49,18 @@ export type ProtocolInstances<State, ClientState, Message, Options> = {
 };
 
 /** Maps each instance name of a protocol to the nodes on which the instance runs. */
-export type InstancePlaces = {
+export type InstancePlacement = {
   readonly [name: InstanceName]: Pick<ProtocolInstance<unknown, unknown, unknown>, 'runsAt'>;
 };
 
 /** Converts a failure detector's output to a `suspect` or `trust` event. */
-export function suspicions(output: unknown): Indication {
+export function toSuspicion(output: unknown): Indication {
   assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
   return { type: output.type, node: output.node };
 }
 
 /** Wraps an output, such as a delivered broadcast, in an `indicated` event without changing it. */
-export function indications(output: unknown, from: InstanceName): Indication {
+export function toIndication(output: unknown, from: InstanceName): Indication {
   return { type: 'indicated', from, output };
 }
 
@@ -68,10 +68,10 @@ export function indications(output: unknown, from: InstanceName): Indication {
  * Returns the names of the instances that run on a server node or a non-server node, in the protocol's order.
  */
 export function instancesAt(
-  { instances }: { readonly instances: InstancePlaces },
-  serves: boolean,
+  { instances }: { readonly instances: InstancePlacement },
+  isServer: boolean,
 ): InstanceName[] {
-  return Object.keys(instances).filter((name) => serves || instances[name]?.runsAt === 'all');
+  return Object.keys(instances).filter((name) => isServer || instances[name]?.runsAt === 'all');
 }
 
 function isSuspicion(output: unknown): output is Suspicion {

@@ -9,14 +9,14 @@ import type { Effect, ProcessEvent } from './process.js';
 export type Violation = { readonly rule: string; readonly node: NodeId; readonly why: string };
 
 /** An invariant's name and its human-readable description. */
-export type Rule = { readonly name: string; readonly sentence: string };
+export type Invariant = { readonly name: string; readonly sentence: string };
 
-export function rulesOf(sentences: { readonly [name: string]: string }): readonly Rule[] {
-  return Object.entries(sentences).map(([name, sentence]) => ({ name, sentence }));
+export function defineInvariants(descriptions: { readonly [name: string]: string }): readonly Invariant[] {
+  return Object.entries(descriptions).map(([name, sentence]) => ({ name, sentence }));
 }
 
-export function ruleNamed(rules: readonly Rule[], name: string): Rule {
-  const found = rules.find((rule) => rule.name === name);
+export function getInvariant(invariants: readonly Invariant[], name: string): Invariant {
+  const found = invariants.find((rule) => rule.name === name);
   assert(found !== undefined, 'an invariant with the requested name exists');
   return found;
 }
@@ -26,7 +26,7 @@ export function ruleNamed(rules: readonly Rule[], name: string): Rule {
  * node's state.
  */
 export interface InvariantChecker<State, Message> {
-  readonly rules: readonly Rule[];
+  readonly invariants: readonly Invariant[];
   /** Checks the invariants after a node's step. Returns the first violation, or null. */
   afterStep(
     node: NodeId,
@@ -40,7 +40,7 @@ export interface InvariantChecker<State, Message> {
    * Marks a node as Byzantine, so that its steps and messages are no longer checked. Absent if the protocol
    * tolerates no Byzantine nodes.
    */
-  lies?(node: NodeId): void;
+  markByzantine?(node: NodeId): void;
   /**
    * Checks liveness properties once all faults and client requests have ended and the `remaining` nodes stay
    * up. Returns the first property that is not yet satisfied, or null. It has no side effects and is called

@@ -9,7 +9,7 @@ export class MessageError extends Error {
  * Creates a parser that selects a schema by the message's `type`. The parser throws `MessageError` for
  * invalid input.
  */
-export function messageParser<Message extends { readonly type: string }>(
+export function createMessageParser<Message extends { readonly type: string }>(
   protocol: string,
   schemas: { readonly [Type in Message['type']]: v.GenericSchema<unknown, Message> },
 ): (given: unknown) => Message {

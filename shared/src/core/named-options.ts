@@ -6,8 +6,8 @@ export type NumberOption = { readonly byDefault: number; readonly min: number; r
 /** A parser for the nested options of an underlying layer, such as a failure detector. */
 export type NestedOptions<Options> = (given: unknown) => Options;
 
-type Known = { readonly [name: string]: NumberOption | boolean | NestedOptions<unknown> };
-type Parsed<Names extends Known> = {
+type OptionSpecs = { readonly [name: string]: NumberOption | boolean | NestedOptions<unknown> };
+type Parsed<Names extends OptionSpecs> = {
   readonly [Name in keyof Names]: Names[Name] extends NestedOptions<infer Options>
     ? Options
     : Names[Name] extends boolean
@@ -19,7 +19,7 @@ type Parsed<Names extends Known> = {
  * Validates user-supplied options against their specifications and fills in defaults. Throws `OptionsError`
  * if one is invalid.
  */
-export function parseNamed<const Names extends Known>(
+export function parseNamedOptions<const Names extends OptionSpecs>(
   protocol: string,
   known: Names,
   given: unknown,
@@ -32,12 +32,12 @@ export function parseNamed<const Names extends Known>(
     }
   }
   const parsed = Object.fromEntries(
-    Object.entries<Known[string]>(known).map(([name, option]) => [name, read(name, option, fields[name])]),
+    Object.entries<OptionSpecs[string]>(known).map(([name, option]) => [name, read(name, option, fields[name])]),
   );
   return parsed as Parsed<Names>;
 }
 
-function read(name: string, option: Known[string], given: unknown): unknown {
+function read(name: string, option: OptionSpecs[string], given: unknown): unknown {
   if (typeof option === 'function') return option(given);
   return typeof option === 'boolean' ? flag(name, option, given) : number(name, option, given);
 }

@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { isWellFormed } from './bytes.js';
 
 /** Maximum length of a node id in a message. */
-export const nodeIdLengthMax = 64;
+export const maxNodeIdLength = 64;
 
 /**
  * Validates a node id received from a peer. It rejects `__proto__`, which cannot be stored as a key of a
@@ -12,6 +12,6 @@ export const nodeIdLengthMax = 64;
 export const NodeNameSchema = v.pipe(
   v.string(),
   v.minLength(1),
-  v.maxLength(nodeIdLengthMax),
+  v.maxLength(maxNodeIdLength),
   v.check((id) => id !== '__proto__' && isWellFormed(id), 'invalid node id'),
 );

@@ -1,7 +1,7 @@
-import type { Index, NodeId, Reign } from './ids.js';
+import type { Index, NodeId, Epoch } from './ids.js';
 
 /** A node's role, its epoch and the node that it considers the leader. */
-export type Standing = Pick<Observation, 'role' | 'reign' | 'leader'>;
+export type LeadershipStatus = Pick<Observation, 'role' | 'epoch' | 'leader'>;
 
 /**
  * A protocol-independent summary of a Process's state, for display. `logEpochs` is run-length encoded as
@@ -9,13 +9,13 @@ export type Standing = Pick<Observation, 'role' | 'reign' | 'leader'>;
  */
 export type Observation = {
   readonly role: string;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   readonly leader: NodeId | null;
   readonly firstIndex: Index;
   readonly lastIndex: Index;
   readonly commitIndex: Index;
   readonly appliedIndex: Index;
-  readonly logReigns: readonly (readonly [Index, Reign])[];
+  readonly logEpochs: readonly (readonly [Index, Epoch])[];
   /**
    * Number of votes needed to start the epoch. It is set only while the epoch has not started at this node,
    * and never in protocols such as Raft, whose term starts with the first candidate.
@@ -34,14 +34,14 @@ export type Observation = {
   /** Nodes that receive the log but do not vote. */
   readonly learners?: readonly NodeId[];
   /** The progress of individual sequence numbers, for protocols that count votes per sequence number. */
-  readonly slots?: SlotsShown;
+  readonly slots?: ObservedSlots;
   /**
    * Slots beyond the end of the log in which this node has accepted a value not yet known to be chosen.
    * Contains at most `maxObservedSlots` ascending `[index, epoch]` pairs.
    */
-  readonly accepted?: readonly (readonly [Index, Reign])[];
+  readonly accepted?: readonly (readonly [Index, Epoch])[];
   /** The node's lease status. Absent if leases are not in use. */
-  readonly lease?: Lease;
+  readonly lease?: LeaseStatus;
   /** Additional fields for the inspector, named as in the protocol's paper. */
   readonly detail: { readonly [name: string]: string | number | boolean | null };
 };
@@ -50,7 +50,7 @@ export type Observation = {
  * Lease expiry times in ms, or null for no lease. A Process reports them on the node's clock, and the runtime
  * converts them to cluster time.
  */
-export type Lease = {
+export type LeaseStatus = {
   /** The time until which this node may serve reads without a quorum. */
   readonly heldUntilMs: number | null;
   /** The time until which this node refuses to help elect another leader. */
@@ -58,17 +58,17 @@ export type Lease = {
 };
 
 /** Returns the epoch of the log entry at `index`, or 0 if it is unknown. */
-export function reignAt({ logReigns }: Pick<Observation, 'logReigns'>, index: Index): Reign {
-  let reign = 0;
-  for (const [first, of] of logReigns) {
+export function epochAt({ logEpochs }: Pick<Observation, 'logEpochs'>, index: Index): Epoch {
+  let epoch = 0;
+  for (const [first, of] of logEpochs) {
     if (first > index) break;
-    reign = of;
+    epoch = of;
   }
-  return reign;
+  return epoch;
 }
 
 /** Returns whether a node considers itself the leader, regardless of the protocol's name for that role. */
-export function leads(node: NodeId, { leader }: Pick<Observation, 'leader'>): boolean {
+export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>): boolean {
   return leader === node;
 }
 
@@ -77,33 +77,33 @@ export function leads(node: NodeId, { leader }: Pick<Observation, 'leader'>): bo
  * the node that names itself in that epoch, or a node that others name and whose own observation is still
  * from an older epoch. Returns null if the epoch has no leader yet.
  */
-export function leaderAmong(
-  running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'reign' | 'votesNeeded'>]>,
+export function findLeader(
+  running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'epoch' | 'votesNeeded'>]>,
 ): NodeId | null {
   // Ignore epochs that have been requested but not started, because they do not depose a leader.
   const settled = [...running].filter(([, { votesNeeded }]) => votesNeeded === undefined);
-  const highest = Math.max(0, ...settled.map(([, { reign }]) => reign));
-  const newest = settled.filter(([, { reign }]) => reign === highest);
-  const own = newest.find(([node, observation]) => leads(node, observation));
+  const highest = Math.max(0, ...settled.map(([, { epoch }]) => epoch));
+  const newest = settled.filter(([, { epoch }]) => epoch === highest);
+  const own = newest.find(([node, observation]) => isLeader(node, observation));
   if (own !== undefined) return own[0];
-  const older = settled.filter(([, { reign }]) => reign < highest).map(([node]) => node);
+  const older = settled.filter(([, { epoch }]) => epoch < highest).map(([node]) => node);
   return newest.find(([, { leader }]) => leader !== null && older.includes(leader))?.[1].leader ?? null;
 }
 
 /** Maximum length of a string in `Observation.detail`. Readers reject an observation with a longer one. */
-export const detailLengthMax = 4_096;
+export const maxDetailLength = 4_096;
 
 /**
  * Joins node ids for `Observation.detail`, omitting those that exceed `maxDetailLength`. The list can be long
  * because many nodes may have left and peers can invent ids.
  */
-export function namesShown(nodes: readonly NodeId[]): string {
+export function formatNodeList(nodes: readonly NodeId[]): string {
   const text = nodes.join(' ');
-  return text.length <= detailLengthMax ? text : text.slice(0, text.lastIndexOf(' ', detailLengthMax));
+  return text.length <= maxDetailLength ? text : text.slice(0, text.lastIndexOf(' ', maxDetailLength));
 }
 
 /** Maximum number of sequence numbers whose progress an observation includes. */
-export const slotsShownMax = 16;
+export const maxObservedSlots = 16;
 
 /** The phases that a sequence number passes through at a node, in order. */
 export const slotPhases = [
@@ -120,11 +120,11 @@ export type SlotPhase = (typeof slotPhases)[number];
  * The progress of one sequence number at one node. `prepares` includes the pre-prepare. Both counts may
  * exceed the quorum.
  */
-export type SlotShown = {
+export type ObservedSlot = {
   readonly sequence: number;
   readonly phase: SlotPhase;
   /** The epoch in which this sequence number was most recently proposed. */
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   readonly prepares: number;
   readonly commits: number;
   /** A prefix of the proposal's digest. */
@@ -137,7 +137,7 @@ export type SlotShown = {
  * The progress of a node's sequence numbers between its low watermark (the last stable checkpoint, exclusive)
  * and its high watermark.
  */
-export type SlotsShown = {
+export type ObservedSlots = {
   readonly low: number;
   readonly high: number;
   readonly executed: number;
@@ -149,16 +149,16 @@ export type SlotsShown = {
    * The most recently executed slots and the first unexecuted ones, in ascending order. Contains at most
    * `maxObservedSlots`.
    */
-  readonly shown: readonly SlotShown[];
+  readonly shown: readonly ObservedSlot[];
 };
 
 /** Default `Observation` fields for a protocol that has no log and no leader. */
-export const noLog = {
-  reign: 0,
+export const emptyLogObservation = {
+  epoch: 0,
   leader: null,
   firstIndex: 1,
   lastIndex: 0,
   commitIndex: 0,
   appliedIndex: 0,
-  logReigns: [],
+  logEpochs: [],
 } as const satisfies Partial<Observation>;

@@ -1,16 +1,16 @@
-import type { DiskImage, DiskOp } from './disk.js';
-import type { Index, InstanceName, NodeId, Reign, RequestId, WriteId } from './ids.js';
-import type { Observation, Standing } from './observation.js';
+import type { DiskContents, DiskOp } from './disk.js';
+import type { Index, InstanceName, NodeId, Epoch, RequestId, WriteId } from './ids.js';
+import type { Observation, LeadershipStatus } from './observation.js';
 
 /** The slowest supported speed of a cluster, as a fraction of real time. */
-export const speedMin = 1 / 1000;
+export const minSpeed = 1 / 1000;
 
 /** The store's result for one applied log entry. */
-export type Outcome = {
+export type ApplyResult = {
   readonly index: Index;
   readonly result: Uint8Array;
   /** Clients whose watches this entry has fired and who will not learn that from a reply. */
-  readonly untold?: readonly NodeId[];
+  readonly clientsToNotify?: readonly NodeId[];
 };
 
 /**
@@ -18,7 +18,7 @@ export type Outcome = {
  * set by entry `watch`. `session-expired` means that the session has ended, along with its watches and
  * ephemeral entries.
  */
-export type Notice =
+export type ClientNotification =
   | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
   | { readonly kind: 'session-expired' };
 
@@ -35,7 +35,7 @@ export type ControlAction =
  * decreases within an incarnation. The runtime has already decoded, validated and authenticated any message.
  */
 export type ProcessEvent<Message> =
-  | { readonly type: 'start'; readonly now: number; readonly disk: DiskImage }
+  | { readonly type: 'start'; readonly now: number; readonly disk: DiskContents }
   /**
    * A message has arrived. `snapshot` is set if the message accompanies a snapshot that the runtime has
    * received in full, and includes its digest if the protocol has `provesSnapshots`. The snapshot is
@@ -83,7 +83,7 @@ export type ProcessEvent<Message> =
   | {
       readonly type: 'executed';
       readonly now: number;
-      readonly outcomes: readonly Outcome[];
+      readonly outcomes: readonly ApplyResult[];
       readonly digest: string;
       readonly isTentative?: true;
     }
@@ -187,7 +187,7 @@ export type Effect<Message> =
       readonly type: 'commit';
       readonly entries: readonly {
         readonly index: Index;
-        readonly reign: Reign;
+        readonly epoch: Epoch;
         readonly command: Uint8Array | null;
       }[];
       readonly isTentative?: true;
@@ -206,7 +206,7 @@ export type Effect<Message> =
     }
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
-  | { readonly type: 'notify'; readonly notice: Notice }
+  | { readonly type: 'notify'; readonly notice: ClientNotification }
   /** Emits an output, such as a delivered broadcast or a suspicion, to the instances that use this one. */
   | { readonly type: 'indicate'; readonly output: unknown }
   /**
@@ -274,5 +274,5 @@ export interface Process<State, Message, Options> {
    * Returns only the leadership fields of `observe`, for callers that poll after every step. Implement it if
    * `observe` is expensive.
    */
-  standing?(state: State): Standing;
+  leadershipStatus?(state: State): LeadershipStatus;
 }

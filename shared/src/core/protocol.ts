@@ -1,11 +1,11 @@
-import type { DiskImage, DiskOp, Proposal, WrittenEntry } from './disk.js';
-import type { Exclusive, SayingLater } from './evidence.js';
-import type { Forgery } from './forgery.js';
-import type { Index, InstanceName, NodeId, Reign } from './ids.js';
-import type { InstancePlaces, ProtocolInstances } from './instances.js';
+import type { DiskContents, DiskOp, Proposal, WrittenEntry } from './disk.js';
+import type { ExclusiveClaim, LazyClaim } from './evidence.js';
+import type { MessageMutator } from './forgery.js';
+import type { Index, InstanceName, NodeId, Epoch } from './ids.js';
+import type { InstancePlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { RandomState } from './random.js';
-import type { ReportRule } from './report-rules.js';
+import type { TraceInvariant } from './report-rules.js';
 import type { Sender } from './senders.js';
 import type { Signed } from './signed.js';
 
@@ -39,7 +39,7 @@ export type ProtocolKind = 'log' | 'broadcast' | 'decision';
 export type MessageInfo = {
   /** The message type as named in the paper, such as `AppendEntries`. */
   readonly kind: string;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   /** Number of log entries in the message. A message with none is drawn hollow. */
   readonly entries: number;
   /** Whether a response is positive or negative. Absent for requests. */
@@ -52,17 +52,17 @@ export type MessageInfo = {
  * The initial state for a new run, recovered from one node's disk of an earlier run, and how far that disk's
  * log reaches.
  */
-export type Salvaged = {
+export type UnsafeRecoveryResult = {
   /** The disk contents for the new run's only voter. The store's snapshot is carried over unchanged. */
-  readonly image: DiskImage;
+  readonly disk: DiskContents;
   readonly lastIndex: Index;
-  readonly lastReign: Reign;
+  readonly lastEpoch: Epoch;
   /** The highest index known to be committed. Later entries may or may not have been committed. */
   readonly committedIndex: Index;
 };
 
 /** The assumptions about clocks on which a protocol's safety depends. */
-export type ClockBound = {
+export type ClockAssumptions = {
   /** Maximum difference between the rates of two nodes' clocks, in per cent. */
   readonly driftPercent: number;
   /** Whether a clock may jump forward without its node being notified. */
@@ -70,7 +70,7 @@ export type ClockBound = {
 };
 
 /** The assumptions about links under which a connected quorum makes progress. */
-export type LinkBound = {
+export type LinkAssumptions = {
   /** Maximum round-trip time that the protocol's timeouts allow for, in ms. */
   readonly roundTripMs: number;
   /** Interval between the messages that an idle node sends, such as heartbeats, in ms. */
@@ -79,23 +79,23 @@ export type LinkBound = {
    * Whether the protocol makes progress when a node loses only some of its links, or only one direction of
    * them. If false, each node must be either fully connected or isolated.
    */
-  readonly halfLinks: boolean;
+  readonly toleratesPartialConnectivity: boolean;
 };
 
 /** Describes the signed statements in a protocol's messages, so that the runtime can sign and verify them. */
 export interface SignedStatements<Message, Options> {
   /** Returns the signed statements inside a message, outermost first. */
-  partsOf(message: Message): readonly Signed<unknown>[];
+  statementsIn(message: Message): readonly Signed<unknown>[];
   /**
    * Returns the maximum number of statements in a correct node's message. The runtime does not verify a
    * message with more.
    */
-  partsMax?(voters: number, options: Options): number;
+  maxStatements?(voters: number, options: Options): number;
   /**
    * Returns the claim that a statement makes, or null if it makes none or belongs to another protocol. `body`
    * has not been validated. Two different claims for one slot prove that their signer has equivocated.
    */
-  exclusive?(statement: Signed<unknown>, voters: readonly NodeId[]): Exclusive | null;
+  claimOf?(statement: Signed<unknown>, voters: readonly NodeId[]): ExclusiveClaim | null;
   /**
    * Whether the protocol proves a snapshot's contents to other nodes. If so, the runtime reports the digest
    * of each snapshot. Equal stores serialise to equal bytes.
@@ -106,30 +106,30 @@ export interface SignedStatements<Message, Options> {
 /**
  * The faults under which a protocol stays safe and live, and the options with which the simulator tests it.
  */
-export interface Bears<Options> {
+export interface FaultModel<Options> {
   /** Returns how many voters may crash permanently. Defaults to a minority. */
-  crashes?(voters: number, options: Options): number;
+  maxCrashes?(voters: number, options: Options): number;
   /** Returns how many voters may be Byzantine. Defaults to none. */
-  liars?(voters: number, options: Options): number;
+  maxByzantineNodes?(voters: number, options: Options): number;
   /**
    * Returns the clock assumptions that linearizable reads need under these options, or null if there are
    * none.
    */
-  clocks?(options: Options): ClockBound | null;
+  clocks?(options: Options): ClockAssumptions | null;
   /**
    * Returns the link assumptions that liveness needs under these options. An omitted field imposes no
    * requirement.
    */
-  links?(options: Options): Partial<LinkBound>;
+  links?(options: Options): Partial<LinkAssumptions>;
   /**
    * Samples random options for a simulation. Small batches, small windows and frequent snapshots exercise
    * rare code paths.
    */
-  drawOptions(random: RandomState): Options;
+  sampleOptions(random: RandomState): Options;
 }
 
 /** A protocol's invariants and the hooks that detect their violation. */
-export interface Rules<State, Message, Options> {
+export interface ProtocolInvariants<State, Message, Options> {
   createChecker(voters: readonly NodeId[], options: Options): InvariantChecker<State, Message>;
   /**
    * Returns whether a server holds a read lease at time `now` on its own clock. No newer leader may exist
@@ -137,17 +137,17 @@ export interface Rules<State, Message, Options> {
    */
   holdsLease?(state: State, now: number): boolean;
   /** Returns the invariants that can be checked from nodes' traces alone. Defaults to none. */
-  ofReports?(options: Options): readonly ReportRule[];
+  traceInvariants?(options: Options): readonly TraceInvariant[];
   /**
    * Codes of the notes that can prove a violation when compared across nodes. The trace never drops these
    * notes.
    */
-  readonly provingNotes?: readonly string[];
+  readonly evidenceNotes?: readonly string[];
   /**
    * Returns the claims that the sender of an unsigned message makes to `self`. Receivers can compare their
    * claims to detect equivocation, but cannot prove it.
    */
-  sayings?(message: Message, self: NodeId): readonly SayingLater[];
+  claims?(message: Message, self: NodeId): readonly LazyClaim[];
 }
 
 /**
@@ -171,12 +171,12 @@ export interface Protocol<State, ClientState, Message, Options> {
      * Returns whether every server serves reads under these options, so that non-voting nodes can run an
      * observer. Such reads may be stale, but are monotonic for each client.
      */
-    observe?(options: Options): boolean;
+    allowsObservers?(options: Options): boolean;
     /**
      * Returns the node that requests a change of voters or leader in this message, or null if there is no
      * such request. Only administrators may request one.
      */
-    changeAskedBy?(message: Message): NodeId | null;
+    changeRequestedBy?(message: Message): NodeId | null;
   };
   /** Validates user-supplied options and fills in defaults. Throws `OptionsError` if one is invalid. */
   parseOptions(given: unknown): Options;
@@ -206,30 +206,30 @@ export interface Protocol<State, ClientState, Message, Options> {
    * uncommitted entries may become committed. Among several survivors, choose the highest `lastEpoch`, then
    * `lastIndex`. Absent if unsupported.
    */
-  salvage?(image: DiskImage, self: NodeId): Salvaged;
+  unsafeRecovery?(disk: DiskContents, self: NodeId): UnsafeRecoveryResult;
   /** Mutates this protocol's messages for a Byzantine node. Absent if the protocol defines no mutations. */
-  readonly forgery?: Forgery<Message>;
-  readonly bears: Bears<Options>;
-  readonly rules: Rules<State, Message, Options>;
+  readonly mutator?: MessageMutator<Message>;
+  readonly faultModel: FaultModel<Options>;
+  readonly invariants: ProtocolInvariants<State, Message, Options>;
 }
 
 /**
  * The part of a protocol that pages need. It is separate so that a page does not have to load the
  * implementation.
  */
-export type ProtocolFacts<Message, Options> = Pick<
+export type ProtocolManifest<Message, Options> = Pick<
   Protocol<unknown, unknown, Message, Options>,
   'name' | 'kind' | 'voters' | 'parseOptions'
 > & {
-  readonly instances: InstancePlaces;
-  readonly forgery?: Pick<Forgery<Message>, 'strategies'>;
-  readonly signed?: Pick<SignedStatements<Message, Options>, 'exclusive'>;
-  readonly bears: Pick<Bears<Options>, 'crashes' | 'liars'>;
-  readonly rules: Pick<Rules<unknown, Message, Options>, 'ofReports' | 'sayings'>;
+  readonly instances: InstancePlacement;
+  readonly mutator?: Pick<MessageMutator<Message>, 'strategies'>;
+  readonly signed?: Pick<SignedStatements<Message, Options>, 'claimOf'>;
+  readonly faultModel: Pick<FaultModel<Options>, 'maxCrashes' | 'maxByzantineNodes'>;
+  readonly invariants: Pick<ProtocolInvariants<unknown, Message, Options>, 'traceInvariants' | 'claims'>;
 };
 
 /** A `ProtocolManifest` with its type parameters erased. */
-export type AnyFacts = ProtocolFacts<unknown, unknown>;
+export type AnyManifest = ProtocolManifest<unknown, unknown>;
 
 /**
  * A `Protocol` with its type parameters erased. Methods are bivariant, so every protocol is assignable to it.

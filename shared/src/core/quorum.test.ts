@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { byzantineQuorum, crashesTolerated, liarsTolerated, majority, reachedBy } from './quorum.js';
+import { byzantineQuorum, crashesTolerated, byzantineFaultsTolerated, majority, kthLargest } from './quorum.js';
 
 describe('quorum arithmetic', () => {
   it('defines a majority as the smallest size at which any two groups intersect', () => {
@@ -18,26 +18,26 @@ describe('quorum arithmetic', () => {
   });
 
   it('tolerates f Byzantine nodes in clusters of 3f + 1 to 3f + 3', () => {
-    expect([1, 3, 4, 6, 7, 10].map(liarsTolerated)).toEqual([0, 0, 1, 1, 2, 3]);
+    expect([1, 3, 4, 6, 7, 10].map(byzantineFaultsTolerated)).toEqual([0, 0, 1, 1, 2, 3]);
     for (let f = 0; f <= 6; f++) expect(byzantineQuorum(3 * f + 1)).toBe(2 * f + 1);
   });
 
   it('picks the smallest Byzantine quorum that intersects in a correct node and that correct nodes can form', () => {
     for (let n = 1; n <= 20; n++) {
-      const liars = liarsTolerated(n);
+      const byzantineNodes = byzantineFaultsTolerated(n);
       const shared = (group: number): number => 2 * group - n;
-      expect(shared(byzantineQuorum(n))).toBeGreaterThan(liars);
-      expect(shared(byzantineQuorum(n) - 1)).toBeLessThanOrEqual(liars);
-      expect(n - liars).toBeGreaterThanOrEqual(byzantineQuorum(n));
+      expect(shared(byzantineQuorum(n))).toBeGreaterThan(byzantineNodes);
+      expect(shared(byzantineQuorum(n) - 1)).toBeLessThanOrEqual(byzantineNodes);
+      expect(n - byzantineNodes).toBeGreaterThanOrEqual(byzantineQuorum(n));
     }
   });
 
   it('returns the k-th largest value, or 0 if k is out of range', () => {
-    expect(reachedBy([5, 1, 3], 1)).toBe(5);
-    expect(reachedBy([5, 1, 3], 2)).toBe(3);
-    expect(reachedBy([5, 1, 3], 3)).toBe(1);
-    expect(reachedBy([5, 1, 3], 4)).toBe(0);
-    expect(reachedBy([5], 0)).toBe(0);
+    expect(kthLargest([5, 1, 3], 1)).toBe(5);
+    expect(kthLargest([5, 1, 3], 2)).toBe(3);
+    expect(kthLargest([5, 1, 3], 3)).toBe(1);
+    expect(kthLargest([5, 1, 3], 4)).toBe(0);
+    expect(kthLargest([5], 0)).toBe(0);
   });
 
   it('returns the largest value that at least k values reach, for arbitrary inputs', () => {
@@ -46,7 +46,7 @@ describe('quorum arithmetic', () => {
         fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }),
         fc.integer({ min: 1, max: 9 }),
         (values, count) => {
-          const reached = reachedBy(values, count);
+          const reached = kthLargest(values, count);
           const atLeast = (bar: number): number => values.filter((value) => value >= bar).length;
           expect(atLeast(reached)).toBeGreaterThanOrEqual(Math.min(count, values.length));
           expect(atLeast(reached + 1)).toBeLessThan(count);

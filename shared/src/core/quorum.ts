@@ -12,14 +12,14 @@ export function crashesTolerated(n: number): number {
  * Returns the largest value that at least `count` of `values` reach, or 0 if there are fewer than `count`
  * values.
  */
-export function reachedBy(values: readonly number[], count: number): number {
+export function kthLargest(values: readonly number[], count: number): number {
   if (count < 1 || count > values.length) return 0;
   const sorted = [...values].sort((x, y) => y - x);
   return sorted[count - 1] ?? 0;
 }
 
 /** Returns the number of Byzantine nodes that `n` nodes tolerate: floor((n - 1) / 3). */
-export function liarsTolerated(n: number): number {
+export function byzantineFaultsTolerated(n: number): number {
   return Math.floor((n - 1) / 3);
 }
 
@@ -28,5 +28,5 @@ export function liarsTolerated(n: number): number {
  * Any two quorums share a correct node, and the correct nodes alone form a quorum.
  */
 export function byzantineQuorum(n: number): number {
-  return Math.ceil((n + liarsTolerated(n) + 1) / 2);
+  return Math.ceil((n + byzantineFaultsTolerated(n) + 1) / 2);
 }

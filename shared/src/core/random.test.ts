@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextChance, nextFloat, nextInt, nextMagnitude, nextUint32, pick, seedRandom } from './random.js';
+import { nextChance, nextFloat, nextInt, nextLogUniformInt, nextUint32, pick, seedRandom } from './random.js';
 
-const draw = (seed: number, label: string, count = 8): number[] => {
+const sample = (seed: number, label: string, count = 8): number[] => {
   const state = seedRandom(seed, label);
   return Array.from({ length: count }, () => nextUint32(state));
 };
 
 describe('the seeded random generator', () => {
   it('gives the same sequence for the same seed and label', () => {
-    expect(draw(7, 'disk')).toEqual(draw(7, 'disk'));
+    expect(sample(7, 'disk')).toEqual(sample(7, 'disk'));
   });
 
   it('gives a different sequence for a different seed or label', () => {
-    expect(draw(7, 'disk')).not.toEqual(draw(8, 'disk'));
-    expect(draw(7, 'disk')).not.toEqual(draw(7, 'network'));
+    expect(sample(7, 'disk')).not.toEqual(sample(8, 'disk'));
+    expect(sample(7, 'disk')).not.toEqual(sample(7, 'network'));
   });
 
   it('continues the same sequence from a copy of its state', () => {
@@ -48,11 +48,11 @@ describe('the seeded random generator', () => {
 
   it('samples all orders of magnitude about equally, including both endpoints', () => {
     const state = seedRandom(7);
-    const drawn = Array.from({ length: 2_000 }, () => nextMagnitude(state, 0, 1_000));
-    expect([Math.min(...drawn), Math.max(...drawn)]).toEqual([0, 1_000]);
-    const small = drawn.filter((value) => value < 32).length;
+    const samples = Array.from({ length: 2_000 }, () => nextLogUniformInt(state, 0, 1_000));
+    expect([Math.min(...samples), Math.max(...samples)]).toEqual([0, 1_000]);
+    const small = samples.filter((value) => value < 32).length;
     expect(Math.abs(small - 1_000)).toBeLessThan(100);
-    expect(nextMagnitude(state, 5, 5)).toBe(5);
+    expect(nextLogUniformInt(state, 5, 5)).toBe(5);
   });
 
   it('never returns true for probability 0, and always for probability 1', () => {

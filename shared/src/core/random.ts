@@ -38,7 +38,7 @@ export function nextInt(state: RandomState, min: number, max: number): number {
  * Returns a roughly log-uniform integer in [min, max] and advances `state`. One time in ten it returns an
  * endpoint, so that tests cover an option's whole range.
  */
-export function nextMagnitude(state: RandomState, min: number, max: number): number {
+export function nextLogUniformInt(state: RandomState, min: number, max: number): number {
   if (nextChance(state, 0.1)) return pick(state, [min, max]);
   const lowest = Math.max(1, min);
   let doublings = 0;

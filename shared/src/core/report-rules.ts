@@ -1,4 +1,4 @@
-import type { Rule } from './invariants.js';
+import type { Invariant } from './invariants.js';
 
 /**
  * Specifies how an invariant is checked against nodes' traces.
@@ -18,15 +18,15 @@ import type { Rule } from './invariants.js';
  * - `one-value`: all nodes that emit `note` give the same `by` and `digest` for each value of the field
  *   `subject`, or for the whole run if `subject` is null.
  */
-export type ReportKind =
-  | { readonly kind: 'leads'; readonly role: string; readonly seconds?: string }
+export type TraceCheck =
+  | { readonly kind: 'leads'; readonly role: string; readonly rivalNote?: string }
   | { readonly kind: 'votes' | 'fresh-reads'; readonly note: string }
   | { readonly kind: 'one-value'; readonly note: string; readonly subject: string | null }
   | {
       readonly kind:
         | 'applied'
         | 'in-order'
-        | 'reign-rises'
+        | 'epoch-monotonic'
         | 'delivered-once'
         | 'same-content'
         | 'fifo'
@@ -37,4 +37,4 @@ export type ReportKind =
  * An invariant that is checked from nodes' traces. Traces can show that it is violated, but cannot prove that
  * it holds.
  */
-export type ReportRule = Rule & ReportKind;
+export type TraceInvariant = Invariant & TraceCheck;

@@ -6,7 +6,7 @@ import type { Effect } from './process.js';
  * The context of one step of a Process: its mutable state, the time on the node's clock and the effects
  * emitted so far.
  */
-export type StepOf<State, Message> = {
+export type StepContext<State, Message> = {
   readonly state: State;
   readonly now: number;
   readonly effects: Effect<Message>[];
@@ -16,7 +16,7 @@ export type StepOf<State, Message> = {
  * The context of a step that may write to disk. `ops` collects the step's operations into one atomic write,
  * and is null until the first one.
  */
-export type WritingStepOf<State, Message> = StepOf<State, Message> & { ops: DiskOp[] | null };
+export type WritingStepContext<State, Message> = StepContext<State, Message> & { ops: DiskOp[] | null };
 
 /** Adds a note to the trace that explains what the Process has just done. */
 export function note<Message>(
@@ -28,8 +28,8 @@ export function note<Message>(
 }
 
 /** Adds a disk operation to this step's write, starting the write if necessary. Returns the write's id. */
-export function record<Message>(
-  step: WritingStepOf<{ readonly durability: { lastWrite: WriteId } }, Message>,
+export function addDiskOp<Message>(
+  step: WritingStepContext<{ readonly durability: { lastWrite: WriteId } }, Message>,
   op: DiskOp,
 ): WriteId {
   const { durability } = step.state;

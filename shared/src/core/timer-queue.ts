@@ -1,5 +1,5 @@
 /** A timer's position in a `TimerQueue`: its due time, and a sequence number that breaks ties. */
-export type Place = readonly [dueMs: number, order: number];
+export type TimerPosition = readonly [dueMs: number, order: number];
 
 type Entry = {
   readonly dueMs: number;
@@ -28,24 +28,24 @@ export class TimerQueue {
 
   /** Schedules a callback and returns an idempotent function that cancels it. */
   add(dueMs: number, callback: () => void): () => void {
-    return this.put([dueMs, this.#order], callback);
+    return this.addAt([dueMs, this.#order], callback);
   }
 
   /**
    * Schedules a callback at a position obtained from `positionOf`, possibly on another queue. Callbacks added
    * later with the same due time come after it.
    */
-  put([dueMs, order]: Place, callback: () => void): () => void {
+  addAt([dueMs, order]: TimerPosition, callback: () => void): () => void {
     const cancel = (): void => this.#remove(entry);
     const entry: Entry = { dueMs, order, callback, cancel, index: this.#heap.length };
     this.#order = Math.max(this.#order, order + 1);
     this.#heap.push(entry);
-    this.#up(entry.index);
+    this.#siftUp(entry.index);
     return cancel;
   }
 
   /** Returns the position of the callback that `cancel` would cancel, or null if it is no longer queued. */
-  placeOf(cancel: (() => void) | null): Place | null {
+  positionOf(cancel: (() => void) | null): TimerPosition | null {
     const entry = this.#heap.find((waiting) => waiting.cancel === cancel);
     return entry === undefined ? null : [entry.dueMs, entry.order];
   }
@@ -71,15 +71,15 @@ export class TimerQueue {
     if (last === undefined || last === entry) return;
     last.index = index;
     this.#heap[index] = last;
-    this.#up(index);
-    this.#down(last.index);
+    this.#siftUp(index);
+    this.#siftDown(last.index);
   }
 
-  #before(a: Entry, b: Entry): boolean {
+  #isBefore(a: Entry, b: Entry): boolean {
     return a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.order < b.order);
   }
 
-  #up(start: number): void {
+  #siftUp(start: number): void {
     let index = start;
     while (index > 0) {
       const parent = (index - 1) >> 1;
@@ -88,14 +88,14 @@ export class TimerQueue {
     }
   }
 
-  #down(start: number): void {
+  #siftDown(start: number): void {
     let index = start;
     for (;;) {
       const left = 2 * index + 1;
       const a = this.#heap[left];
       const b = this.#heap[left + 1];
       if (a === undefined) return;
-      const child = b !== undefined && this.#before(b, a) ? left + 1 : left;
+      const child = b !== undefined && this.#isBefore(b, a) ? left + 1 : left;
       if (!this.#swapIfBefore(child, index)) return;
       index = child;
     }
@@ -105,7 +105,7 @@ export class TimerQueue {
   #swapIfBefore(child: number, parent: number): boolean {
     const a = this.#heap[child];
     const b = this.#heap[parent];
-    if (a === undefined || b === undefined || !this.#before(a, b)) return false;
+    if (a === undefined || b === undefined || !this.#isBefore(a, b)) return false;
     this.#heap[child] = b;
     this.#heap[parent] = a;
     a.index = parent;

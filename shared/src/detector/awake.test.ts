@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { ping, TestDetector } from './testing/index.js';
+import { makePing, TestDetector } from './testing/index.js';
 
-const { settled } = TestDetector;
+const { createSettled } = TestDetector;
 
 describe('awake time', () => {
   it('stops once the heartbeat timer is more than half an interval late', () => {
     const asksAfter = (sleptMs: number): boolean => {
-      const node = settled(['b', 'c']);
+      const node = createSettled(['b', 'c']);
       node.answering.delete('b');
       node.sleep(sleptMs);
-      node.pass(0);
+      node.advanceTime(0);
       return node.sent('pingReq').length > 0;
     };
     expect([750, 751].map(asksAfter)).toEqual([true, false]);
@@ -17,9 +17,9 @@ describe('awake time', () => {
 
   it('detects a failure on the same schedule after a pause as without one', () => {
     const silence = (sleptMs: number): string[] => {
-      const node = settled(['b', 'c']);
+      const node = createSettled(['b', 'c']);
       node.sleep(sleptMs);
-      node.pass(5_000);
+      node.advanceTime(5_000);
       node.answering.delete('b');
       return node.timeline(7_000);
     };
@@ -29,22 +29,22 @@ describe('awake time', () => {
 
 describe('the grace period', () => {
   it('starts at most once every ten heartbeats', () => {
-    const node = settled(['b', 'c'], { acceptablePauseMs: 60_000 });
+    const node = createSettled(['b', 'c'], { acceptablePauseMs: 60_000 });
     node.answering.clear();
     const from = node.now;
     const given = [0, 4_999, 5_000, 9_999, 10_000].filter((at) => {
-      node.pass(from + at - node.now);
+      node.advanceTime(from + at - node.now);
       node.event({ type: 'clockJumped', byMs: 0 });
-      return node.state.watches['b']?.heardAt === node.now;
+      return node.state.watches['b']?.lastSeenAt === node.now;
     });
     expect(given).toEqual([0, 5_000, 10_000]);
   });
 
   it('does not clear an existing suspicion', () => {
-    const node = settled(['b', 'c']);
+    const node = createSettled(['b', 'c']);
     node.answering.delete('b');
-    node.pass(700);
-    node.hear('c', ping(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.advanceTime(700);
+    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
     node.event({ type: 'clockJumped', byMs: 0 });
     expect(node.indicated()).toEqual(['suspect b']);
   });

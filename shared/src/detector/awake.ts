@@ -1,9 +1,9 @@
-import { type DetectorState, restart } from './state.js';
+import { type DetectorState, resetSilence } from './state.js';
 
 /**
  * Fraction of a heartbeat interval by which the timer may be late before the node assumes that it was paused.
  */
-const lateShare = 0.5;
+const maxTimerLateness = 0.5;
 /**
  * Minimum number of heartbeats between grace periods, so that a node that is paused repeatedly still detects
  * failures.
@@ -14,14 +14,14 @@ const graceEveryHeartbeats = 10;
  * Converts the local clock to awake time, which stops while the heartbeat timer is overdue. Peers are then
  * not suspected for a silence during which this node could not ping them.
  */
-export function awakeAt(state: DetectorState, clockMs: number): number {
+export function toAwakeTime(state: DetectorState, clockMs: number): number {
   const { awake, options } = state;
   const now = clockMs - awake.sleptMs;
   if (awake.tickDueAt === null) return now;
-  const latest = awake.tickDueAt + lateShare * options.heartbeatMs;
+  const latest = awake.tickDueAt + maxTimerLateness * options.heartbeatMs;
   if (now <= latest) return now;
   awake.sleptMs += now - latest;
-  beginGrace(state, latest);
+  startGracePeriod(state, latest);
   return latest;
 }
 
@@ -29,10 +29,10 @@ export function awakeAt(state: DetectorState, clockMs: number): number {
  * Restarts the silence timers after a pause or a speed change, because messages may have been lost and links
  * return one by one. Nodes that are already suspected stay suspected until they refute it.
  */
-export function beginGrace({ awake, options, members, watches }: DetectorState, now: number): void {
+export function startGracePeriod({ awake, options, members, watches }: DetectorState, now: number): void {
   if (now < awake.graceFrom) return;
   awake.graceFrom = now + graceEveryHeartbeats * options.heartbeatMs;
   for (const [node, watch] of Object.entries(watches)) {
-    if (members[node]?.status === 'alive') restart(watch, now);
+    if (members[node]?.status === 'alive') resetSilence(watch, now);
   }
 }

@@ -1,75 +1,75 @@
 import { describe, expect, it } from 'vitest';
 import { detectorInstance } from './instance.js';
 import { parseDetectorOptions } from './options.js';
-import { ack, ping, pingReq, response, TestDetector } from './testing/index.js';
+import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './testing/index.js';
 
-const { settled } = TestDetector;
+const { createSettled } = TestDetector;
 
 describe('a silent node', () => {
   it('is probed indirectly first, and suspected once the probe times out and φ reaches the threshold', () => {
-    const node = settled(['b', 'c', 'd', 'e']);
+    const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
-    node.pass(900);
+    node.advanceTime(900);
     expect(node.sent('pingReq').map(({ message }) => message.target)).toContain('b');
     expect(node.indicated()).toEqual([]);
-    node.pass(1_200);
+    node.advanceTime(1_200);
     expect(node.indicated()).toEqual(['suspect b']);
-    expect(node.verdict('b')).toBe('suspect 1');
+    expect(node.statusOf('b')).toBe('suspect 1');
   });
 
   it('is not suspected while a helper can reach it', () => {
-    const node = settled(['b', 'c', 'd', 'e']);
+    const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
     for (let i = 0; i < 100; i++) {
-      node.forget();
-      node.pass(100);
+      node.clearEffects();
+      node.advanceTime(100);
       const request = node.sent('pingReq').at(-1);
-      if (request !== undefined) node.hear(request.to, response(request.message.sequence, 'b', true));
+      if (request !== undefined) node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
       expect(node.indicated()).toEqual([]);
     }
   });
 
   it('is suspected despite a helper’s successful response to an earlier probe', () => {
-    const node = settled(['b', 'c', 'd', 'e']);
+    const node = createSettled(['b', 'c', 'd', 'e']);
     node.answering.delete('b');
-    node.pass(900);
+    node.advanceTime(900);
     const early = node.sent('pingReq')[0];
     if (early === undefined) throw new Error('no PING-REQ was sent');
-    node.hear('b', ack(0));
+    node.receive('b', makeAck(0));
     for (let i = 0; i < 30; i++) {
-      node.pass(100);
-      node.hear(early.to, response(early.message.sequence, 'b', true));
+      node.advanceTime(100);
+      node.receive(early.to, makePingReqResponse(early.message.sequence, 'b', true));
     }
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('is suspected later if its heartbeats were irregular', () => {
     const noticedAfter = (everyMs: number): number => {
-      const node = settled(['b', 'c', 'd'], { windowSize: 10 });
+      const node = createSettled(['b', 'c', 'd'], { windowSize: 10 });
       for (let i = 0; i < 12; i++) {
         node.answering.delete('b');
-        node.pass(everyMs);
+        node.advanceTime(everyMs);
         node.answering.add('b');
-        node.pass(500);
+        node.advanceTime(500);
       }
       node.answering.delete('b');
-      node.forget();
+      node.clearEffects();
       const from = node.now;
-      while (!node.indicated().includes('suspect b')) node.pass(10);
+      while (!node.indicated().includes('suspect b')) node.advanceTime(10);
       return node.now - from;
     };
     expect(noticedAfter(1_000)).toBeGreaterThan(noticedAfter(0) + 500);
   });
 
   it('is confirmed as failed if it does not refute in time, and is then retried periodically', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.pass(2_500);
-    expect(node.verdict('b')).toBe('suspect 1');
-    node.pass(5_000);
-    expect(node.verdict('b')).toBe('confirmed 1');
-    node.forget();
-    node.pass(10_000);
+    node.advanceTime(2_500);
+    expect(node.statusOf('b')).toBe('suspect 1');
+    node.advanceTime(5_000);
+    expect(node.statusOf('b')).toBe('confirmed 1');
+    node.clearEffects();
+    node.advanceTime(10_000);
     const tries = node.sent('ping').filter(({ to }) => to === 'b');
     expect(tries).toHaveLength(5);
     expect(tries[0]?.message.accuses).toBe(1);
@@ -78,59 +78,59 @@ describe('a silent node', () => {
   });
 
   it('is trusted again only after it refutes with a higher incarnation number', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.pass(2_500);
-    node.forget();
-    node.hear('b', ping(9));
+    node.advanceTime(2_500);
+    node.clearEffects();
+    node.receive('b', makePing(9));
     expect(node.indicated()).toEqual([]);
     expect(node.sent('ack').at(-1)?.message.accuses).toBe(1);
-    node.hear('b', ping(10, { incarnation: 2 }));
+    node.receive('b', makePing(10, { incarnation: 2 }));
     expect(node.indicated()).toEqual(['trust b']);
   });
 });
 
 describe('a closed link', () => {
   it('causes an immediate suspicion if there are no helpers', () => {
-    const node = settled(['b']);
+    const node = createSettled(['b']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('causes a suspicion as soon as all helpers report that they have no link either', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     const requests = node.sent('pingReq');
     expect(requests.map(({ to }) => to).sort()).toEqual(['c', 'd']);
     const [first, second] = requests;
     if (first === undefined || second === undefined) throw new Error('expected two PING-REQ messages');
-    node.hear(first.to, response(first.message.sequence, 'b', false));
+    node.receive(first.to, makePingReqResponse(first.message.sequence, 'b', false));
     expect(node.indicated()).toEqual([]);
-    node.pass(100);
+    node.advanceTime(100);
     // Another round has started meanwhile, but the first helper's response still counts.
-    node.hear(second.to, response(second.message.sequence, 'b', false));
+    node.receive(second.to, makePingReqResponse(second.message.sequence, 'b', false));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('causes no suspicion if a helper reaches the node', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     const [request] = node.sent('pingReq');
     if (request === undefined) throw new Error('no PING-REQ was sent');
-    node.hear(request.to, response(request.message.sequence, 'b', true));
-    node.pass(500);
+    node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
+    node.advanceTime(500);
     expect(node.indicated()).toEqual([]);
   });
 
   it('makes a helper answer a PING-REQ for that node with a failure', () => {
-    const node = settled(['b', 'c']);
+    const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
-    node.forget();
-    node.hear('c', pingReq(3, 'b'));
+    node.clearEffects();
+    node.receive('c', makePingReq(3, 'b'));
     expect(node.sent('pingReqResponse')[0]?.message).toMatchObject({
       sequence: 3,
       target: 'b',
@@ -141,23 +141,23 @@ describe('a closed link', () => {
 
 describe('a helper for indirect probes', () => {
   it('applies the target’s status carried in a PING-REQ or in its response', () => {
-    const node = settled(['b', 'c']);
+    const node = createSettled(['b', 'c']);
     node.answering.clear();
-    node.hear('c', pingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
-    expect(node.verdict('b')).toBe('suspect 3');
+    node.receive('c', makePingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
+    expect(node.statusOf('b')).toBe('suspect 3');
     expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { accuses: 3 } });
-    node.hear('c', response(7, 'b', false, { status: 'alive', incarnation: 4 }));
-    expect(node.verdict('b')).toBe('alive 4');
+    node.receive('c', makePingReqResponse(7, 'b', false, { status: 'alive', incarnation: 4 }));
+    expect(node.statusOf('b')).toBe('alive 4');
   });
 
   it('pings the target and relays its ACK without keeping any state', () => {
-    const node = settled(['b', 'c']);
+    const node = createSettled(['b', 'c']);
     node.answering.clear();
     const before = structuredClone(node.state);
-    node.hear('c', pingReq(7, 'b'));
+    node.receive('c', makePingReq(7, 'b'));
     expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { sequence: 7, onBehalfOf: 'c' } });
     expect(node.state).toEqual(before);
-    node.hear('b', ack(7, {}, 'c'));
+    node.receive('b', makeAck(7, {}, 'c'));
     expect(node.sent('pingReqResponse')[0]).toMatchObject({
       to: 'c',
       message: { sequence: 7, target: 'b', reached: true },
@@ -165,8 +165,8 @@ describe('a helper for indirect probes', () => {
   });
 
   it('relays an ACK only to a known member', () => {
-    const node = settled(['b', 'c']);
-    node.hear('b', ack(7, {}, 'stranger'));
+    const node = createSettled(['b', 'c']);
+    node.receive('b', makeAck(7, {}, 'stranger'));
     expect(node.sent('pingReqResponse')).toEqual([]);
   });
 });
@@ -175,54 +175,54 @@ describe('a suspicion reported by another node', () => {
   const suspect = { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] } as const;
 
   it('is forwarded to the suspect, and indicated only once the suspect is also silent locally', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.hear('c', ping(1, suspect));
+    node.receive('c', makePing(1, suspect));
     expect(node.indicated()).toEqual([]);
-    node.pass(550);
+    node.advanceTime(550);
     expect(node.sent('ping').find(({ to }) => to === 'b')?.message.accuses).toBe(1);
-    node.pass(500);
+    node.advanceTime(500);
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('is indicated for a responsive node only if it does not refute in time', () => {
-    const node = settled(['b', 'c', 'd']);
-    node.hear('c', ping(1, suspect));
-    node.pass(4_999);
+    const node = createSettled(['b', 'c', 'd']);
+    node.receive('c', makePing(1, suspect));
+    node.advanceTime(4_999);
     expect(node.indicated()).toEqual([]);
-    node.pass(1);
+    node.advanceTime(1);
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('triggers a ping to an unwatched suspect, and is indicated if the suspect stays silent', () => {
-    const node = settled(['b', 'c', 'd'], { watchedMax: 1 });
+    const node = createSettled(['b', 'c', 'd'], { watchedMax: 1 });
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
-    node.hear('c', ping(1, { updates: [{ node: other, status: 'suspect', incarnation: 1 }] }));
+    node.receive('c', makePing(1, { updates: [{ node: other, status: 'suspect', incarnation: 1 }] }));
     expect(node.sent('ping').at(-1)).toMatchObject({ to: other, message: { accuses: 1 } });
-    node.pass(800);
+    node.advanceTime(800);
     expect(node.indicated()).toEqual([]);
-    node.pass(100);
+    node.advanceTime(100);
     expect(node.indicated()).toEqual([`suspect ${other}`]);
   });
 
   it('does not extend the refutation time when a second node reports it', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.hear('c', ping(1, suspect));
-    node.pass(4_000);
-    node.hear('d', ping(1, suspect));
-    node.pass(1_000);
-    expect(node.verdict('b')).toBe('confirmed 1');
+    node.receive('c', makePing(1, suspect));
+    node.advanceTime(4_000);
+    node.receive('d', makePing(1, suspect));
+    node.advanceTime(1_000);
+    expect(node.statusOf('b')).toBe('confirmed 1');
   });
 });
 
 describe('dissemination of updates', () => {
   it('piggybacks each update on λ ln(n + 1) messages, least-sent first', () => {
-    const node = settled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
-    node.hear('c', ping(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
-    node.hear('c', ping(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
-    for (let i = 0; i < 30; i++) node.hear('e', ping(3 + i));
+    const node = createSettled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
+    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
+    node.receive('c', makePing(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
+    for (let i = 0; i < 30; i++) node.receive('e', makePing(3 + i));
     const updates = node.sent('ack').map(({ message }) => message.updates);
     expect(Math.max(...updates.map(({ length }) => length))).toBe(1);
     const carried = updates.flat().map((update) => update.node);
@@ -234,15 +234,15 @@ describe('dissemination of updates', () => {
 });
 
 it('does not piggyback an update about the receiver itself', () => {
-  const node = settled(['b', 'c']);
-  node.hear('c', ping(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
-  node.hear('b', ping(1));
+  const node = createSettled(['b', 'c']);
+  node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
+  node.receive('b', makePing(1));
   expect(node.sent('ack').at(-1)).toMatchObject({ to: 'b', message: { updates: [] } });
 });
 
 it('answers a PING without re-evaluating suspicions', () => {
-  const node = settled(['b', 'c']);
-  node.hear('b', ping(1));
+  const node = createSettled(['b', 'c']);
+  node.receive('b', makePing(1));
   expect(node.effects.map(({ type }) => type)).toEqual(['send']);
 });
 
@@ -256,40 +256,40 @@ it('reads the detector’s options from those of the enclosing protocol', () => 
 
 describe('a detector that was paused', () => {
   it('does not suspect peers for the time during which it was paused', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
     node.sleep(60_000);
     node.event({ type: 'clockJumped', byMs: 60_000 });
-    node.pass(600);
+    node.advanceTime(600);
     expect(node.indicated()).toEqual([]);
   });
 
   it('detects the pause from its late timer even without a clockJumped event', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
     node.sleep(60_000);
-    node.pass(600);
+    node.advanceTime(600);
     expect(node.indicated()).toEqual([]);
-    node.pass(2_000);
+    node.advanceTime(2_000);
     expect(node.indicated()).toHaveLength(3);
   });
 
   it('restarts its silence timers after a speed change', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
-    node.pass(1_000);
+    node.advanceTime(1_000);
     node.event({ type: 'clockJumped', byMs: 0 });
-    node.pass(900);
+    node.advanceTime(900);
     expect(node.indicated()).toEqual([]);
   });
 
   it('still suspects a failed node when it is paused repeatedly', () => {
-    const node = settled(['b', 'c', 'd']);
+    const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
     for (let i = 0; i < 30; i++) {
       node.sleep(2_000);
       node.event({ type: 'clockJumped', byMs: 2_000 });
-      node.pass(1);
+      node.advanceTime(1);
     }
     expect(node.indicated()).toContain('suspect b');
     expect(node.indicated()).not.toContain('suspect c');
@@ -300,36 +300,36 @@ describe('in a large cluster', () => {
   const others = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
 
   it('watches a limited subset of the nodes and requests links to them', () => {
-    const node = TestDetector.begun(others);
-    const wished = node.effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
-    expect(wished.sort()).toEqual(Object.keys(node.state.watches).sort());
-    expect(wished).toHaveLength(11);
-    node.forget();
-    node.pass(5_000);
+    const node = TestDetector.createStarted(others);
+    const requested = node.effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
+    expect(requested.sort()).toEqual(Object.keys(node.state.watches).sort());
+    expect(requested).toHaveLength(11);
+    node.clearEffects();
+    node.advanceTime(5_000);
     expect(node.sent('ping')).toHaveLength(110);
   });
 
   it('eventually watches every node', () => {
-    const node = TestDetector.begun(others, { rotateMs: 1_000 });
+    const node = TestDetector.createStarted(others, { rotateMs: 1_000 });
     const seen = new Set<string>();
     for (let i = 0; i < 400; i++) {
-      node.pass(500);
+      node.advanceTime(500);
       for (const other of Object.keys(node.state.watches)) seen.add(other);
     }
     expect([...seen].sort()).toEqual([...others].sort());
   });
 
   it('keeps watching an unresponsive node until it is confirmed, even with fast rotation', () => {
-    const node = TestDetector.begun(others, { rotateMs: 100 });
+    const node = TestDetector.createStarted(others, { rotateMs: 100 });
     node.answering.delete('n1');
-    node.pass(120_000);
-    expect(node.verdict('n1')).toMatch(/confirmed/);
+    node.advanceTime(120_000);
+    expect(node.statusOf('n1')).toMatch(/confirmed/);
   });
 });
 
 it('keeps its state as plain data that survives a JSON round trip', () => {
-  const node = settled(['b', 'c', 'd']);
+  const node = createSettled(['b', 'c', 'd']);
   node.answering.delete('b');
-  node.pass(1_000);
+  node.advanceTime(1_000);
   expect(JSON.parse(JSON.stringify(node.state))).toEqual(node.state);
 });

@@ -2,19 +2,19 @@ import {
   compareIds,
   type Effect,
   type NodeId,
-  namesShown,
+  formatNodeList,
   type Observation,
   type Process,
   type ProcessEvent,
 } from '../core/index.js';
-import { awakeAt, beginGrace } from './awake.js';
+import { toAwakeTime, startGracePeriod } from './awake.js';
 import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, ping } from './heartbeat.js';
-import { defend, onPersisted, recoverIncarnation } from './incarnation.js';
-import { judge, onLinkLost, onRefused, probeOf } from './judging.js';
-import { learn } from './members.js';
+import { refuteSuspicion, onPersisted, recoverIncarnation } from './incarnation.js';
+import { evaluateSuspicions, onLinkLost, onHelperUnreachable, findProbe } from './judging.js';
+import { applyUpdate } from './members.js';
 import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { createState, type DetectorState, type Member, verdictOn } from './state.js';
+import { createState, type DetectorState, type MemberState, statusReportFor } from './state.js';
 import { heartbeatTimer, type Step, send } from './step.js';
 import { chooseWatched } from './watching.js';
 
@@ -26,13 +26,13 @@ export const detector: Process<DetectorState, DetectorMessage, DetectorOptions> 
 };
 
 function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effect<DetectorMessage>[] {
-  const current: Step = { state, now: awakeAt(state, event.now), effects: [] };
-  noteLink(state, event);
+  const current: Step = { state, now: toAwakeTime(state, event.now), effects: [] };
+  trackLink(state, event);
   if (event.type === 'start') recoverIncarnation(current, event.disk);
   else if (event.type === 'persisted') {
-    if (onPersisted(current)) begin(current);
+    if (onPersisted(current)) startProbing(current);
   } else if (state.incarnation.current > 0) handle(current, event);
-  if (mayCondemn(event)) judge(current);
+  if (mayChangeSuspicions(event)) evaluateSuspicions(current);
   return current.effects;
 }
 
@@ -40,17 +40,17 @@ function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effec
  * Returns whether suspicions must be re-evaluated after this event. Among messages, only an indirect probe's
  * result can cause an immediate suspicion. The rest wait for the next timer.
  */
-function mayCondemn(event: ProcessEvent<DetectorMessage>): boolean {
+function mayChangeSuspicions(event: ProcessEvent<DetectorMessage>): boolean {
   return event.type !== 'deliver' || event.message.type === 'pingReqResponse';
 }
 
 /** Starts watching and pinging peers once the incarnation number is durable. */
-function begin(step: Step): void {
+function startProbing(step: Step): void {
   chooseWatched(step);
   onHeartbeatTimeout(step);
 }
 
-function noteLink({ linked }: DetectorState, event: ProcessEvent<DetectorMessage>): void {
+function trackLink({ linked }: DetectorState, event: ProcessEvent<DetectorMessage>): void {
   if (event.type === 'peerUp') linked[event.peer] = true;
   if (event.type === 'peerDown') delete linked[event.peer];
 }
@@ -69,7 +69,7 @@ function handle(step: Step, event: ProcessEvent<DetectorMessage>): void {
     case 'connectFailed':
       return onLinkLost(step, event.peer);
     case 'clockJumped':
-      return beginGrace(step.state, step.now);
+      return startGracePeriod(step.state, step.now);
     // The detector serves no requests, has no store and depends on no other process.
     default:
       return;
@@ -87,9 +87,9 @@ function onPeerUp(step: Step, peer: NodeId): void {
 function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
   const { incarnation, accuses, updates } = message;
   onSignOfLife(step, from);
-  learn(step, { node: from, status: 'alive', incarnation });
-  for (const update of updates) learn(step, update);
-  if (accuses !== null) defend(step, accuses);
+  applyUpdate(step, { node: from, status: 'alive', incarnation });
+  for (const update of updates) applyUpdate(step, update);
+  if (accuses !== null) refuteSuspicion(step, accuses);
   switch (message.type) {
     case 'ping':
       return onPing(step, from, message);
@@ -117,40 +117,40 @@ function onAck(step: Step, from: NodeId, { sequence, onBehalfOf }: Ack): void {
 }
 
 function onPingReq(step: Step, from: NodeId, { sequence, target, held }: PingReq): void {
-  learn(step, { node: target, ...held });
+  applyUpdate(step, { node: target, ...held });
   if (Object.hasOwn(step.state.linked, target))
     send(step, target, { type: 'ping', sequence, onBehalfOf: from });
   else respond(step, from, sequence, target, false);
 }
 
 function respond(step: Step, to: NodeId, sequence: number, target: NodeId, reached: boolean): void {
-  const held = verdictOn(step.state, target);
+  const held = statusReportFor(step.state, target);
   send(step, to, { type: 'pingReqResponse', sequence, target, reached, held });
 }
 
 function onPingReqResponse(step: Step, from: NodeId, message: PingReqResponse): void {
   const { sequence, target, reached, held } = message;
-  learn(step, { node: target, ...held });
-  const probe = probeOf(step.state, target, sequence);
+  applyUpdate(step, { node: target, ...held });
+  const probe = findProbe(step.state, target, sequence);
   if (probe === null) return;
   if (reached) onSignOfLife(step, target);
-  else onRefused(probe, from);
+  else onHelperUnreachable(probe, from);
 }
 
 function observe(state: DetectorState): Observation {
-  const named = (isNamed: (member: Member) => boolean): string => {
+  const named = (isNamed: (member: MemberState) => boolean): string => {
     const found = Object.entries(state.members).filter(([, member]) => isNamed(member));
-    return namesShown(found.map(([node]) => node).sort(compareIds));
+    return formatNodeList(found.map(([node]) => node).sort(compareIds));
   };
   return {
     role: 'detector',
-    reign: 0,
+    epoch: 0,
     leader: null,
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [],
+    logEpochs: [],
     detail: {
       incarnation: state.incarnation.current,
       members: Object.keys(state.members).length,

@@ -1,8 +1,8 @@
 import type { NodeId } from '../core/index.js';
-import { ableToHelp, askHelper } from './helpers.js';
-import { addInterval, rhythmOf } from './phi.js';
+import { eligibleHelpers, sendPingReq } from './helpers.js';
+import { addInterval, computeIntervalStats } from './phi.js';
 import { heartbeatTimer, type Step, send } from './step.js';
-import { drawSome, rotateIfDue } from './watching.js';
+import { sampleItems, rotateIfDue } from './watching.js';
 
 /** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
 const retryEveryTicks = 4;
@@ -26,8 +26,8 @@ export function onHeartbeatTimeout(step: Step): void {
 function retry(step: Step, node: NodeId): void {
   const { random, options } = step.state;
   ping(step, node, 0);
-  const helpers = drawSome(random, ableToHelp(step.state, node), Math.min(1, options.helpers));
-  for (const helper of helpers) askHelper(step, helper, node);
+  const helpers = sampleItems(random, eligibleHelpers(step.state, node), Math.min(1, options.helpers));
+  for (const helper of helpers) sendPingReq(step, helper, node);
 }
 
 /** Sends a PING. Sequence number 0 marks a liveness check that is not a regular heartbeat. */
@@ -39,7 +39,7 @@ export function ping(step: Step, node: NodeId, sequence: number): void {
 export function onSignOfLife({ state, now }: Step, node: NodeId): void {
   const watch = state.watches[node];
   if (watch === undefined) return;
-  watch.heardAt = now;
+  watch.lastSeenAt = now;
   watch.probe = null;
 }
 
@@ -51,9 +51,9 @@ export function onHeartbeat({ state, now }: Step, node: NodeId, sequence: number
   const watch = state.watches[node];
   if (watch === undefined || sequence <= watch.sequence || sequence > state.sequence) return;
   watch.sequence = sequence;
-  if (watch.beatAt !== null) {
-    addInterval(watch.intervals, now - watch.beatAt, state.options);
-    watch.rhythm = rhythmOf(watch.intervals, state.options);
+  if (watch.lastHeartbeatAt !== null) {
+    addInterval(watch.intervals, now - watch.lastHeartbeatAt, state.options);
+    watch.intervalStats = computeIntervalStats(watch.intervals, state.options);
   }
-  watch.beatAt = now;
+  watch.lastHeartbeatAt = now;
 }

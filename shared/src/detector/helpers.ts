@@ -1,17 +1,17 @@
 import type { NodeId } from '../core/index.js';
-import { type DetectorState, verdictOn } from './state.js';
+import { type DetectorState, statusReportFor } from './state.js';
 import { type Step, send } from './step.js';
 
 /**
  * Returns the nodes that can probe `target` indirectly (SWIM section 3.1): all other connected members that
  * are alive.
  */
-export function ableToHelp({ members, linked }: DetectorState, target: NodeId): NodeId[] {
+export function eligibleHelpers({ members, linked }: DetectorState, target: NodeId): NodeId[] {
   return Object.keys(linked).filter((node) => members[node]?.status === 'alive' && node !== target);
 }
 
-export function askHelper(step: Step, helper: NodeId, target: NodeId): void {
+export function sendPingReq(step: Step, helper: NodeId, target: NodeId): void {
   const { state } = step;
-  const held = verdictOn(state, target);
+  const held = statusReportFor(state, target);
   send(step, helper, { type: 'pingReq', sequence: state.sequence, target, held });
 }

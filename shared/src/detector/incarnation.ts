@@ -1,18 +1,18 @@
 import * as v from 'valibot';
-import { admitJump, CounterSchema, type DiskImage, nextCounter, note } from '../core/index.js';
+import { admitJump, CounterSchema, type DiskContents, nextCounter, note } from '../core/index.js';
 import type { Step } from './step.js';
 
 export const incarnationKey = 'incarnation';
 /**
  * Number of incarnation numbers reserved on disk at a time, so that a refutation rarely waits for a write.
  */
-export const reserved = 64;
+export const incarnationBlockSize = 64;
 
 /**
  * Reserves incarnation numbers above any that the node may have used before its restart. The node sends
  * nothing until the reservation is durable. Throws if the stored value is invalid.
  */
-export function recoverIncarnation(step: Step, { values }: DiskImage): void {
+export function recoverIncarnation(step: Step, { values }: DiskContents): void {
   const written = values[incarnationKey];
   const limit = written === undefined ? 0 : v.parse(CounterSchema, written);
   step.state.incarnation.durableLimit = limit;
@@ -23,16 +23,16 @@ export function recoverIncarnation(step: Step, { values }: DiskImage): void {
  * Refutes a suspicion by raising this node's incarnation number, if the suspicion concerns the current number
  * or a later one. Only a node itself may raise its number (SWIM section 4.2).
  */
-export function defend(step: Step, accusedIn: number): void {
+export function refuteSuspicion(step: Step, suspectedIn: number): void {
   const { incarnation } = step.state;
-  const to = nextCounter(accusedIn);
+  const to = nextCounter(suspectedIn);
   if (to <= incarnation.current) return;
-  if (!admitJump(step.state, accusedIn, incarnation.current)) return;
+  if (!admitJump(step.state, suspectedIn, incarnation.current)) return;
   if (to > incarnation.durableLimit) reserve(step, to);
-  else refute(step, to);
+  else adoptIncarnation(step, to);
 }
 
-function refute(step: Step, to: number): void {
+function adoptIncarnation(step: Step, to: number): void {
   step.state.incarnation.current = to;
   note(step, 'accusation-refuted', { incarnation: to });
 }
@@ -47,7 +47,7 @@ export function onPersisted(step: Step): boolean {
   if (writing === null) return false;
   incarnation.writing = null;
   incarnation.durableLimit = writing.limit;
-  if (current > 0) refute(step, writing.wanted);
+  if (current > 0) adoptIncarnation(step, writing.wanted);
   else incarnation.current = writing.wanted;
   return current === 0;
 }
@@ -60,7 +60,7 @@ function reserve(step: Step, wanted: number): void {
   const { incarnation } = step.state;
   // Allow one write at a time. A suspicion that arrives meanwhile will be repeated.
   if (incarnation.writing !== null) return;
-  const limit = nextCounter(wanted + reserved - 1);
+  const limit = nextCounter(wanted + incarnationBlockSize - 1);
   incarnation.lastWrite += 1;
   incarnation.writing = { limit, wanted };
   const ops = [{ kind: 'set', key: incarnationKey, value: limit } as const];

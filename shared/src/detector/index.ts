@@ -1,5 +1,5 @@
 export { detector } from './detector.js';
-export { drawDetectorOptions } from './draw-options.js';
+export { sampleDetectorOptions } from './draw-options.js';
 export { detectorInstance } from './instance.js';
 export { DetectorChecker } from './invariants.js';
 export {
@@ -9,4 +9,4 @@ export {
   parseDetectorMessage,
 } from './messages.js';
 export { type DetectorOptions, detectorName, parseDetectorOptions } from './options.js';
-export { type DetectorState, silenceMaxMs } from './state.js';
+export { type DetectorState, maxDetectionTimeMs } from './state.js';

@@ -4,17 +4,17 @@ import {
   ln,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
+  defineInvariants,
   type Suspicion,
   type Violation,
 } from '../core/index.js';
 import { incarnationKey } from './incarnation.js';
 import type { DetectorMessage } from './messages.js';
 import { phi } from './phi.js';
-import { Probing } from './seen-probing.js';
-import { type DetectorState, type Member, membersMax, newWatch } from './state.js';
+import { ProbeTracker } from './seen-probing.js';
+import { type DetectorState, type MemberState, maxMembers, createWatch } from './state.js';
 
-const sentences = {
+const descriptions = {
   'incarnation-rises':
     'A node’s incarnation number never decreases and is never reused after a restart.',
   'incarnation-needs-disk': 'A node uses only incarnation numbers that it has reserved on disk.',
@@ -25,7 +25,7 @@ const sentences = {
     'A node is suspected only after any available helpers have had time to probe it.',
   'silence-before-suspicion':
     'A node is suspected only after phi has reached the threshold, not counting time for which the detector was paused.',
-  'hearsay-needs-silence':
+  'reported-suspicion-needs-silence':
     'A suspicion from another node is indicated only if the suspect has also been silent locally.',
   'refutation-has-time': 'A suspicion is confirmed only after the time allowed for refuting it.',
   'bounded-dissemination': 'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
@@ -34,21 +34,21 @@ const sentences = {
   completeness: 'At quiescence, every crashed node is suspected by all running nodes.',
   accuracy: 'At quiescence, no running node is suspected.',
 } as const;
-type RuleName = keyof typeof sentences;
-type Found = readonly [rule: RuleName, why: string];
+type InvariantName = keyof typeof descriptions;
+type InvariantFinding = readonly [rule: InvariantName, why: string];
 
 /**
  * The detector's invariants: the properties of a failure detector (Chandra and Toueg 1996), SWIM's rules for
  * status updates, and some that are specific to this implementation.
  */
-export const rules = rulesOf(sentences);
+export const detectorInvariants = defineInvariants(descriptions);
 
-type Held = Pick<Member, 'status' | 'incarnation'>;
+type MemberStatus = Pick<MemberState, 'status' | 'incarnation'>;
 /** The status that a node records for a member, and the local time since which it has done so. */
-type Known = Held & { readonly since: number; readonly isOwnSuspicion: boolean };
+type ObservedStatus = MemberStatus & { readonly since: number; readonly isOwnSuspicion: boolean };
 
 /** The checker's record of one node, carried from step to step. */
-type Memory = {
+type NodeHistory = {
   /**
    * The highest incarnation number that the node has used. `usedBefore` is the highest before its last
    * restart.
@@ -58,19 +58,19 @@ type Memory = {
   reservedLimit: number;
   writing: Map<number, number>;
   /** True once the node has adopted an incarnation number since it last started. */
-  hasSpoken: boolean;
-  verdicts: Map<NodeId, Known>;
-  told: Map<NodeId, boolean>;
+  hasStarted: boolean;
+  verdicts: Map<NodeId, ObservedStatus>;
+  indicated: Map<NodeId, boolean>;
   sent: Map<string, number>;
-  readonly probing: Probing;
+  readonly probing: ProbeTracker;
 };
 
-const unheard: Known = { status: 'alive', incarnation: 0, since: 0, isOwnSuspicion: false };
+const initialStatus: ObservedStatus = { status: 'alive', incarnation: 0, since: 0, isOwnSuspicion: false };
 
 /** Checks the invariants of all failure detectors in one run. */
 export class DetectorChecker implements InvariantChecker<DetectorState, DetectorMessage> {
-  readonly rules = rules;
-  readonly #nodes = new Map<NodeId, Memory>();
+  readonly invariants = detectorInvariants;
+  readonly #nodes = new Map<NodeId, NodeHistory>();
 
   afterStep(
     node: NodeId,
@@ -85,8 +85,8 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
       checkIncarnation(memory, state) ??
       this.#checkVerdicts(memory, state, event) ??
       checkSent(memory, state, effects) ??
-      checkTold(memory, state, effects) ??
-      checkHearsay(memory, state, event, effects) ??
+      checkIndications(memory, state, effects) ??
+      checkSecondHandSuspicion(memory, state, event, effects) ??
       checkCaps(state);
     for (const [of, { status, incarnation, isOwnSuspicion }] of Object.entries(state.members)) {
       const known = memory.verdicts.get(of);
@@ -107,16 +107,16 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
   afterCrash(node: NodeId): void {
     const memory = this.#memoryOf(node);
     const { used, reservedLimit } = memory;
-    this.#nodes.set(node, { ...newMemory(), used, usedBefore: used, reservedLimit });
+    this.#nodes.set(node, { ...createNodeHistory(), used, usedBefore: used, reservedLimit });
   }
 
   /** Checks completeness and accuracy. Returns the first violation, or null if both hold. */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
-      const { told, verdicts, hasSpoken } = this.#memoryOf(node);
-      if (!hasSpoken) return { rule: 'completeness', node, why: 'has not started' };
+      const { indicated, verdicts, hasStarted } = this.#memoryOf(node);
+      if (!hasStarted) return { rule: 'completeness', node, why: 'has not started' };
       for (const other of verdicts.keys()) {
-        const isSuspected = told.get(other) === true;
+        const isSuspected = indicated.get(other) === true;
         if (isSuspected === !remaining.includes(other)) continue;
         const rule = isSuspected ? 'accuracy' : 'completeness';
         return { rule, node, why: `${isSuspected ? 'suspects' : 'trusts'} ${other}` };
@@ -125,16 +125,16 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     return null;
   }
 
-  #memoryOf(node: NodeId): Memory {
-    const memory = this.#nodes.get(node) ?? newMemory();
+  #memoryOf(node: NodeId): NodeHistory {
+    const memory = this.#nodes.get(node) ?? createNodeHistory();
     this.#nodes.set(node, memory);
     return memory;
   }
 
-  #checkVerdicts(memory: Memory, state: DetectorState, event: ProcessEvent<DetectorMessage>): Found | null {
+  #checkVerdicts(memory: NodeHistory, state: DetectorState, event: ProcessEvent<DetectorMessage>): InvariantFinding | null {
     for (const [of, member] of Object.entries(state.members)) {
       const { status, incarnation, isOwnSuspicion } = member;
-      const known = memory.verdicts.get(of) ?? unheard;
+      const known = memory.verdicts.get(of) ?? initialStatus;
       const isSame = known.status === status && known.incarnation === incarnation;
       if (isSame && known.isOwnSuspicion === isOwnSuspicion) continue;
       if (!isSame && !isHigher(member, known)) {
@@ -148,7 +148,7 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
           `${of} is recorded with incarnation ${incarnation}, but has only used ${used}`,
         ];
       }
-      const found = checkAccusation(memory, state, event, of, known);
+      const found = checkSuspicion(memory, state, event, of, known);
       if (found !== null) return found;
     }
     return null;
@@ -156,24 +156,24 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
 }
 
 /** Checks a confirmation, or a suspicion that the node raised itself instead of learning it from others. */
-function checkAccusation(
-  { probing }: Memory,
+function checkSuspicion(
+  { probing }: NodeHistory,
   state: DetectorState,
   event: ProcessEvent<DetectorMessage>,
   of: NodeId,
-  known: Known,
-): Found | null {
+  known: ObservedStatus,
+): InvariantFinding | null {
   const { status, isOwnSuspicion } = state.members[of] ?? known;
   if (status === 'confirmed') {
     const forMs = event.now - known.since;
     // Timers are rounded to whole milliseconds.
-    const hadTime = known.status === 'suspect' && forMs >= state.options.confirmAfterMs - 1;
-    return hadTime
+    const hadTimeToRefute = known.status === 'suspect' && forMs >= state.options.confirmAfterMs - 1;
+    return hadTimeToRefute
       ? null
       : ['refutation-has-time', `${of} is confirmed ${forMs} ms after it was ${known.status}`];
   }
   if (status !== 'suspect' || known.isOwnSuspicion || !isOwnSuspicion) return null;
-  if (!probing.hadTheirTime(state, of, event.now)) {
+  if (!probing.haveHelpersFinished(state, of, event.now)) {
     return ['helpers-before-suspicion', `${of} is suspected before the helpers had time to probe it`];
   }
   const watch = state.watches[of];
@@ -181,35 +181,35 @@ function checkAccusation(
   const silenceMs = probing.silenceMs(of);
   const { acceptablePauseMs, suspectPhiTenths } = state.options;
   // Allow one extra millisecond, because timers are rounded.
-  const reached = phi(silenceMs - acceptablePauseMs + 1, watch.rhythm);
+  const reached = phi(silenceMs - acceptablePauseMs + 1, watch.intervalStats);
   if (10 * reached >= suspectPhiTenths - 0.01) return null;
   const why = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
   return ['silence-before-suspicion', why];
 }
 
 /** Returns whether `one` supersedes `other`, comparing incarnation numbers first and then statuses. */
-function isHigher(one: Held, other: Held): boolean {
-  const weight = ({ status }: Held): number => ['alive', 'suspect', 'confirmed'].indexOf(status);
+function isHigher(one: MemberStatus, other: MemberStatus): boolean {
+  const weight = ({ status }: MemberStatus): number => ['alive', 'suspect', 'confirmed'].indexOf(status);
   if (one.incarnation === other.incarnation) return weight(one) > weight(other);
   return one.incarnation > other.incarnation;
 }
 
-function newMemory(): Memory {
+function createNodeHistory(): NodeHistory {
   return {
     used: 0,
     usedBefore: 0,
     reservedLimit: 0,
     writing: new Map(),
-    hasSpoken: false,
+    hasStarted: false,
     verdicts: new Map(),
-    told: new Map(),
+    indicated: new Map(),
     sent: new Map(),
-    probing: new Probing(),
+    probing: new ProbeTracker(),
   };
 }
 
 function followDisk(
-  memory: Memory,
+  memory: NodeHistory,
   event: ProcessEvent<DetectorMessage>,
   effects: readonly Effect<DetectorMessage>[],
 ): void {
@@ -225,14 +225,14 @@ function followDisk(
   }
 }
 
-function checkIncarnation(memory: Memory, { incarnation }: DetectorState): Found | null {
+function checkIncarnation(memory: NodeHistory, { incarnation }: DetectorState): InvariantFinding | null {
   const { current } = incarnation;
-  const isFirst = !memory.hasSpoken && current > 0;
+  const isFirst = !memory.hasStarted && current > 0;
   const lowest = isFirst ? memory.usedBefore + 1 : memory.used;
   if (current > 0 && current < lowest) {
     return ['incarnation-rises', `it uses incarnation ${current} after using ${memory.used}`];
   }
-  if (current > 0) memory.hasSpoken = true;
+  if (current > 0) memory.hasStarted = true;
   memory.used = Math.max(memory.used, current);
   if (current <= memory.reservedLimit) return null;
   return [
@@ -242,10 +242,10 @@ function checkIncarnation(memory: Memory, { incarnation }: DetectorState): Found
 }
 
 function checkSent(
-  { sent }: Memory,
+  { sent }: NodeHistory,
   state: DetectorState,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   const nodes = Object.keys(state.members).length + 1;
   const most = Math.ceil(state.options.lambda * ln(nodes + 1));
   for (const effect of effects) {
@@ -264,21 +264,21 @@ function checkSent(
   return null;
 }
 
-function checkTold(
-  { told }: Memory,
+function checkIndications(
+  { indicated }: NodeHistory,
   state: DetectorState,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
     const { type, node } = effect.output as Suspicion;
     const isSuspected = type === 'suspect';
-    if ((told.get(node) ?? false) === isSuspected)
+    if ((indicated.get(node) ?? false) === isSuspected)
       return ['indications-alternate', `${type} was indicated twice in a row for ${node}`];
-    told.set(node, isSuspected);
+    indicated.set(node, isSuspected);
   }
   for (const [node, { isSuspected, status }] of Object.entries(state.members)) {
-    if (isSuspected !== (told.get(node) ?? false))
+    if (isSuspected !== (indicated.get(node) ?? false))
       return ['indications-alternate', `the state of ${node} does not match the last indication`];
     if (isSuspected && status === 'alive') return ['indications-alternate', `${node} is alive and suspected`];
     if (!isSuspected && status === 'confirmed')
@@ -287,12 +287,12 @@ function checkTold(
   return null;
 }
 
-function checkHearsay(
-  { probing, verdicts }: Memory,
+function checkSecondHandSuspicion(
+  { probing, verdicts }: NodeHistory,
   state: DetectorState,
   { now }: ProcessEvent<DetectorMessage>,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
     const { type, node } = effect.output as Suspicion;
@@ -303,19 +303,19 @@ function checkHearsay(
     const silenceMs =
       watch === undefined ? now - (verdicts.get(node)?.since ?? now) : probing.silenceMs(node);
     // Allow one extra millisecond, because timers are rounded.
-    const reached = phi(silenceMs + 1, (watch ?? newWatch(now, state.options)).rhythm);
+    const reached = phi(silenceMs + 1, (watch ?? createWatch(now, state.options)).intervalStats);
     if (10 * reached >= state.options.probePhiTenths - 0.01) continue;
-    return ['hearsay-needs-silence', `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`];
+    return ['reported-suspicion-needs-silence', `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`];
   }
   return null;
 }
 
-function checkCaps({ watches, retried, members, options }: DetectorState): Found | null {
+function checkCaps({ watches, retried, members, options }: DetectorState): InvariantFinding | null {
   const { watchedMax, windowSize, helpers } = options;
   const watched = Object.values(watches);
   if (watched.length > watchedMax) return ['caps', `${watched.length} are watched`];
   if (retried.length > watchedMax) return ['caps', `${retried.length} are being retried`];
-  if (Object.keys(members).length > membersMax) return ['caps', `${Object.keys(members).length} members`];
+  if (Object.keys(members).length > maxMembers) return ['caps', `${Object.keys(members).length} members`];
   for (const { intervals, probe } of watched) {
     if (intervals.length > windowSize) return ['caps', `a sampling window has ${intervals.length} intervals`];
     if (probe !== null && probe.asked.length > helpers) return ['caps', `${probe.asked.length} helpers`];

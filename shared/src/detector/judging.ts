@@ -1,17 +1,17 @@
 import type { NodeId } from '../core/index.js';
 import { ping } from './heartbeat.js';
-import { ableToHelp, askHelper } from './helpers.js';
-import { believedAt, confirm, learn, tell } from './members.js';
+import { eligibleHelpers, sendPingReq } from './helpers.js';
+import { reportedSuspicionDeadline, confirmFailure, applyUpdate, indicateIfChanged } from './members.js';
 import {
   type DetectorState,
-  type Member,
-  type Probe,
+  type MemberState,
+  type IndirectProbe,
   probeAfterMs,
   suspectAfterMs,
-  type Watch,
+  type WatchState,
 } from './state.js';
-import { judgeTimer, type Step } from './step.js';
-import { drawSome } from './watching.js';
+import { evaluationTimer, type Step } from './step.js';
+import { sampleItems } from './watching.js';
 
 /**
  * Number of probe rounds within the indirect timeout after a link closes. Helpers notice the failure at
@@ -20,29 +20,29 @@ import { drawSome } from './watching.js';
 const urgentRounds = 4;
 
 /** Re-evaluates all watched and suspected nodes, and sets the timer for the next deadline. */
-export function judge(step: Step): void {
+export function evaluateSuspicions(step: Step): void {
   const { state } = step;
-  for (const [node, member, watch] of judged(state)) judgeSilence(step, node, member, watch);
+  for (const [node, member, watch] of nodesToEvaluate(state)) evaluateSilence(step, node, member, watch);
   for (const [node, member] of suspects(state)) {
     const isOver = step.now >= confirmAt(state, member);
-    if (isOver) confirm(step, node, member);
-    else tell(step, node, member);
+    if (isOver) confirmFailure(step, node, member);
+    else indicateIfChanged(step, node, member);
   }
-  setJudgeTimer(step);
+  setEvaluationTimer(step);
 }
 
 /**
  * Returns the watched nodes that this node does not yet suspect on its own evidence. It keeps evaluating
  * those that only other nodes suspect.
  */
-function judged({ watches, members }: DetectorState): [NodeId, Member, Watch][] {
+function nodesToEvaluate({ watches, members }: DetectorState): [NodeId, MemberState, WatchState][] {
   return Object.entries(watches).flatMap(([node, watch]) => {
     const member = members[node];
     return member === undefined || member.isOwnSuspicion ? [] : [[node, member, watch]];
   });
 }
 
-function suspects({ members }: DetectorState): [NodeId, Member][] {
+function suspects({ members }: DetectorState): [NodeId, MemberState][] {
   return Object.entries(members).filter(([, { status }]) => status === 'suspect');
 }
 
@@ -58,26 +58,26 @@ export function onLinkLost({ state, now }: Step, node: NodeId): void {
 /**
  * Returns the probe to which a helper's response belongs, or null if the response is for an earlier probe.
  */
-export function probeOf({ watches }: DetectorState, node: NodeId, sequence: number): Probe | null {
+export function findProbe({ watches }: DetectorState, node: NodeId, sequence: number): IndirectProbe | null {
   const probe = watches[node]?.probe ?? null;
   return probe !== null && sequence > probe.after ? probe : null;
 }
 
 /** Records that a helper has no link to the probed node either. */
-export function onRefused({ asked, refused }: Probe, helper: NodeId): void {
+export function onHelperUnreachable({ asked, refused }: IndirectProbe, helper: NodeId): void {
   if (asked.includes(helper) && !refused.includes(helper)) refused.push(helper);
 }
 
-function judgeSilence(step: Step, node: NodeId, member: Member, watch: Watch): void {
+function evaluateSilence(step: Step, node: NodeId, member: MemberState, watch: WatchState): void {
   const { state, now } = step;
-  const isSilent = now >= watch.heardAt + probeAfterMs(state, watch);
+  const isSilent = now >= watch.lastSeenAt + probeAfterMs(state, watch);
   if (isSilent) watch.probe ??= startProbe(state, now);
   const { probe } = watch;
   if (probe === null) return;
   if (now >= probe.nextRoundAt) askHelpers(step, node, probe);
-  if (!isLost(state, watch, probe, now)) return;
+  if (!shouldSuspect(state, watch, probe, now)) return;
   const { incarnation } = member;
-  learn(step, { node, status: 'suspect', incarnation }, true);
+  applyUpdate(step, { node, status: 'suspect', incarnation }, true);
   // If other nodes already suspect it, `applyUpdate` changes nothing, so mark the suspicion as this node's
   // own here.
   member.isOwnSuspicion = true;
@@ -87,13 +87,13 @@ function judgeSilence(step: Step, node: NodeId, member: Member, watch: Watch): v
  * Returns whether to suspect a node: it has been silent too long or its link has closed, and the helpers have
  * either timed out or all failed to reach it.
  */
-function isLost(state: DetectorState, watch: Watch, probe: Probe, now: number): boolean {
-  if (!probe.isUrgent && now < watch.heardAt + suspectAfterMs(state, watch)) return false;
+function shouldSuspect(state: DetectorState, watch: WatchState, probe: IndirectProbe, now: number): boolean {
+  if (!probe.isUrgent && now < watch.lastSeenAt + suspectAfterMs(state, watch)) return false;
   const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));
   return isRefused || now >= probe.startedAt + state.options.indirectTimeoutMs;
 }
 
-function startProbe({ sequence }: DetectorState, now: number): Probe {
+function startProbe({ sequence }: DetectorState, now: number): IndirectProbe {
   return { startedAt: now, isUrgent: false, nextRoundAt: now, after: sequence, asked: [], refused: [] };
 }
 
@@ -101,42 +101,42 @@ function startProbe({ sequence }: DetectorState, now: number): Probe {
  * Runs one probe round: pings the node and asks k random helpers to ping it too (SWIM section 3.1). After a
  * link closes, the same helpers are asked again, because they may notice the failure later.
  */
-function askHelpers(step: Step, node: NodeId, probe: Probe): void {
+function askHelpers(step: Step, node: NodeId, probe: IndirectProbe): void {
   const { state, now } = step;
   const { indirectTimeoutMs, heartbeatMs, helpers } = state.options;
-  const able = ableToHelp(state, node);
+  const able = eligibleHelpers(state, node);
   const asked = probe.isUrgent ? probe.asked.filter((helper) => able.includes(helper)) : [];
   state.sequence += 1;
   probe.nextRoundAt = now + (probe.isUrgent ? indirectTimeoutMs / urgentRounds : heartbeatMs);
-  probe.asked = asked.length > 0 ? asked : drawSome(state.random, able, helpers);
-  for (const helper of probe.asked) if (!probe.refused.includes(helper)) askHelper(step, helper, node);
+  probe.asked = asked.length > 0 ? asked : sampleItems(state.random, able, helpers);
+  for (const helper of probe.asked) if (!probe.refused.includes(helper)) sendPingReq(step, helper, node);
   ping(step, node, 0);
 }
 
-function setJudgeTimer({ state, now, effects }: Step): void {
-  const next = Math.min(...dues(state).filter((at) => at > now));
+function setEvaluationTimer({ state, now, effects }: Step): void {
+  const next = Math.min(...pendingDeadlines(state).filter((at) => at > now));
   if (next === Number.POSITIVE_INFINITY) return;
-  effects.push({ type: 'setTimer', timer: judgeTimer, afterMs: Math.ceil(next - now) });
+  effects.push({ type: 'setTimer', timer: evaluationTimer, afterMs: Math.ceil(next - now) });
 }
 
 /**
  * Returns the times at which a silence, probe or suspicion must be re-evaluated if no message arrives first.
  */
-function dues(state: DetectorState): number[] {
-  const ofSilences = judged(state).flatMap(([, , watch]) => {
-    const { heardAt, probe } = watch;
-    if (probe === null) return [heardAt + probeAfterMs(state, watch)];
+function pendingDeadlines(state: DetectorState): number[] {
+  const ofSilences = nodesToEvaluate(state).flatMap(([, , watch]) => {
+    const { lastSeenAt, probe } = watch;
+    if (probe === null) return [lastSeenAt + probeAfterMs(state, watch)];
     const { nextRoundAt, startedAt } = probe;
-    return [nextRoundAt, startedAt + state.options.indirectTimeoutMs, heardAt + suspectAfterMs(state, watch)];
+    return [nextRoundAt, startedAt + state.options.indirectTimeoutMs, lastSeenAt + suspectAfterMs(state, watch)];
   });
   const ofSuspicions = suspects(state).flatMap(([node, member]) => [
     confirmAt(state, member),
-    believedAt(state, node),
+    reportedSuspicionDeadline(state, node),
   ]);
   return [...ofSilences, ...ofSuspicions];
 }
 
 /** Returns the time at which a suspicion is confirmed. A second node's suspicion does not extend it. */
-function confirmAt({ options }: DetectorState, { since }: Member): number {
+function confirmAt({ options }: DetectorState, { since }: MemberState): number {
   return since + options.confirmAfterMs;
 }

@@ -1,27 +1,27 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { detailLengthMax } from '../core/index.js';
+import { maxDetailLength } from '../core/index.js';
 import { detector } from './detector.js';
-import { overrides } from './members.js';
-import { statuses, type Update } from './messages.js';
-import { ping, TestDetector } from './testing/index.js';
+import { overridesStatus } from './members.js';
+import { memberStatuses, type MemberUpdate } from './messages.js';
+import { makePing, TestDetector } from './testing/index.js';
 
 const verdict = fc.record({
-  status: fc.constantFrom(...statuses),
+  status: fc.constantFrom(...memberStatuses),
   incarnation: fc.integer({ min: 0, max: 4 }),
 });
 const update = fc.record({
   node: fc.constantFrom('b', 'c', 'd'),
-  status: fc.constantFrom(...statuses),
+  status: fc.constantFrom(...memberStatuses),
   incarnation: fc.integer({ min: 1, max: 4 }),
 });
 
 /** Returns the statuses that `a` records for the other nodes after `e` sends it these updates. */
-function told(updates: readonly Update[]): string[] {
-  const node = TestDetector.begun(['b', 'c', 'd', 'e']);
+function statusesAfter(updates: readonly MemberUpdate[]): string[] {
+  const node = TestDetector.createStarted(['b', 'c', 'd', 'e']);
   node.answering.clear();
-  for (const one of updates) node.hear('e', ping(0, { updates: [one] }));
-  return ['b', 'c', 'd'].map((other) => node.verdict(other));
+  for (const one of updates) node.receive('e', makePing(0, { updates: [one] }));
+  return ['b', 'c', 'd'].map((other) => node.statusOf(other));
 }
 
 describe('status updates (SWIM section 4.2)', () => {
@@ -35,19 +35,19 @@ describe('status updates (SWIM section 4.2)', () => {
     // Unlike in the paper, a node that is confirmed as failed can return.
     ['alive 4', 'confirmed 3', true],
     ['alive 3', 'confirmed 3', false],
-  ])('%s overrides %s: %s', (news, known, expected) => {
+  ])('%s overrides %s: %s', (incoming, known, expected) => {
     const read = (text: string) => {
       const [status, incarnation] = text.split(' ');
       return { status: status as 'alive' | 'suspect', incarnation: Number(incarnation) };
     };
-    expect(overrides(read(news), read(known))).toBe(expected);
+    expect(overridesStatus(read(incoming), read(known))).toBe(expected);
   });
 
   it('orders statuses totally: of two different ones, exactly one overrides the other', () => {
     fc.assert(
       fc.property(verdict, verdict, (one, other) => {
         const isSame = one.status === other.status && one.incarnation === other.incarnation;
-        expect(Number(overrides(one, other)) + Number(overrides(other, one))).toBe(isSame ? 0 : 1);
+        expect(Number(overridesStatus(one, other)) + Number(overridesStatus(other, one))).toBe(isSame ? 0 : 1);
       }),
     );
   });
@@ -63,7 +63,7 @@ describe('status updates (SWIM section 4.2)', () => {
       );
     fc.assert(
       fc.property(shuffled, ([updates, again]) => {
-        expect(told(again)).toEqual(told(updates));
+        expect(statusesAfter(again)).toEqual(statusesAfter(updates));
       }),
       { numRuns: 50 },
     );
@@ -72,60 +72,60 @@ describe('status updates (SWIM section 4.2)', () => {
 
 describe('membership', () => {
   it('includes the initial nodes and any node that sends a message or is reported as alive', () => {
-    const node = TestDetector.begun(['b']);
-    node.hear('c', ping(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
-    expect(['b', 'c', 'd'].map((other) => node.verdict(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
+    const node = TestDetector.createStarted(['b']);
+    node.receive('c', makePing(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
+    expect(['b', 'c', 'd'].map((other) => node.statusOf(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
   });
 
   it('does not add an unknown node that is reported as suspect', () => {
-    const node = TestDetector.begun(['b']);
-    node.hear('b', ping(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
-    expect(node.verdict('d')).toBe('unknown');
+    const node = TestDetector.createStarted(['b']);
+    node.receive('b', makePing(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
+    expect(node.statusOf('d')).toBe('unknown');
   });
 
   it('limits the members and watches when a peer reports many invented nodes', () => {
-    const node = TestDetector.begun(['b']);
+    const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 400; i++) {
-      node.hear('b', ping(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
+      node.receive('b', makePing(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
     }
     expect(Object.keys(node.state.members)).toHaveLength(256);
     expect(Object.keys(node.state.watches)).toHaveLength(11);
   });
 
   it('truncates the displayed list of suspects when a peer reports many invented nodes', () => {
-    const node = TestDetector.begun(['b']);
+    const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 255; i++) {
       const invented = { node: `${i}`.padStart(64, 'x'), incarnation: 1 };
-      for (const status of statuses) node.hear('b', ping(0, { updates: [{ ...invented, status }] }));
+      for (const status of memberStatuses) node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
     }
-    node.pass(3_000);
+    node.advanceTime(3_000);
     const shown = String(detector.observe(node.state).detail['suspected']);
-    expect(shown.length).toBeLessThanOrEqual(detailLengthMax);
+    expect(shown.length).toBeLessThanOrEqual(maxDetailLength);
     expect(shown).toMatch(/^x+\d+( x+\d+){60,}$/);
   });
 
   it('displays the suspected and confirmed members in sorted order', () => {
-    const node = TestDetector.begun(['n10', 'n9', 'n2', 'n1']);
+    const node = TestDetector.createStarted(['n10', 'n9', 'n2', 'n1']);
     for (const gone of ['n10', 'n2']) node.answering.delete(gone);
-    node.pass(8_000);
+    node.advanceTime(8_000);
     node.answering.delete('n1');
-    node.pass(3_000);
+    node.advanceTime(3_000);
     const { detail } = detector.observe(node.state);
     expect(detail).toMatchObject({ suspected: 'n1 n10 n2', confirmed: 'n10 n2', members: 4, watched: 2 });
   });
 
   it('evicts the longest-failed disconnected member when the table is full, never a connected one', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
-    const node = TestDetector.begun(others, { watchedMax: 1, confirmAfterMs: 100 });
+    const node = TestDetector.createStarted(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {
       if (gone !== 'n7') node.event({ type: 'peerDown', peer: gone });
-      node.hear('n1', ping(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
-      node.pass(600);
+      node.receive('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
+      node.advanceTime(600);
     }
-    node.hear('x', ping(1));
-    node.forget();
-    for (const comer of ['y', 'z', 'late']) node.hear(comer, ping(1));
-    expect(['n5', 'n3', 'n7', 'x', 'y', 'z', 'late'].map((other) => node.verdict(other))).toEqual([
+    node.receive('x', makePing(1));
+    node.clearEffects();
+    for (const comer of ['y', 'z', 'late']) node.receive(comer, makePing(1));
+    expect(['n5', 'n3', 'n7', 'x', 'y', 'z', 'late'].map((other) => node.statusOf(other))).toEqual([
       'unknown',
       'unknown',
       'confirmed 1',

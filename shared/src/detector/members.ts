@@ -1,75 +1,75 @@
 import { admitJump, type NodeId, note } from '../core/index.js';
 import { ping } from './heartbeat.js';
-import { defend } from './incarnation.js';
-import type { Update, Verdict } from './messages.js';
+import { refuteSuspicion } from './incarnation.js';
+import type { MemberUpdate, StatusReport } from './messages.js';
 import {
   type DetectorState,
-  type Member,
-  membersMax,
-  newMember,
-  newWatch,
+  type MemberState,
+  maxMembers,
+  createMember,
+  createWatch,
   probeAfterMs,
-  restart,
+  resetSilence,
 } from './state.js';
-import { type Step, sendsOf } from './step.js';
-import { chooseWatched, unwish } from './watching.js';
+import { type Step, retransmitLimit } from './step.js';
+import { chooseWatched, releaseLink } from './watching.js';
 
 /**
  * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a
  * higher incarnation also overrides a confirmed failure, because a frozen or reopened tab is still the same
  * node. Statuses are thus totally ordered, and a node keeps the highest that it has received.
  */
-export function overrides(news: Verdict, known: Pick<Member, 'status' | 'incarnation'>): boolean {
-  if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation;
-  return news.status === 'suspect' && known.status === 'alive';
+export function overridesStatus(update: StatusReport, known: Pick<MemberState, 'status' | 'incarnation'>): boolean {
+  if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;
+  return update.status === 'suspect' && known.status === 'alive';
 }
 
 /**
  * Applies a status update for a node. It may come from that node, from another node, or from this node's own
  * detection (`isOwn`).
  */
-export function learn(step: Step, update: Update, isOwn = false): void {
+export function applyUpdate(step: Step, update: MemberUpdate, isOwn = false): void {
   const { state, now } = step;
   const { node, status, incarnation } = update;
   if (node === state.self) {
-    if (status === 'suspect') defend(step, incarnation);
+    if (status === 'suspect') refuteSuspicion(step, incarnation);
     return;
   }
   if (!admitJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
-  const member = state.members[node] ?? join(step, update);
-  if (member === null || !overrides(update, member)) return;
+  const member = state.members[node] ?? addMember(step, update);
+  if (member === null || !overridesStatus(update, member)) return;
   const was = member.status;
   member.status = status;
   member.incarnation = incarnation;
-  member.toSend = sendsOf(state);
-  state.news = [...state.news.filter((other) => other !== node), node];
+  member.toSend = retransmitLimit(state);
+  state.pendingUpdates = [...state.pendingUpdates.filter((other) => other !== node), node];
   member.isOwnSuspicion = status === 'suspect' && (isOwn || member.isOwnSuspicion);
   member.since = now;
   const watch = state.watches[node];
-  if (status === 'alive' && watch !== undefined) restart(watch, now);
+  if (status === 'alive' && watch !== undefined) resetSilence(watch, now);
   if (was === 'confirmed') chooseWatched(step);
-  tell(step, node, member);
+  indicateIfChanged(step, node, member);
   // Ping the suspect immediately, so that it learns of the suspicion and can refute it.
   if (status === 'suspect' && !isOwn) ping(step, node, 0);
 }
 
 /** Confirms a member as failed because it did not refute the suspicion in time (SWIM section 4.2). */
-export function confirm(step: Step, node: NodeId, member: Member): void {
+export function confirmFailure(step: Step, node: NodeId, member: MemberState): void {
   member.status = 'confirmed';
   note(step, 'node-confirmed', { node, incarnation: member.incarnation });
   chooseWatched(step);
-  tell(step, node, member);
+  indicateIfChanged(step, node, member);
 }
 
 /**
  * Adds a node that is reported as alive to the members. Returns null if the node is reported as suspect or
  * the member table is full.
  */
-function join(step: Step, { node, status }: Update): Member | null {
+function addMember(step: Step, { node, status }: MemberUpdate): MemberState | null {
   const { members } = step.state;
   if (status !== 'alive') return null;
-  if (Object.keys(members).length >= membersMax && !forgetOneGone(step)) return null;
-  const member = newMember();
+  if (Object.keys(members).length >= maxMembers && !evictFailedMember(step)) return null;
+  const member = createMember();
   members[node] = member;
   chooseWatched(step);
   return member;
@@ -80,7 +80,7 @@ function join(step: Step, { node, status }: Update): Member | null {
  * indicates `trust` for that member to clear the suspicion, since upper layers know that it has no link. A
  * connected member, such as a frozen tab, is never evicted.
  */
-function forgetOneGone(step: Step): boolean {
+function evictFailedMember(step: Step): boolean {
   const { state, effects } = step;
   const { members, linked } = state;
   const [gone] = Object.entries(members)
@@ -89,15 +89,15 @@ function forgetOneGone(step: Step): boolean {
   if (gone === undefined) return false;
   const [oldest] = gone;
   delete members[oldest];
-  if (state.retried.includes(oldest)) unwish(step, oldest);
+  if (state.retried.includes(oldest)) releaseLink(step, oldest);
   state.retried = state.retried.filter((node) => node !== oldest);
   effects.push({ type: 'indicate', output: { type: 'trust', node: oldest } });
   return true;
 }
 
 /** Emits a `suspect` or `trust` indication if the member's suspicion state has changed. */
-export function tell(step: Step, node: NodeId, member: Member): void {
-  const isSuspected = mustSuspect(step, node, member);
+export function indicateIfChanged(step: Step, node: NodeId, member: MemberState): void {
+  const isSuspected = shouldIndicateSuspect(step, node, member);
   if (isSuspected === member.isSuspected) return;
   member.isSuspected = isSuspected;
   note(step, isSuspected ? 'node-suspected' : 'node-trusted', {
@@ -113,16 +113,16 @@ export function tell(step: Step, node: NodeId, member: Member): void {
  * isolated tab would then make every node suspect all others. A report counts once the member is also silent
  * or disconnected here, or has not refuted it in time.
  */
-function mustSuspect({ state, now }: Step, node: NodeId, { status, isOwnSuspicion }: Member): boolean {
+function shouldIndicateSuspect({ state, now }: Step, node: NodeId, { status, isOwnSuspicion }: MemberState): boolean {
   if (status !== 'suspect' || isOwnSuspicion) return status !== 'alive';
-  return state.watches[node]?.probe?.isUrgent === true || now >= believedAt(state, node);
+  return state.watches[node]?.probe?.isUrgent === true || now >= reportedSuspicionDeadline(state, node);
 }
 
 /**
  * Returns the time at which another node's suspicion of a member is accepted, which is after the same silence
  * that starts an indirect probe. For an unwatched member, the silence is measured from the report.
  */
-export function believedAt(state: DetectorState, node: NodeId): number {
-  const watch = state.watches[node] ?? newWatch(state.members[node]?.since ?? 0, state.options);
-  return watch.heardAt + probeAfterMs(state, watch);
+export function reportedSuspicionDeadline(state: DetectorState, node: NodeId): number {
+  const watch = state.watches[node] ?? createWatch(state.members[node]?.since ?? 0, state.options);
+  return watch.lastSeenAt + probeAfterMs(state, watch);
 }

@@ -4,16 +4,16 @@ import {
   describeDetectorMessage,
   isDetectorMessage,
   parseDetectorMessage,
-  updatesReadMax,
+  maxUpdatesPerMessage,
 } from './messages.js';
-import { ack, ping, pingReq, response } from './testing/index.js';
+import { makeAck, makePing, makePingReq, makePingReqResponse } from './testing/index.js';
 
 const update = { node: 'b', status: 'suspect', incarnation: 3 } as const;
 const messages = [
-  ping(1, { updates: [update] }, 'c'),
-  ack(2, { accuses: 9 }),
-  pingReq(3, 'b'),
-  response(4, 'x'.repeat(64), false),
+  makePing(1, { updates: [update] }, 'c'),
+  makeAck(2, { accuses: 9 }),
+  makePingReq(3, 'b'),
+  makePingReqResponse(4, 'x'.repeat(64), false),
 ];
 
 describe('failure detector messages', () => {
@@ -23,22 +23,22 @@ describe('failure detector messages', () => {
   });
 
   it.each([
-    ['an unknown type', { ...ping(1), type: 'pong' }],
-    ['an extra field', { ...ping(1), more: 1 }],
-    ['a negative sequence', ping(-1)],
+    ['an unknown type', { ...makePing(1), type: 'pong' }],
+    ['an extra field', { ...makePing(1), more: 1 }],
+    ['a negative sequence', makePing(-1)],
     ['a string body', 'ping'],
-    ['an incarnation above the counter limit', ping(1, { incarnation: 2 ** 53 })],
-    ['an unknown status', ping(1, { updates: [{ ...update, status: 'dead' as 'alive' }] })],
-    ['the id __proto__', pingReq(1, '__proto__')],
-    ['an id that is too long', pingReq(1, 'x'.repeat(65))],
-    ['too many updates', ping(1, { updates: Array.from({ length: updatesReadMax + 1 }, () => update) })],
+    ['an incarnation above the counter limit', makePing(1, { incarnation: 2 ** 53 })],
+    ['an unknown status', makePing(1, { updates: [{ ...update, status: 'dead' as 'alive' }] })],
+    ['the id __proto__', makePingReq(1, '__proto__')],
+    ['an id that is too long', makePingReq(1, 'x'.repeat(65))],
+    ['too many updates', makePing(1, { updates: Array.from({ length: maxUpdatesPerMessage + 1 }, () => update) })],
     ['a null body', null],
   ])('rejects a message with %s', (_, given) => {
     expect(() => parseDetectorMessage(given)).toThrow(DetectorMessageError);
   });
 
   it('names the first invalid field in the error', () => {
-    expect(() => parseDetectorMessage({ ...ping(-1), accuses: -1 })).toThrow(/^ping.sequence: /);
+    expect(() => parseDetectorMessage({ ...makePing(-1), accuses: -1 })).toThrow(/^ping.sequence: /);
   });
 
   it('describes each message type, including its piggybacked updates', () => {

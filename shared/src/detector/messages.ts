@@ -6,36 +6,36 @@ import { CounterSchema, type MessageInfo, type NodeId } from '../core/index.js';
  * (SWIM section 4.2). Confirmations are never gossiped, because a partitioned node confirms all others
  * without giving them a chance to refute.
  */
-export const statuses = ['alive', 'suspect'] as const;
-export type Status = (typeof statuses)[number];
+export const memberStatuses = ['alive', 'suspect'] as const;
+export type MemberStatus = (typeof memberStatuses)[number];
 
 /** A member's status at an incarnation number. Only the member itself can raise that number. */
-export type Verdict = { readonly status: Status; readonly incarnation: number };
+export type StatusReport = { readonly status: MemberStatus; readonly incarnation: number };
 /** A status report about a named node, as piggybacked on messages. */
-export type Update = Verdict & { readonly node: NodeId };
+export type MemberUpdate = StatusReport & { readonly node: NodeId };
 
 /**
  * The fields that every detector message carries. `incarnation` is the sender's own number. `accuses` is the
  * incarnation number at which the sender suspects the receiver, or null if it does not. `updates` are
  * piggybacked reports about other nodes (SWIM section 4.1).
  */
-type Carried = {
+type PiggybackedFields = {
   readonly incarnation: number;
   readonly accuses: number | null;
-  readonly updates: readonly Update[];
+  readonly updates: readonly MemberUpdate[];
 };
 
 /**
  * SWIM's PING, answered by an `ack`. `onBehalfOf` is the node that requested an indirect probe, or null for a
  * direct one. Sequence number 0 marks a ping that is not a heartbeat.
  */
-export type Ping = Carried & {
+export type Ping = PiggybackedFields & {
   readonly type: 'ping';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
 };
 /** SWIM's ACK, which echoes the `sequence` and `onBehalfOf` of the ping that it answers. */
-export type Ack = Carried & {
+export type Ack = PiggybackedFields & {
   readonly type: 'ack';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
@@ -44,22 +44,22 @@ export type Ack = Carried & {
  * SWIM's PING-REQ, which asks a helper to ping `target` (section 3.1). `held` is the sender's recorded status
  * for the target.
  */
-export type PingReq = Carried & {
+export type PingReq = PiggybackedFields & {
   readonly type: 'pingReq';
   readonly sequence: number;
   readonly target: NodeId;
-  readonly held: Verdict;
+  readonly held: StatusReport;
 };
 /**
  * A helper's answer to a PING-REQ. `reached` is true if the target answered and false if the helper has no
  * link to it. `held` is the helper's recorded status for the target.
  */
-export type PingReqResponse = Carried & {
+export type PingReqResponse = PiggybackedFields & {
   readonly type: 'pingReqResponse';
   readonly sequence: number;
   readonly target: NodeId;
   readonly reached: boolean;
-  readonly held: Verdict;
+  readonly held: StatusReport;
 };
 
 export type DetectorMessage = Ping | Ack | PingReq | PingReqResponse;
@@ -69,14 +69,14 @@ export type DetectorMessage = Ping | Ack | PingReq | PingReqResponse;
  */
 const nodeId = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,64}$/i, 'invalid node id'));
 /** Maximum number of updates in a received message. It equals the largest value that the options allow. */
-export const updatesReadMax = 32;
+export const maxUpdatesPerMessage = 32;
 
-const verdict = { status: v.picklist(statuses), incarnation: CounterSchema };
+const verdict = { status: v.picklist(memberStatuses), incarnation: CounterSchema };
 const held = v.strictObject(verdict);
 const carried = {
   incarnation: CounterSchema,
   accuses: v.nullable(CounterSchema),
-  updates: v.pipe(v.array(v.strictObject({ node: nodeId, ...verdict })), v.maxLength(updatesReadMax)),
+  updates: v.pipe(v.array(v.strictObject({ node: nodeId, ...verdict })), v.maxLength(maxUpdatesPerMessage)),
 };
 
 const schemas = {
@@ -148,7 +148,7 @@ export function describeDetectorMessage(message: DetectorMessage): MessageInfo {
       ? {}
       : { updates: updates.map(({ node, status }) => `${node} ${status}`).join(', ') }),
   };
-  const shown = { kind: type.charAt(0).toUpperCase() + type.slice(1), reign: 0, entries: 0 };
+  const shown = { kind: type.charAt(0).toUpperCase() + type.slice(1), epoch: 0, entries: 0 };
   switch (message.type) {
     case 'ping':
       return { ...shown, summary: { ...summary, onBehalfOf: message.onBehalfOf } };

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRandom } from '../core/index.js';
-import { drawDetectorOptions } from './draw-options.js';
-import { parseDetectorOptions, ranges } from './options.js';
+import { sampleDetectorOptions } from './draw-options.js';
+import { parseDetectorOptions, detectorOptionRanges } from './options.js';
 
 const defaults = parseDetectorOptions({}) as { readonly [name: string]: number };
 
@@ -43,9 +43,9 @@ describe('failure detector options', () => {
   });
 
   it('samples each option over its full range, including both ends', () => {
-    const drawn = Array.from({ length: 2_000 }, (_, seed) => drawDetectorOptions(seedRandom(seed)));
-    for (const [name, [, min, max]] of Object.entries(ranges)) {
-      const values = drawn.map((options) => options[name as keyof typeof ranges]);
+    const sampled = Array.from({ length: 2_000 }, (_, seed) => sampleDetectorOptions(seedRandom(seed)));
+    for (const [name, [, min, max]] of Object.entries(detectorOptionRanges)) {
+      const values = sampled.map((options) => options[name as keyof typeof detectorOptionRanges]);
       expect([Math.min(...values), Math.max(...values)], name).toEqual([min, max]);
     }
   });

@@ -53,7 +53,7 @@ export type DetectorOptions = {
 type Name = keyof DetectorOptions;
 
 /** The default, minimum and maximum of each option. The simulator samples from these ranges. */
-export const ranges: { readonly [name in Name]: readonly [byDefault: number, min: number, max: number] } = {
+export const detectorOptionRanges: { readonly [name in Name]: readonly [byDefault: number, min: number, max: number] } = {
   heartbeatMs: [500, 20, 10_000],
   windowSize: [100, 2, 1_000],
   deviationMinMs: [100, 1, 10_000],
@@ -80,13 +80,13 @@ export function parseDetectorOptions(
 ): DetectorOptions {
   const fields = asRecord(given);
   for (const name of Object.keys(fields)) {
-    if (Object.hasOwn(ranges, name)) continue;
+    if (Object.hasOwn(detectorOptionRanges, name)) continue;
     throw new OptionsError(
-      `The failure detector has no option "${name}": use ${Object.keys(ranges).join(', ')}.`,
+      `The failure detector has no option "${name}": use ${Object.keys(detectorOptionRanges).join(', ')}.`,
     );
   }
   const own: { readonly [name: string]: number | undefined } = ownDefaults;
-  const entries = Object.entries(ranges).map(([name, [byDefault, min, max]]) => {
+  const entries = Object.entries(detectorOptionRanges).map(([name, [byDefault, min, max]]) => {
     const value = fields[name] ?? own[name] ?? byDefault;
     if (typeof value !== 'number' || !Number.isInteger(value) || value < min || value > max) {
       throw new OptionsError(`${name} must be a whole number from ${min} to ${max}.`);
@@ -94,11 +94,11 @@ export function parseDetectorOptions(
     return [name, value] as const;
   });
   const options = Object.fromEntries(entries) as { readonly [name in Name]: number };
-  checkTogether(options);
+  checkConsistency(options);
   return options;
 }
 
-function checkTogether({
+function checkConsistency({
   heartbeatMs,
   intervalMaxMs,
   probePhiTenths,

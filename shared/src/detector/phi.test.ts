@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDetectorOptions } from './options.js';
-import { addInterval, deviationsAt, firstIntervals, logTail, phi, rhythmOf } from './phi.js';
+import { addInterval, deviationsForPhi, initialIntervals, logNormalTail, phi, computeIntervalStats } from './phi.js';
 
 const options = parseDetectorOptions({ heartbeatMs: 500, windowSize: 10, intervalMaxMs: 2_000 });
 const rhythm = fc.record({
@@ -40,7 +40,7 @@ describe('the suspicion level φ', () => {
   it('is inverted by deviationsForPhi', () => {
     fc.assert(
       fc.property(fc.integer({ min: 4, max: 300 }), (tenths) => {
-        expect(-logTail(deviationsAt(tenths)) / Math.LN10).toBeCloseTo(tenths / 10, 3);
+        expect(-logNormalTail(deviationsForPhi(tenths)) / Math.LN10).toBeCloseTo(tenths / 10, 3);
       }),
     );
   });
@@ -50,7 +50,7 @@ describe('the sampling window of heartbeat intervals', () => {
   it('keeps only the newest intervals and caps each at the maximum', () => {
     fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 100_000 }), { maxLength: 50 }), (given) => {
-        const intervals = firstIntervals(options);
+        const intervals = initialIntervals(options);
         for (const interval of given) addInterval(intervals, interval, options);
         const expected = [250, 750, ...given.map((interval) => Math.min(2_000, interval))].slice(-10);
         expect(intervals).toEqual(expected);
@@ -59,7 +59,7 @@ describe('the sampling window of heartbeat intervals', () => {
   });
 
   it('applies the minimum standard deviation', () => {
-    expect(rhythmOf([500, 500, 500], options)).toEqual({ meanMs: 500, deviationMs: 100 });
-    expect(rhythmOf([0, 1_000], options)).toEqual({ meanMs: 500, deviationMs: 500 });
+    expect(computeIntervalStats([500, 500, 500], options)).toEqual({ meanMs: 500, deviationMs: 100 });
+    expect(computeIntervalStats([0, 1_000], options)).toEqual({ meanMs: 500, deviationMs: 500 });
   });
 });

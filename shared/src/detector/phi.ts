@@ -2,7 +2,7 @@ import { exp, ln, ln1p } from '../core/index.js';
 import type { DetectorOptions } from './options.js';
 
 /** The mean and standard deviation of a node's heartbeat intervals, in milliseconds. */
-export type Rhythm = { readonly meanMs: number; readonly deviationMs: number };
+export type IntervalStats = { readonly meanMs: number; readonly deviationMs: number };
 
 /**
  * Number of terms of the continued fraction, which replaces the series from `seriesUpTo` on. Both are
@@ -11,15 +11,15 @@ export type Rhythm = { readonly meanMs: number; readonly deviationMs: number };
 const fractionTerms = 80;
 const seriesUpTo = 2.5;
 const seriesTerms = 40;
-const phiMax = 300;
+const maxPhi = 300;
 const lnTwoPi = ln(2 * Math.PI);
 
 /**
  * Returns the natural logarithm of the probability that a normal variable exceeds its mean by more than `z`
  * standard deviations.
  */
-export function logTail(z: number): number {
-  if (z < 0) return ln1p(-exp(logTail(-z)));
+export function logNormalTail(z: number): number {
+  if (z < 0) return ln1p(-exp(logNormalTail(-z)));
   const logDensity = -(z * z) / 2 - lnTwoPi / 2;
   if (z >= seriesUpTo) {
     let below = z;
@@ -40,21 +40,21 @@ export function logTail(z: number): number {
  * still arrives after this long a silence. Suspecting at φ = 1 is wrong one time in ten, and at φ = 2 one
  * time in a hundred.
  */
-export function phi(silenceMs: number, { meanMs, deviationMs }: Rhythm): number {
-  return Math.min(phiMax, -logTail((silenceMs - meanMs) / deviationMs) / Math.LN10);
+export function phi(silenceMs: number, { meanMs, deviationMs }: IntervalStats): number {
+  return Math.min(maxPhi, -logNormalTail((silenceMs - meanMs) / deviationMs) / Math.LN10);
 }
 
 /**
  * The inverse of `phi`: returns the number of standard deviations above the mean at which φ reaches the
  * threshold, to six decimal places.
  */
-export function deviationsAt(phiTenths: number): number {
+export function deviationsForPhi(phiTenths: number): number {
   const wanted = (-phiTenths / 10) * Math.LN10;
   let low = -8;
   let high = 60;
   for (let i = 0; i < 60; i++) {
     const middle = (low + high) / 2;
-    if (logTail(middle) > wanted) low = middle;
+    if (logNormalTail(middle) > wanted) low = middle;
     else high = middle;
   }
   return Math.round(high * 1e6) / 1e6;
@@ -64,7 +64,7 @@ export function deviationsAt(phiTenths: number): number {
  * Returns the initial sampling window. Its deviation is large, because the node's real intervals are not
  * known yet.
  */
-export function firstIntervals({ heartbeatMs }: DetectorOptions): number[] {
+export function initialIntervals({ heartbeatMs }: DetectorOptions): number[] {
   return [heartbeatMs / 2, (heartbeatMs * 3) / 2];
 }
 
@@ -74,7 +74,7 @@ export function addInterval(intervals: number[], intervalMs: number, options: De
   if (intervals.length > options.windowSize) intervals.shift();
 }
 
-export function rhythmOf(intervals: readonly number[], { deviationMinMs }: DetectorOptions): Rhythm {
+export function computeIntervalStats(intervals: readonly number[], { deviationMinMs }: DetectorOptions): IntervalStats {
   const count = intervals.length;
   const meanMs = intervals.reduce((sum, interval) => sum + interval, 0) / count;
   const squares = intervals.reduce((sum, interval) => sum + (interval - meanMs) * (interval - meanMs), 0);

@@ -6,17 +6,17 @@ import {
   seedRandom,
   type WriteId,
 } from '../core/index.js';
-import type { Status, Verdict } from './messages.js';
+import type { MemberStatus, StatusReport } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { deviationsAt, firstIntervals, type Rhythm, rhythmOf } from './phi.js';
+import { deviationsForPhi, initialIntervals, type IntervalStats, computeIntervalStats } from './phi.js';
 
 /**
  * This node's view of one member. All times in the detector's state are awake time: the local clock minus the
  * time spent paused.
  */
-export type Member = {
+export type MemberState = {
   /** The member's status. `confirmed` means that a suspicion was not refuted in time. */
-  status: Status | 'confirmed';
+  status: MemberStatus | 'confirmed';
   /** The member's incarnation number, or 0 if no report about it has arrived yet. */
   incarnation: number;
   /** The number of further messages on which this status is to be piggybacked. */
@@ -35,7 +35,7 @@ export type Member = {
 };
 
 /** An indirect probe of one node (SWIM section 3.1). It repeats in rounds until the node responds. */
-export type Probe = {
+export type IndirectProbe = {
   readonly startedAt: number;
   /** True if the node's link has closed, so that no period of silence is required. */
   isUrgent: boolean;
@@ -51,19 +51,19 @@ export type Probe = {
 };
 
 /** The heartbeat history of a node that this node pings. */
-export type Watch = {
+export type WatchState = {
   /** The time of the last message from the node, or of the last report from a helper that reached it. */
-  heardAt: number;
+  lastSeenAt: number;
   /** The time of the last heartbeat ACK, or null if the next interval should not be sampled. */
-  beatAt: number | null;
+  lastHeartbeatAt: number | null;
   /** The sequence number of the latest acknowledged heartbeat. */
   sequence: number;
   readonly intervals: number[];
-  rhythm: Rhythm;
-  probe: Probe | null;
+  intervalStats: IntervalStats;
+  probe: IndirectProbe | null;
 };
 
-export type Incarnation = {
+export type IncarnationState = {
   /** The incarnation number in use, or 0 until the first reservation is durable. */
   current: number;
   /** The highest incarnation number reserved on disk. After a restart the node uses only higher ones. */
@@ -73,7 +73,7 @@ export type Incarnation = {
   lastWrite: WriteId;
 };
 
-export type Awake = {
+export type AwakeTimeState = {
   /** The total time for which this node was paused, by its local clock. */
   sleptMs: number;
   /** The time at which the heartbeat timer is due, or null before it is first set. */
@@ -92,14 +92,14 @@ export type DetectorState = JumpGuard & {
   readonly probeDeviations: number;
   readonly suspectDeviations: number;
   readonly random: RandomState;
-  readonly incarnation: Incarnation;
-  readonly awake: Awake;
-  readonly members: { [node: NodeId]: Member };
-  readonly watches: { [node: NodeId]: Watch };
+  readonly incarnation: IncarnationState;
+  readonly awake: AwakeTimeState;
+  readonly members: { [node: NodeId]: MemberState };
+  readonly watches: { [node: NodeId]: WatchState };
   /** The confirmed-failed nodes that are pinged periodically in case they return. */
   retried: NodeId[];
   /** The members whose status is still to be piggybacked, in the order in which it was learnt. */
-  news: NodeId[];
+  pendingUpdates: NodeId[];
   /** The peers that this node is currently connected to. */
   readonly linked: { [node: NodeId]: true };
   sequence: number;
@@ -114,15 +114,15 @@ export function createState({ self, voters, options, seed }: ProcessInit<Detecto
     self,
     rejectedJumps: 0,
     options,
-    probeDeviations: deviationsAt(options.probePhiTenths),
-    suspectDeviations: deviationsAt(options.suspectPhiTenths),
+    probeDeviations: deviationsForPhi(options.probePhiTenths),
+    suspectDeviations: deviationsForPhi(options.suspectPhiTenths),
     random: seedRandom(seed, 'detector'),
     incarnation: { current: 0, durableLimit: 0, writing: null, lastWrite: 0 },
     awake: { sleptMs: 0, tickDueAt: null, graceFrom: 0 },
-    members: Object.fromEntries(others.map((node) => [node, newMember()])),
+    members: Object.fromEntries(others.map((node) => [node, createMember()])),
     watches: {},
     retried: [],
-    news: [],
+    pendingUpdates: [],
     linked: {},
     sequence: 0,
     ticks: 0,
@@ -132,7 +132,7 @@ export function createState({ self, voters, options, seed }: ProcessInit<Detecto
 }
 
 /** Creates a member that is assumed to be alive. */
-export function newMember(): Member {
+export function createMember(): MemberState {
   return {
     status: 'alive',
     incarnation: 0,
@@ -144,47 +144,47 @@ export function newMember(): Member {
   };
 }
 
-export function newWatch(at: number, options: DetectorOptions): Watch {
-  const intervals = firstIntervals(options);
-  const rhythm = rhythmOf(intervals, options);
-  return { heardAt: at, beatAt: null, sequence: 0, intervals, rhythm, probe: null };
+export function createWatch(at: number, options: DetectorOptions): WatchState {
+  const intervals = initialIntervals(options);
+  const intervalStats = computeIntervalStats(intervals, options);
+  return { lastSeenAt: at, lastHeartbeatAt: null, sequence: 0, intervals, intervalStats, probe: null };
 }
 
 /** Restarts a watch's silence timer. The interval until the next heartbeat is not sampled. */
-export function restart(watch: Watch, at: number): void {
-  watch.heardAt = at;
-  watch.beatAt = null;
+export function resetSilence(watch: WatchState, at: number): void {
+  watch.lastSeenAt = at;
+  watch.lastHeartbeatAt = null;
   watch.probe = null;
 }
 
 /** Maximum number of members that a node tracks. Beyond this, failed members are evicted. */
-export const membersMax = 256;
+export const maxMembers = 256;
 
 /**
  * Returns the status of a member as it is reported to other nodes. A confirmed failure is reported as
  * `suspect`.
  */
-export function verdictOn({ members }: DetectorState, node: NodeId): Verdict {
-  const { status, incarnation } = members[node] ?? newMember();
+export function statusReportFor({ members }: DetectorState, node: NodeId): StatusReport {
+  const { status, incarnation } = members[node] ?? createMember();
   return { status: status === 'alive' ? 'alive' : 'suspect', incarnation };
 }
 
 /** Returns the length of silence after which a watched node is probed indirectly. */
-export function probeAfterMs({ probeDeviations }: DetectorState, { rhythm }: Watch): number {
-  return rhythm.meanMs + probeDeviations * rhythm.deviationMs;
+export function probeAfterMs({ probeDeviations }: DetectorState, { intervalStats }: WatchState): number {
+  return intervalStats.meanMs + probeDeviations * intervalStats.deviationMs;
 }
 
 /**
  * Returns the longest silence before a failed node is suspected, however slow or irregular its heartbeats
  * were.
  */
-export function silenceMaxMs(options: DetectorOptions): number {
+export function maxDetectionTimeMs(options: DetectorOptions): number {
   const { intervalMaxMs, deviationMinMs, suspectPhiTenths, acceptablePauseMs } = options;
   const deviationMs = Math.max(deviationMinMs, intervalMaxMs / 2);
-  return intervalMaxMs + deviationsAt(suspectPhiTenths) * deviationMs + acceptablePauseMs;
+  return intervalMaxMs + deviationsForPhi(suspectPhiTenths) * deviationMs + acceptablePauseMs;
 }
 
 /** Returns the length of silence after which a watched node is suspected, unless a helper reaches it. */
-export function suspectAfterMs({ options, suspectDeviations }: DetectorState, { rhythm }: Watch): number {
-  return rhythm.meanMs + suspectDeviations * rhythm.deviationMs + options.acceptablePauseMs;
+export function suspectAfterMs({ options, suspectDeviations }: DetectorState, { intervalStats }: WatchState): number {
+  return intervalStats.meanMs + suspectDeviations * intervalStats.deviationMs + options.acceptablePauseMs;
 }

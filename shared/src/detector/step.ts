@@ -1,18 +1,18 @@
-import { ln, type NodeId, type StepOf } from '../core/index.js';
-import type { DetectorMessage, Update } from './messages.js';
-import { type DetectorState, type Member, verdictOn } from './state.js';
+import { ln, type NodeId, type StepContext } from '../core/index.js';
+import type { DetectorMessage, MemberUpdate } from './messages.js';
+import { type DetectorState, type MemberState, statusReportFor } from './state.js';
 
 /** The context of one detector step. Its `now` is awake time, which excludes pauses. */
-export type Step = StepOf<DetectorState, DetectorMessage>;
+export type Step = StepContext<DetectorState, DetectorMessage>;
 
 export const heartbeatTimer = 'heartbeat';
 /** Name of the timer that fires when a silence or suspicion must next be evaluated. */
-export const judgeTimer = 'judge';
+export const evaluationTimer = 'judge';
 
-type Carried = 'incarnation' | 'accuses' | 'updates';
+type PiggybackedKey = 'incarnation' | 'accuses' | 'updates';
 type Body = DetectorMessage extends infer Message
   ? Message extends DetectorMessage
-    ? Omit<Message, Carried>
+    ? Omit<Message, PiggybackedKey>
     : never
   : never;
 
@@ -25,13 +25,13 @@ export function send(step: Step, to: NodeId, body: Body): void {
   const message = {
     ...body,
     incarnation: state.incarnation.current,
-    accuses: accusation(state.members[to]),
+    accuses: suspectedIncarnation(state.members[to]),
     updates: takeUpdates(state, to),
   } as DetectorMessage;
   step.effects.push({ type: 'send', to, message });
 }
 
-function accusation(member: Member | undefined): number | null {
+function suspectedIncarnation(member: MemberState | undefined): number | null {
   return member === undefined || member.status === 'alive' ? null : member.incarnation;
 }
 
@@ -39,24 +39,24 @@ function accusation(member: Member | undefined): number | null {
  * Picks the updates to piggyback on a message, least-sent first, each a limited number of times (SWIM section
  * 4.1). A suspicion of the receiver goes in the `accuses` field of every message instead.
  */
-function takeUpdates(state: DetectorState, to: NodeId): Update[] {
+function takeUpdates(state: DetectorState, to: NodeId): MemberUpdate[] {
   const { members, options } = state;
   const left = (node: NodeId): number => members[node]?.toSend ?? 0;
   // The sort is stable, so ties go to the older update.
-  const chosen = state.news.filter((node) => node !== to).sort((a, b) => left(b) - left(a));
+  const chosen = state.pendingUpdates.filter((node) => node !== to).sort((a, b) => left(b) - left(a));
   const updates = chosen.slice(0, options.updatesMax).flatMap((node) => {
     const member = members[node];
     if (member === undefined) return [];
     member.toSend -= 1;
-    return [{ node, ...verdictOn(state, node) }];
+    return [{ node, ...statusReportFor(state, node) }];
   });
-  state.news = state.news.filter((node) => left(node) > 0);
+  state.pendingUpdates = state.pendingUpdates.filter((node) => left(node) > 0);
   return updates;
 }
 
 /**
  * Returns the number of messages on which an update is piggybacked: λ ln(n + 1), where n includes this node.
  */
-export function sendsOf({ members, options }: DetectorState): number {
+export function retransmitLimit({ members, options }: DetectorState): number {
   return Math.ceil(options.lambda * ln(Object.keys(members).length + 2));
 }

@@ -1,5 +1,5 @@
 import { type NodeId, nextInt, type RandomState } from '../core/index.js';
-import { type DetectorState, type Member, newWatch, type Watch } from './state.js';
+import { type DetectorState, type MemberState, createWatch, type WatchState } from './state.js';
 import type { Step } from './step.js';
 
 /**
@@ -12,26 +12,26 @@ export function chooseWatched(step: Step): void {
   for (const node of Object.keys(watches)) {
     if (members[node]?.status !== 'confirmed') continue;
     delete watches[node];
-    if (state.retried.length >= options.watchedMax) unwish(step, node);
+    if (state.retried.length >= options.watchedMax) releaseLink(step, node);
     else state.retried.push(node);
   }
   const back = state.retried.filter((node) => members[node]?.status !== 'confirmed');
   state.retried = state.retried.filter((node) => !back.includes(node));
   for (const node of back) {
-    if (Object.keys(watches).length >= options.watchedMax) unwish(step, node);
-    else watches[node] = newWatch(now, options);
+    if (Object.keys(watches).length >= options.watchedMax) releaseLink(step, node);
+    else watches[node] = createWatch(now, options);
   }
   while (Object.keys(watches).length < options.watchedMax) {
-    const node = takeTurn(state, ({ status }, one) => status !== 'confirmed' && !Object.hasOwn(watches, one));
+    const node = pickNextInTurn(state, ({ status }, one) => status !== 'confirmed' && !Object.hasOwn(watches, one));
     if (node === null) break;
-    watches[node] = newWatch(now, options);
-    wish(step, node);
+    watches[node] = createWatch(now, options);
+    requestLink(step, node);
   }
   while (state.retried.length < options.watchedMax) {
-    const node = takeTurn(state, ({ status }, one) => status === 'confirmed' && !state.retried.includes(one));
+    const node = pickNextInTurn(state, ({ status }, one) => status === 'confirmed' && !state.retried.includes(one));
     if (node === null) break;
     state.retried.push(node);
-    wish(step, node);
+    requestLink(step, node);
   }
 }
 
@@ -46,16 +46,16 @@ export function rotateIfDue(step: Step): void {
   const { members, watches, options } = state;
   const count = Object.keys(members).length;
   const [oldest] =
-    Object.entries(watches).find(([node, watch]) => members[node]?.status === 'alive' && isHeard(watch)) ??
+    Object.entries(watches).find(([node, watch]) => members[node]?.status === 'alive' && isResponsive(watch)) ??
     [];
   const watchable = Object.values(members).filter(({ status }) => status !== 'confirmed').length;
   if (oldest !== undefined && watchable > options.watchedMax) {
     delete watches[oldest];
-    unwish(step, oldest);
+    releaseLink(step, oldest);
   }
   if (count - watchable > options.watchedMax) {
     const [retried] = state.retried.splice(0, 1);
-    if (retried !== undefined) unwish(step, retried);
+    if (retried !== undefined) releaseLink(step, retried);
   }
   chooseWatched(step);
 }
@@ -64,7 +64,7 @@ export function rotateIfDue(step: Step): void {
  * Returns whether the node has answered and is not being probed. Other nodes are not rotated out until their
  * status is settled.
  */
-function isHeard(watch: Watch): boolean {
+function isResponsive(watch: WatchState): boolean {
   return watch.sequence > 0 && watch.probe === null;
 }
 
@@ -72,10 +72,10 @@ function isHeard(watch: Watch): boolean {
  * Picks the eligible member whose last turn was longest ago, at random among those that have had none (SWIM
  * section 4.3).
  */
-function takeTurn(state: DetectorState, isWanted: (member: Member, node: NodeId) => boolean): NodeId | null {
+function pickNextInTurn(state: DetectorState, isWanted: (member: MemberState, node: NodeId) => boolean): NodeId | null {
   const wanted = Object.entries(state.members).filter(([node, member]) => isWanted(member, node));
   const longestAgo = Math.min(...wanted.map(([, { turn }]) => turn));
-  const [next] = drawSome(
+  const [next] = sampleItems(
     state.random,
     wanted.filter(([, { turn }]) => turn === longestAgo),
     1,
@@ -88,18 +88,18 @@ function takeTurn(state: DetectorState, isWanted: (member: Member, node: NodeId)
 }
 
 /** Returns up to `count` random items, sampled without replacement. */
-export function drawSome<Item>(random: RandomState, items: readonly Item[], count: number): Item[] {
+export function sampleItems<Item>(random: RandomState, items: readonly Item[], count: number): Item[] {
   const left = [...items];
-  const drawn: Item[] = [];
-  while (drawn.length < count && left.length > 0)
-    drawn.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
-  return drawn;
+  const sampled: Item[] = [];
+  while (sampled.length < count && left.length > 0)
+    sampled.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
+  return sampled;
 }
 
-function wish({ effects }: Step, peer: NodeId): void {
+function requestLink({ effects }: Step, peer: NodeId): void {
   effects.push({ type: 'connect', peer });
 }
 
-export function unwish({ effects }: Step, peer: NodeId): void {
+export function releaseLink({ effects }: Step, peer: NodeId): void {
   effects.push({ type: 'disconnect', peer });
 }

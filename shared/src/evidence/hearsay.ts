@@ -1,85 +1,85 @@
-import { forgetOldest, type NodeId, type RunId } from '../core/index.js';
+import { evictOldest, type NodeId, type RunId } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /** One node's report of the value that it received from a sender. */
-export type Hearing = { readonly by: NodeId; readonly what: string };
+export type ReceivedClaim = { readonly reportedBy: NodeId; readonly value: string };
 
 /**
  * Two nodes' reports that `sender` sent them different values for the same slot. The messages are unsigned,
  * so this proves nothing to a third party.
  */
-export type Contradicting = {
+export type ClaimConflict = {
   readonly run: RunId;
   readonly sender: NodeId;
   readonly slot: string;
-  readonly hearings: readonly [Hearing, Hearing];
+  readonly claims: readonly [ReceivedClaim, ReceivedClaim];
 };
 
 /**
  * Maximum number of slots remembered. At 32 per batch and receiver, this covers about the last minute of a
  * busy cluster.
  */
-const slotsMax = 16_384;
+const defaultMaxSlots = 16_384;
 /** Maximum number of conflicts reported per sender and run. More would add no information. */
-const perSenderMax = 8;
+const maxConflictsPerSender = 8;
 /**
  * Maximum number of senders whose conflicts are counted, with the oldest evicted first. A reporting node can
  * invent any number of senders.
  */
-const sendersMax = 1_024;
+const maxSenders = 1_024;
 
-type Heard = { readonly hearing: Hearing; isContradicted: boolean };
+type StoredClaim = { readonly claim: ReceivedClaim; isContradicted: boolean };
 
 /**
  * Detects equivocation from unsigned claims in the trace, by comparing the first claim for each slot with all
  * later ones.
  */
-export class Contradictions {
+export class UnsignedClaims {
   /** The first claim for each slot, keyed by the reporting node and then by run, sender and slot. */
-  readonly #heard = new Map<NodeId, Map<string, Heard>>();
+  readonly #claims = new Map<NodeId, Map<string, StoredClaim>>();
   #slots = 0;
   /** The number of conflicts reported, keyed by run and sender. */
   readonly #counts = new Map<string, number>();
-  readonly #slotsMax: number;
+  readonly #maxSlots: number;
 
-  constructor(most: number = slotsMax) {
-    this.#slotsMax = most;
+  constructor(most: number = defaultMaxSlots) {
+    this.#maxSlots = most;
   }
 
   /** Records the claims in these trace events and returns the new conflicts, at most one per slot. */
-  take(events: readonly TraceEvent[]): Contradicting[] {
+  addEvents(events: readonly TraceEvent[]): ClaimConflict[] {
     return events.flatMap((event) => {
       if (event.type !== 'told') return [];
-      return event.sayings.flatMap(([slot, what]) => this.#hear(event, slot, what) ?? []);
+      return event.claims.flatMap(([slot, what]) => this.#checkClaim(event, slot, what) ?? []);
     });
   }
 
-  #hear(
+  #checkClaim(
     { run, node, from }: Extract<TraceEvent, { type: 'told' }>,
     slot: string,
-    what: string,
-  ): Contradicting | null {
+    value: string,
+  ): ClaimConflict | null {
     const key = `${run} ${from} ${slot}`;
-    const hearing = { by: node, what };
+    const claim = { reportedBy: node, value };
     const first = this.#firstOf(key);
     if (first === undefined) {
-      this.#remember(key, hearing);
+      this.#remember(key, claim);
       return null;
     }
     // A node that reports two values for one slot only contradicts itself.
-    if (first.isContradicted || first.hearing.what === what || first.hearing.by === node) return null;
+    if (first.isContradicted || first.claim.value === value || first.claim.reportedBy === node) return null;
     first.isContradicted = true;
     const sender = `${run} ${from}`;
     const count = (this.#counts.get(sender) ?? 0) + 1;
-    if (count > perSenderMax) return null;
+    if (count > maxConflictsPerSender) return null;
     this.#counts.delete(sender);
     this.#counts.set(sender, count);
-    forgetOldest(this.#counts, sendersMax);
-    return { run, sender: from, slot, hearings: [first.hearing, hearing] };
+    evictOldest(this.#counts, maxSenders);
+    return { run, sender: from, slot, claims: [first.claim, claim] };
   }
 
-  #firstOf(key: string): Heard | undefined {
-    for (const slots of this.#heard.values()) {
+  #firstOf(key: string): StoredClaim | undefined {
+    for (const slots of this.#claims.values()) {
       const first = slots.get(key);
       if (first !== undefined) return first;
     }
@@ -90,13 +90,13 @@ export class Contradictions {
    * Stores a claim. When the table is full, the node with the most claims loses its oldest, so that a
    * flooding node cannot evict the claims of others.
    */
-  #remember(key: string, hearing: Hearing): void {
-    const own = this.#heard.get(hearing.by) ?? new Map<string, Heard>();
-    this.#heard.set(hearing.by, own);
-    own.set(key, { hearing, isContradicted: false });
+  #remember(key: string, claim: ReceivedClaim): void {
+    const own = this.#claims.get(claim.reportedBy) ?? new Map<string, StoredClaim>();
+    this.#claims.set(claim.reportedBy, own);
+    own.set(key, { claim, isContradicted: false });
     this.#slots += 1;
-    if (this.#slots <= this.#slotsMax) return;
-    const most = [...this.#heard.values()].reduce((a, b) => (b.size > a.size ? b : a));
+    if (this.#slots <= this.#maxSlots) return;
+    const most = [...this.#claims.values()].reduce((a, b) => (b.size > a.size ? b : a));
     const [oldest] = most.keys();
     if (oldest !== undefined) most.delete(oldest);
     this.#slots -= 1;

@@ -1,3 +1,3 @@
-export { type Contradicting, Contradictions, type Hearing } from './hearsay.js';
-export { type ClaimedEvidence, type ReadStatement, readEvidence } from './signed.js';
-export { readStatement, statementBytes } from './statement.js';
+export { type ClaimConflict, UnsignedClaims, type ReceivedClaim } from './hearsay.js';
+export { type UnverifiedEvidence, type DecodedStatement, parseEvidence } from './signed.js';
+export { decodeStatement, encodeStatement } from './statement.js';

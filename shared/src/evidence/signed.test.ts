@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { pbft } from '../consensus/pbft/index.js';
 import type { Signed } from '../core/index.js';
 import { encodeValue } from '../wire/index.js';
-import { readEvidence, readStatement, statementBytes } from './index.js';
+import { parseEvidence, decodeStatement, encodeStatement } from './index.js';
 
 const voters = ['a', 'b', 'c', 'd'];
 const scope = { room: 'room', run: 'run', protocol: pbft, voters };
@@ -17,7 +17,7 @@ const prePrepare = (digest: string, signer = 'a', sequence = 1): Signed<unknown>
 });
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const part = (statement: Signed<unknown>, room = 'room', run = 'run') => ({
-  bytes: hex(statementBytes(room, run, statement)),
+  bytes: hex(encodeStatement(room, run, statement)),
   signature: '00',
   from: 'b',
 });
@@ -33,10 +33,10 @@ const event = (first: Part, second: Part) =>
 
 describe('parseEvidence', () => {
   it('decodes two conflicting statements and the data needed to verify them', () => {
-    const read = readEvidence(event(part(prePrepare('0')), part(prePrepare('1'))), scope);
+    const read = parseEvidence(event(part(prePrepare('0')), part(prePrepare('1'))), scope);
     expect(read).toMatchObject({ signer: 'a', publicKey: Uint8Array.of(1, 2), slot: 'pre-prepare 0/1' });
-    expect(read?.statements.map(({ says }) => says)).toEqual([prePrepare('0'), prePrepare('1')]);
-    expect(read?.statements[0].bytes).toEqual(statementBytes('room', 'run', prePrepare('0')));
+    expect(read?.statements.map(({ decoded }) => decoded)).toEqual([prePrepare('0'), prePrepare('1')]);
+    expect(read?.statements[0].bytes).toEqual(encodeStatement('room', 'run', prePrepare('0')));
   });
 
   it.each<[string, Part, Part]>([
@@ -48,7 +48,7 @@ describe('parseEvidence', () => {
     ['different statement types', part(prePrepare('0')), part({ ...prePrepare('1'), statement: 'prepare' })],
     ['an undecodable statement', part(prePrepare('0')), { ...part(prePrepare('1')), bytes: '00' }],
   ])('returns null for evidence with %s', (_what, first, second) => {
-    expect(readEvidence(event(first, second), scope)).toBeNull();
+    expect(parseEvidence(event(first, second), scope)).toBeNull();
   });
 });
 
@@ -56,7 +56,7 @@ describe('decodeStatement', () => {
   it('returns null for arbitrary bytes and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-        expect(readStatement(bytes, 'room', 'run')).toBeNull();
+        expect(decodeStatement(bytes, 'room', 'run')).toBeNull();
       }),
     );
     fc.assert(
@@ -67,7 +67,7 @@ describe('decodeStatement', () => {
         } catch {
           return;
         }
-        const read = readStatement(bytes, 'room', 'run');
+        const read = decodeStatement(bytes, 'room', 'run');
         if (read !== null) expect(typeof read.signer).toBe('string');
       }),
     );

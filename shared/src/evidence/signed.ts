@@ -1,35 +1,35 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
-import type { AnyFacts, NodeId, RunId, Signed } from '../core/index.js';
+import type { AnyManifest, NodeId, RunId, Signed } from '../core/index.js';
 import type { SignedBytes, TraceBody } from '../trace/index.js';
-import { readStatement } from './statement.js';
+import { decodeStatement } from './statement.js';
 
 /**
  * One of the two statements in a piece of evidence: its signed bytes, its signature, the node that delivered
  * it, and its decoded contents.
  */
-export type ReadStatement = {
+export type DecodedStatement = {
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
   readonly from: NodeId;
-  readonly says: Signed<unknown>;
+  readonly decoded: Signed<unknown>;
 };
 
 /**
  * Two conflicting statements whose signatures have not been verified yet. Verify them with `publicKey`, whose
  * hash must be the signer's id.
  */
-export type ClaimedEvidence = {
+export type UnverifiedEvidence = {
   readonly signer: NodeId;
   readonly slot: string;
   readonly publicKey: Uint8Array;
-  readonly statements: readonly [ReadStatement, ReadStatement];
+  readonly statements: readonly [DecodedStatement, DecodedStatement];
 };
 
 /** The room and run to which evidence must belong. Statements from another room or run do not count. */
 export type EvidenceScope = {
   readonly room: string;
   readonly run: RunId;
-  readonly protocol: AnyFacts;
+  readonly protocol: AnyManifest;
   readonly voters: readonly NodeId[];
 };
 
@@ -37,10 +37,10 @@ export type EvidenceScope = {
  * Decodes an untrusted `evidence` trace event. Returns null unless its two statements conflict. It does not
  * verify signatures.
  */
-export function readEvidence(
+export function parseEvidence(
   event: Extract<TraceBody, { type: 'evidence' }>,
   scope: EvidenceScope,
-): ClaimedEvidence | null {
+): UnverifiedEvidence | null {
   const { signer, slot, publicKey } = event;
   const [first, second] = event.statements.map((each) => read(each, signer, slot, scope));
   if (first === undefined || second === undefined || first === null || second === null) return null;
@@ -58,11 +58,11 @@ function read(
   signer: NodeId,
   slot: string,
   { room, run, protocol, voters }: EvidenceScope,
-): { readonly what: string; readonly statement: ReadStatement } | null {
+): { readonly what: string; readonly statement: DecodedStatement } | null {
   const bytes = hexToBytes(hex);
-  const says = readStatement(bytes, room, run);
-  if (says === null || says.signer !== signer) return null;
-  const said = protocol.signed?.exclusive?.(says, voters) ?? null;
+  const decoded = decodeStatement(bytes, room, run);
+  if (decoded === null || decoded.signer !== signer) return null;
+  const said = protocol.signed?.claimOf?.(decoded, voters) ?? null;
   if (said === null || said.slot !== slot) return null;
-  return { what: said.what, statement: { bytes, signature: hexToBytes(signature), from, says } };
+  return { what: said.what, statement: { bytes, signature: hexToBytes(signature), from, decoded } };
 }

@@ -2,7 +2,7 @@ import type { RunId, Signed } from '../core/index.js';
 import { decodeValue, encodeCanonical, WireError } from '../wire/index.js';
 
 /** Returns the bytes that a signature covers: the room, run, instance, signer, statement type and body. */
-export function statementBytes(room: string, run: RunId, part: Signed<unknown>): Uint8Array {
+export function encodeStatement(room: string, run: RunId, part: Signed<unknown>): Uint8Array {
   return encodeCanonical([room, run, part.instance, part.signer, part.statement, part.body]);
 }
 
@@ -10,8 +10,8 @@ export function statementBytes(room: string, run: RunId, part: Signed<unknown>):
  * Decodes bytes from `encodeStatement`. Returns null if they are malformed or belong to another room or run.
  * The result has no signature.
  */
-export function readStatement(bytes: Uint8Array, room: string, run: RunId): Signed<unknown> | null {
-  const fields = decoded(bytes);
+export function decodeStatement(bytes: Uint8Array, room: string, run: RunId): Signed<unknown> | null {
+  const fields = tryDecode(bytes);
   if (!Array.isArray(fields) || fields.length !== 6) return null;
   const [inRoom, inRun, instance, signer, statement, body]: unknown[] = fields;
   if (inRoom !== room || inRun !== run) return null;
@@ -20,7 +20,7 @@ export function readStatement(bytes: Uint8Array, room: string, run: RunId): Sign
   return { signer, instance, statement, body, signature: null };
 }
 
-function decoded(bytes: Uint8Array): unknown {
+function tryDecode(bytes: Uint8Array): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 import { FaultError } from './faults.js';
-import { strategies } from './strategies.js';
+import { byzantineStrategies } from './strategies.js';
 
 /** Maximum number of colluding nodes. It exceeds the number of voters in any run. */
-const clubMax = 64;
+const maxColluders = 64;
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
-const strategy = v.picklist(strategies);
+const strategy = v.picklist(byzantineStrategies);
 const plan = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(0xffff_ffff));
 
 /** Schema for validating a `ByzantineSpec` from an untrusted source. */
-export const liarSpecSchema = v.strictObject({
+export const byzantineSpecSchema = v.strictObject({
   strategies: v.pipe(
     v.array(strategy),
     v.minLength(1),
@@ -17,28 +17,28 @@ export const liarSpecSchema = v.strictObject({
     v.readonly(),
   ),
   plan,
-  club: v.pipe(v.array(node), v.maxLength(clubMax), v.readonly()),
+  colluders: v.pipe(v.array(node), v.maxLength(maxColluders), v.readonly()),
 });
 
 /**
  * Schema of a fault that adds one Byzantine strategy to a node. Colluding nodes with the same `plan` (default
  * 1) act together.
  */
-export const byzantineSchema = v.strictObject({
+export const byzantineFaultSchema = v.strictObject({
   kind: v.literal('byzantine'),
   node,
   strategy,
   plan: v.optional(plan, 1),
 });
-export type ByzantineFault = v.InferOutput<typeof byzantineSchema>;
-export type ByzantineInput = v.InferInput<typeof byzantineSchema>;
+export type ByzantineFault = v.InferOutput<typeof byzantineFaultSchema>;
+export type ByzantineFaultInput = v.InferInput<typeof byzantineFaultSchema>;
 
 /** Validates a Byzantine fault and fills in defaults. Throws a `FaultError` if it is invalid. */
-export function parseByzantine(given: unknown): ByzantineFault {
-  const result = v.safeParse(byzantineSchema, given);
+export function parseByzantineFault(given: unknown): ByzantineFault {
+  const result = v.safeParse(byzantineFaultSchema, given);
   if (result.success) return result.output;
   const issue = result.issues[0];
   throw new FaultError(
-    `${v.getDotPath(issue) ?? 'The fault'} is invalid. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${strategies.join(', ')}.`,
+    `${v.getDotPath(issue) ?? 'The fault'} is invalid. Give {kind: 'byzantine', node, strategy, plan?}, strategy one of: ${byzantineStrategies.join(', ')}.`,
   );
 }

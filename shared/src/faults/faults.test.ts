@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { concerns, FaultError, FaultTable, parseFault } from './index.js';
+import { affectsLink, FaultError, FaultTable, parseFault } from './index.js';
 
 describe('parseFault', () => {
   it('fills in defaults for omitted fields', () => {
@@ -34,11 +34,11 @@ describe('parseFault', () => {
 
   it('applies a link fault in one direction only, and treats * as any node', () => {
     const oneWay = parseFault({ kind: 'cut', from: 'a', to: 'b' });
-    expect(concerns(oneWay, 'a', 'b')).toBe(true);
-    expect(concerns(oneWay, 'b', 'a')).toBe(false);
+    expect(affectsLink(oneWay, 'a', 'b')).toBe(true);
+    expect(affectsLink(oneWay, 'b', 'a')).toBe(false);
     const all = parseFault({ kind: 'cut', from: '*', to: 'b' });
-    expect(concerns(all, 'c', 'b')).toBe(true);
-    expect(concerns(all, 'b', 'c')).toBe(false);
+    expect(affectsLink(all, 'c', 'b')).toBe(true);
+    expect(affectsLink(all, 'b', 'c')).toBe(false);
   });
 });
 
@@ -49,9 +49,9 @@ describe('FaultTable', () => {
   it('returns the faults on a link in the order in which they were set', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
-    expect(table.on('a', 'b')).toEqual([drop, cut]);
-    expect(table.on('a', 'c')).toEqual([drop]);
-    expect(table.on('b', 'a')).toEqual([]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([drop, cut]);
+    expect(table.faultsOnLink('a', 'c')).toEqual([drop]);
+    expect(table.faultsOnLink('b', 'a')).toEqual([]);
     expect(table.find('cut', 'a', 'b')).toBe(cut);
     expect(table.find('cut', 'a', 'c')).toBeUndefined();
   });
@@ -59,19 +59,19 @@ describe('FaultTable', () => {
   it('invalidates cached lookups when the faults are replaced', () => {
     const table = new FaultTable();
     table.replace([drop]);
-    table.on('a', 'b');
+    table.faultsOnLink('a', 'b');
     table.replace([cut]);
-    expect(table.on('a', 'b')).toEqual([cut]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([cut]);
     table.replace([]);
-    expect(table.on('a', 'b')).toEqual([]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([]);
   });
 
   it('counts the messages that each fault affected, and keeps the counts of faults that remain after a replace', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
-    table.touch(drop);
-    table.touch(drop);
-    table.touch(cut);
+    table.recordHit(drop);
+    table.recordHit(drop);
+    table.recordHit(cut);
     expect(table.counts()).toEqual({ f1: 2, f2: 1 });
     table.replace([drop]);
     expect(table.counts()).toEqual({ f1: 2 });

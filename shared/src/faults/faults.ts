@@ -7,7 +7,7 @@ export const anyNode = '*';
 const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 const rate = v.pipe(v.number(), v.minValue(0), v.maxValue(1));
 /** Maximum delay: one minute of cluster time. A longer delay would look like a cut link. */
-const delayMsMax = 60_000;
+const maxDelayMs = 60_000;
 
 const linkFaults = [
   v.strictObject({ kind: v.literal('cut'), from: node, to: node }),
@@ -17,7 +17,7 @@ const linkFaults = [
     kind: v.literal('delay'),
     from: node,
     to: node,
-    ms: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(delayMsMax)), 100),
+    ms: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(maxDelayMs)), 100),
     rate: v.optional(rate, 1),
   }),
 ] as const;
@@ -40,7 +40,7 @@ export const faultSchema = v.variant('kind', [
   v.strictObject({
     kind: v.literal('clock'),
     node,
-    aheadMs: v.optional(v.pipe(v.number(), v.minValue(-delayMsMax), v.maxValue(delayMsMax)), 0),
+    clockOffsetMs: v.optional(v.pipe(v.number(), v.minValue(-maxDelayMs), v.maxValue(maxDelayMs)), 0),
     rate: v.optional(clockRate, 1),
   }),
 ]);
@@ -64,12 +64,12 @@ export function parseFault(given: unknown): Fault {
   const issue = result.issues[0];
   const path = v.getDotPath(issue) ?? 'fault';
   throw new FaultError(
-    `${path}: ${issue.message}. Give {kind: 'cut'|'drop'|'delay'|'duplicate', from, to, rate?: 0..1, ms?: 0..${delayMsMax}}, or {kind: 'clock', node, aheadMs?: -${delayMsMax}..${delayMsMax}, rate?: 0.001..10}.`,
+    `${path}: ${issue.message}. Give {kind: 'cut'|'drop'|'delay'|'duplicate', from, to, rate?: 0..1, ms?: 0..${maxDelayMs}}, or {kind: 'clock', node, aheadMs?: -${maxDelayMs}..${maxDelayMs}, rate?: 0.001..10}.`,
   );
 }
 
 /** Returns whether the fault applies to messages from `from` to `to`. */
-export function concerns(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
+export function affectsLink(fault: Fault, from: NodeId, to: NodeId): fault is LinkFault {
   if (fault.kind === 'clock') return false;
   return (fault.from === anyNode || fault.from === from) && (fault.to === anyNode || fault.to === to);
 }

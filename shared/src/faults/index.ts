@@ -1,5 +1,5 @@
 export * from './byzantine.js';
 export * from './faults.js';
-export { Liar, type LiarOptions, type Remark, type Uttered } from './liar.js';
-export { type LiarSpec, type Strategy, strategies, strategiesIn } from './strategies.js';
+export { ByzantineAdversary, type ByzantineAdversaryOptions, type InjectedMessage, type DelayedMessage } from './liar.js';
+export { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies, supportedStrategies } from './strategies.js';
 export * from './table.js';

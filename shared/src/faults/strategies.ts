@@ -1,7 +1,7 @@
-import { type Forgery, forgedStrategies } from '../core/index.js';
+import { type MessageMutator, mutationStrategies } from '../core/index.js';
 
 /** The names of all Byzantine strategies, as used in the API, in scenarios and in the UI. */
-export const strategies = [
+export const byzantineStrategies = [
   'silent',
   'delaying',
   'equivocating',
@@ -16,26 +16,26 @@ export const strategies = [
   'colluding',
   'random',
 ] as const;
-export type Strategy = (typeof strategies)[number];
+export type ByzantineStrategy = (typeof byzantineStrategies)[number];
 
 /**
  * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
  * only the strategies that do not alter messages apply.
  */
-export function strategiesIn(forgery: Pick<Forgery<never>, 'strategies'> | undefined): readonly Strategy[] {
-  const forged: readonly string[] = forgery === undefined ? [] : (forgery.strategies ?? forgedStrategies);
-  return strategies.filter((strategy) => !isForged(strategy) || forged.includes(strategy));
+export function supportedStrategies(mutator: Pick<MessageMutator<never>, 'strategies'> | undefined): readonly ByzantineStrategy[] {
+  const forged: readonly string[] = mutator === undefined ? [] : (mutator.strategies ?? mutationStrategies);
+  return byzantineStrategies.filter((strategy) => !needsMutator(strategy) || forged.includes(strategy));
 }
 
-function isForged(strategy: Strategy): boolean {
-  return forgedStrategies.some((forged) => forged === strategy);
+function needsMutator(strategy: ByzantineStrategy): boolean {
+  return mutationStrategies.some((forged) => forged === strategy);
 }
 
 /** Describes a node's Byzantine behaviour. Nodes with the same `plan` and `colluders` act together. */
-export type LiarSpec = {
+export type ByzantineSpec = {
   /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
-  readonly strategies: readonly Strategy[];
+  readonly strategies: readonly ByzantineStrategy[];
   readonly plan: number;
   /** All nodes that share the plan, including this one. */
-  readonly club: readonly string[];
+  readonly colluders: readonly string[];
 };

@@ -1,10 +1,10 @@
 import type { NodeId } from '../core/index.js';
-import { concerns, type FaultEntry, type LinkFault } from './faults.js';
+import { affectsLink, type FaultEntry, type LinkFault } from './faults.js';
 
 /**
  * The serialized form of a `FaultTable`: its faults, and how many messages each has affected at this node.
  */
-export type FaultsImage = {
+export type FaultsCheckpoint = {
   readonly entries: readonly FaultEntry[];
   readonly touched: readonly (readonly [fault: string, count: number])[];
 };
@@ -26,23 +26,23 @@ export class FaultTable {
     for (const id of [...this.#touched.keys()]) if (!ids.has(id)) this.#touched.delete(id);
   }
 
-  image(): FaultsImage {
+  checkpoint(): FaultsCheckpoint {
     return { entries: this.#entries, touched: [...this.#touched] };
   }
 
-  restore({ entries, touched }: FaultsImage): void {
+  restore({ entries, touched }: FaultsCheckpoint): void {
     this.replace(entries);
     for (const [fault, count] of touched) this.#touched.set(fault, count);
   }
 
   /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */
-  on(from: NodeId, to: NodeId): readonly FaultEntry<LinkFault>[] {
+  faultsOnLink(from: NodeId, to: NodeId): readonly FaultEntry<LinkFault>[] {
     if (this.#entries.length === 0) return [];
     const key = `${from}>${to}`;
     let entries = this.#byLink.get(key);
     if (entries === undefined) {
       entries = this.#entries.filter((entry): entry is FaultEntry<LinkFault> =>
-        concerns(entry.fault, from, to),
+        affectsLink(entry.fault, from, to),
       );
       this.#byLink.set(key, entries);
     }
@@ -51,10 +51,10 @@ export class FaultTable {
 
   /** Returns the first fault of the given kind on a link, if there is one. */
   find(kind: LinkFault['kind'], from: NodeId, to: NodeId): FaultEntry<LinkFault> | undefined {
-    return this.on(from, to).find((entry) => entry.fault.kind === kind);
+    return this.faultsOnLink(from, to).find((entry) => entry.fault.kind === kind);
   }
 
-  touch(entry: FaultEntry): void {
+  recordHit(entry: FaultEntry): void {
     this.#touched.set(entry.id, (this.#touched.get(entry.id) ?? 0) + 1);
   }
 

@@ -1,16 +1,16 @@
 import { nextInt, nextUint32, pick, type RandomState } from '../core/index.js';
 
 /** Maximum length of a mutation's output. */
-const bytesMax = 64 * 1024;
+const maxMutatedBytes = 64 * 1024;
 
 /** Returns up to `maxLength` random bytes. */
-export function randomBytes(random: RandomState, lengthMax: number): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from({ length: nextInt(random, 0, lengthMax) }, () => nextUint32(random) & 0xff);
+export function randomBytes(random: RandomState, maxLength: number): Uint8Array<ArrayBuffer> {
+  return Uint8Array.from({ length: nextInt(random, 0, maxLength) }, () => nextUint32(random) & 0xff);
 }
 
-type Change = (random: RandomState, bytes: Uint8Array, other: Uint8Array) => Uint8Array;
+type Mutation = (random: RandomState, bytes: Uint8Array, other: Uint8Array) => Uint8Array;
 
-const flipBit: Change = (random, bytes) => {
+const flipBit: Mutation = (random, bytes) => {
   const flipped = bytes.slice();
   if (flipped.length > 0) {
     const at = nextInt(random, 0, flipped.length - 1);
@@ -19,12 +19,12 @@ const flipBit: Change = (random, bytes) => {
   return flipped;
 };
 
-const cut: Change = (random, bytes) => bytes.slice(0, nextInt(random, 0, bytes.length));
+const cut: Mutation = (random, bytes) => bytes.slice(0, nextInt(random, 0, bytes.length));
 
-const extend: Change = (random, bytes) => joined(bytes, randomBytes(random, 32));
+const extend: Mutation = (random, bytes) => concat(bytes, randomBytes(random, 32));
 
 /** Overwrites one, two or four bytes, the sizes of a length field, with a boundary value. */
-const lieAboutLength: Change = (random, bytes) => {
+const corruptLength: Mutation = (random, bytes) => {
   const changed = bytes.slice();
   const at = nextInt(random, 0, Math.max(0, changed.length - 1));
   const value = pick(random, [0, 1, 0x7f, 0x80, 0xff]);
@@ -33,32 +33,32 @@ const lieAboutLength: Change = (random, bytes) => {
 };
 
 /** MessagePack type bytes for scalars, strings, binary data, arrays and maps, and the reserved byte 0xc1. */
-const heads = [0xc0, 0xc1, 0xc3, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xdb, 0xdd, 0xdf, 0x90, 0x80, 0xd4] as const;
+const typeBytes = [0xc0, 0xc1, 0xc3, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xdb, 0xdd, 0xdf, 0x90, 0x80, 0xd4] as const;
 
-const otherHead: Change = (random, bytes) => {
+const replaceTypeByte: Mutation = (random, bytes) => {
   const changed = bytes.slice();
-  if (changed.length > 0) changed[nextInt(random, 0, changed.length - 1)] = pick(random, heads);
+  if (changed.length > 0) changed[nextInt(random, 0, changed.length - 1)] = pick(random, typeBytes);
   return changed;
 };
 
-const repeatPart: Change = (random, bytes) => {
+const repeatPart: Mutation = (random, bytes) => {
   const from = nextInt(random, 0, bytes.length);
   const to = nextInt(random, from, bytes.length);
-  return joined(bytes.subarray(0, to), bytes.subarray(from));
+  return concat(bytes.subarray(0, to), bytes.subarray(from));
 };
 
-const swapParts: Change = (random, bytes) => {
+const swapParts: Mutation = (random, bytes) => {
   const at = nextInt(random, 0, bytes.length);
-  return joined(bytes.subarray(at), bytes.subarray(0, at));
+  return concat(bytes.subarray(at), bytes.subarray(0, at));
 };
 
-const splice: Change = (random, bytes, other) =>
-  joined(
+const splice: Mutation = (random, bytes, other) =>
+  concat(
     bytes.subarray(0, nextInt(random, 0, bytes.length)),
     other.subarray(nextInt(random, 0, other.length)),
   );
 
-const changes = [flipBit, cut, extend, lieAboutLength, otherHead, repeatPart, swapParts, splice] as const;
+const changes = [flipBit, cut, extend, corruptLength, replaceTypeByte, repeatPart, swapParts, splice] as const;
 
 /** Returns a copy of `bytes` with one to three random mutations, which may splice in part of `other`. */
 export function mutateBytes(
@@ -69,10 +69,10 @@ export function mutateBytes(
   let changed = bytes;
   for (let left = nextInt(random, 1, 3); left > 0; left--)
     changed = pick(random, changes)(random, changed, other);
-  return new Uint8Array(changed.subarray(0, bytesMax));
+  return new Uint8Array(changed.subarray(0, maxMutatedBytes));
 }
 
-function joined(a: Uint8Array, b: Uint8Array): Uint8Array {
+function concat(a: Uint8Array, b: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(a.length + b.length);
   bytes.set(a);
   bytes.set(b, a.length);

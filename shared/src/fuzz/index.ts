@@ -1,4 +1,4 @@
 export { mutateBytes, randomBytes } from './bytes.js';
 export { fuzzBytes } from './inputs.js';
-export { isRefusal } from './refusal.js';
-export { mutateValue, sizeOf } from './values.js';
+export { isValidationError } from './refusal.js';
+export { mutateValue, countValues } from './values.js';

@@ -11,24 +11,24 @@ import { mutateValue } from './values.js';
 export function fuzzBytes(
   random: RandomState,
   valid: readonly Uint8Array[],
-  headBytes = 0,
+  headerBytes = 0,
 ): Uint8Array<ArrayBuffer> {
   const kind = nextFloat(random);
   if (kind < 0.2) return randomBytes(random, 200);
   const base = pick(random, valid);
   const other = pick(random, valid);
   if (kind < 0.6) return mutateBytes(random, base, other);
-  const value = decodeValue(base.subarray(headBytes));
-  const changed = mutateValue(random, value, decodeValue(other.subarray(headBytes)));
-  const body = encoded(changed) ?? mutateBytes(random, base.subarray(headBytes), other);
-  const bytes = new Uint8Array(headBytes + body.length);
-  bytes.set(base.subarray(0, headBytes));
-  bytes.set(body, headBytes);
+  const value = decodeValue(base.subarray(headerBytes));
+  const changed = mutateValue(random, value, decodeValue(other.subarray(headerBytes)));
+  const body = tryEncode(changed) ?? mutateBytes(random, base.subarray(headerBytes), other);
+  const bytes = new Uint8Array(headerBytes + body.length);
+  bytes.set(base.subarray(0, headerBytes));
+  bytes.set(body, headerBytes);
   return bytes;
 }
 
 /** Encodes a value, or returns null if the encoder rejects it for being nested too deeply. */
-function encoded(value: unknown): Uint8Array | null {
+function tryEncode(value: unknown): Uint8Array | null {
   try {
     return encodeValue(value);
   } catch (error) {

@@ -2,13 +2,13 @@
  * Names of the errors that reject invalid input. Any other error indicates a bug, even if a boundary catches
  * it.
  */
-const refusals: ReadonlySet<string> = new Set([
+const validationErrorNames: ReadonlySet<string> = new Set([
   'WireError',
   'MessageError',
   'DetectorMessageError',
   'ValiError',
 ]);
 
-export function isRefusal(error: unknown): boolean {
-  return error instanceof Error && refusals.has(error.name);
+export function isValidationError(error: unknown): boolean {
+  return error instanceof Error && validationErrorNames.has(error.name);
 }

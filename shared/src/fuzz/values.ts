@@ -1,9 +1,9 @@
-import { counterMax, nextFloat, nextInt, pick, type RandomState } from '../core/index.js';
+import { maxCounter, nextFloat, nextInt, pick, type RandomState } from '../core/index.js';
 
 type Fields = { readonly [name: string]: unknown };
 
 /** Length of a list that is filled with one repeated item. Longer lists are left unchanged. */
-const repeatedItemsMax = 200;
+const maxRepeatedItems = 200;
 const longText = 'x'.repeat(5_000);
 
 function isFields(value: unknown): value is Fields {
@@ -13,7 +13,7 @@ function isFields(value: unknown): value is Fields {
 }
 
 /** Counts a value and all values nested in it. Strings and binary data count once more per 64 units. */
-export function sizeOf(value: unknown): number {
+export function countValues(value: unknown): number {
   let size = 0;
   const todo: unknown[] = [value];
   while (todo.length > 0) {
@@ -31,7 +31,7 @@ export function sizeOf(value: unknown): number {
  * Returns a copy in which one value, at any depth, is replaced by something that its reader may not expect.
  */
 export function mutateValue(random: RandomState, value: unknown, other: unknown): unknown {
-  let left = Math.floor(nextFloat(random) * sizeOf(value));
+  let left = Math.floor(nextFloat(random) * countValues(value));
   const copy = (part: unknown): unknown => {
     if (left-- === 0) return hostile(random, part, other);
     if (Array.isArray(part)) return part.map(copy);
@@ -42,14 +42,14 @@ export function mutateValue(random: RandomState, value: unknown, other: unknown)
 }
 
 function hostile(random: RandomState, value: unknown, other: unknown): unknown {
-  if (nextFloat(random) < 0.2) return confused(random, value, other);
+  if (nextFloat(random) < 0.2) return withWrongType(random, value, other);
   if (typeof value === 'number') return hostileNumber(random, value);
   if (typeof value === 'boolean') return !value;
   if (typeof value === 'string')
     return pick(random, ['', '__proto__', 'n1', 'n2', 'n3', 'n4', 'n5', longText]);
   if (value instanceof Uint8Array) return value.slice(nextInt(random, 0, Math.min(2, value.length)));
   if (Array.isArray(value)) return hostileList(random, value);
-  return isFields(value) ? hostileFields(random, value) : confused(random, value, other);
+  return isFields(value) ? hostileFields(random, value) : withWrongType(random, value, other);
 }
 
 function hostileNumber(random: RandomState, value: number): number {
@@ -60,9 +60,9 @@ function hostileNumber(random: RandomState, value: number): number {
     Number.NaN,
     Infinity,
     2 ** 32,
-    counterMax - 1,
-    counterMax,
-    counterMax + 1,
+    maxCounter - 1,
+    maxCounter,
+    maxCounter + 1,
     2 ** 53,
     1e300,
   ];
@@ -72,7 +72,7 @@ function hostileNumber(random: RandomState, value: number): number {
 function hostileList(random: RandomState, list: readonly unknown[]): readonly unknown[] {
   const at = nextInt(random, 0, Math.max(0, list.length - 1));
   const repeated =
-    list.length === 0 || list.length > repeatedItemsMax ? list : Array(repeatedItemsMax).fill(list[at]);
+    list.length === 0 || list.length > maxRepeatedItems ? list : Array(maxRepeatedItems).fill(list[at]);
   return pick(random, [
     [],
     list.toReversed(),
@@ -91,7 +91,7 @@ function hostileFields(random: RandomState, fields: Fields): Fields {
   return pick(random, [more, Object.fromEntries(entries.toSpliced(at, 1))]);
 }
 
-function confused(random: RandomState, value: unknown, other: unknown): unknown {
+function withWrongType(random: RandomState, value: unknown, other: unknown): unknown {
   let deep: unknown = value;
   for (let depth = nextInt(random, 1, 12); depth > 0; depth--) deep = [deep];
   return pick(random, [null, true, 0, '', [], {}, Uint8Array.of(1), deep, partOf(random, other)]);

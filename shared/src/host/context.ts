@@ -1,13 +1,13 @@
-import type { Effect, InstanceName, NodeId, Notice, ProcessEvent, RunId } from '../core/index.js';
-import type { Recorder, TraceBody } from '../trace/index.js';
+import type { Effect, InstanceName, NodeId, ClientNotification, ProcessEvent, RunId } from '../core/index.js';
+import type { TraceRecorder, TraceBody } from '../trace/index.js';
 import type { Frame } from '../wire/index.js';
-import type { Contradiction } from './evidence/statements.js';
-import type { LabClock } from './lab/lab-clock.js';
+import type { EquivocationProof } from './evidence/statements.js';
+import type { ClusterClock } from './lab/lab-clock.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
 import type { InputLimits } from './record/input-recording.js';
 import type { Membership } from './run-spec.js';
 
-export type HostPorts = {
+export type RuntimePorts = {
   readonly disk: Disk;
   readonly network: Network;
   readonly clock: Clock;
@@ -23,20 +23,20 @@ export type StepObserver = (
 ) => void;
 
 /** The state and services shared by all runs of one runtime. */
-export type HostContext = {
+export type RuntimeContext = {
   readonly self: NodeId;
   readonly room: string;
-  readonly life: number;
+  readonly incarnation: number;
   readonly seed: number;
-  readonly ports: HostPorts;
-  readonly clock: LabClock;
-  readonly recorder: Recorder;
+  readonly ports: RuntimePorts;
+  readonly clock: ClusterClock;
+  readonly recorder: TraceRecorder;
   readonly tracing: boolean;
   readonly trace: (run: RunId, instance: InstanceName, body: TraceBody) => void;
   readonly encode: (frame: Frame) => Uint8Array;
-  readonly onNotify: (run: RunId, notice: Notice) => void;
+  readonly onNotify: (run: RunId, notice: ClientNotification) => void;
   readonly onIndicate: (run: RunId, instance: InstanceName, output: unknown) => void;
-  readonly onEvidence: (run: RunId, contradiction: Contradiction) => void;
+  readonly onEvidence: (run: RunId, contradiction: EquivocationProof) => void;
   readonly onStep: StepObserver | null;
   readonly fail: (why: string, cause: Error) => void;
   /**
@@ -44,9 +44,9 @@ export type HostContext = {
    * not stop the node. Needed because a frame may be processed later, after a delay or a signature check,
    * when no caller can catch the exception.
    */
-  readonly heed: (from: NodeId, work: () => void) => void;
+  readonly runForPeer: (from: NodeId, work: () => void) => void;
   /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */
-  readonly noticeSleep: () => void;
+  readonly detectSleep: () => void;
   readonly recordInputs: InputLimits | null;
   /** Returns whether a node may request a change of voters or leader. */
   readonly isAdministrator: (node: NodeId) => boolean;

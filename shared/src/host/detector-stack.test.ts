@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { type AnyProtocol, instancesAt, suspicions } from '../core/index.js';
+import { type AnyProtocol, instancesAt, toSuspicion } from '../core/index.js';
 import {
   detectorInstance,
   detectorName,
   parseDetectorMessage,
   parseDetectorOptions,
 } from '../detector/index.js';
-import { Lab, type LabNode, type ToyMessage, type ToyOptions, toyProtocol } from '../sim/testing/index.js';
+import { RuntimeHarness, type HarnessNode, type ToyMessage, type ToyOptions, toyProtocol } from '../sim/testing/index.js';
 
 /** The toy protocol layered on the failure detector, showing how a protocol uses it. */
 const stack: AnyProtocol = {
@@ -16,21 +16,21 @@ const stack: AnyProtocol = {
   instances: {
     ...toyProtocol.instances,
     detector: detectorInstance<ToyMessage, ToyOptions>(() => parseDetectorOptions({ heartbeatMs: 100 })),
-    server: { ...toyProtocol.instances.server, uses: { [detectorName]: suspicions } },
+    server: { ...toyProtocol.instances.server, uses: { [detectorName]: toSuspicion } },
   },
 };
 
-function startStack(): Lab {
-  const lab = new Lab({ nodes: 3 });
-  for (const node of lab.nodes) {
+function startStack(): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 });
+  for (const node of harness.nodes) {
     node.boot();
-    lab.startRun(node, { protocol: stack, instances: instancesAt(stack, true) });
+    harness.startRun(node, { protocol: stack, instances: instancesAt(stack, true) });
   }
-  lab.run(1_000);
-  return lab;
+  harness.run(1_000);
+  return harness;
 }
 
-function suspected(node: LabNode): string[] {
+function suspected(node: HarnessNode): string[] {
   return node.steps.flatMap(({ instance, event }) =>
     instance === 'server' && (event.type === 'suspect' || event.type === 'trust')
       ? [`${event.type} ${event.node}`]
@@ -39,30 +39,30 @@ function suspected(node: LabNode): string[] {
 }
 
 /** Advances time until the condition holds, for at most ten seconds. */
-function waitUntil(lab: Lab, isSo: () => boolean): void {
-  for (let i = 0; i < 100 && !isSo(); i++) lab.run(100);
+function waitUntil(harness: RuntimeHarness, condition: () => boolean): void {
+  for (let i = 0; i < 100 && !condition(); i++) harness.run(100);
 }
 
 it('a protocol that uses the failure detector receives suspect after a crash and trust after a restart', () => {
-  const lab = startStack();
-  const [watcher, other, victim] = [lab.node(1), lab.node(2), lab.node(3)];
+  const harness = startStack();
+  const [watcher, other, victim] = [harness.node(1), harness.node(2), harness.node(3)];
   expect(suspected(watcher)).toEqual([]);
   victim.crash();
-  waitUntil(lab, () => suspected(watcher).length > 0 && suspected(other).length > 0);
+  waitUntil(harness, () => suspected(watcher).length > 0 && suspected(other).length > 0);
   expect(suspected(watcher)).toEqual(['suspect n3']);
   expect(suspected(other)).toEqual(['suspect n3']);
   expect(watcher.indications).toEqual([]);
   victim.boot();
-  lab.startRun(victim, { protocol: stack, instances: instancesAt(stack, true) });
-  waitUntil(lab, () => suspected(watcher).length > 1 && suspected(other).length > 1);
+  harness.startRun(victim, { protocol: stack, instances: instancesAt(stack, true) });
+  waitUntil(harness, () => suspected(watcher).length > 1 && suspected(other).length > 1);
   expect(suspected(watcher)).toEqual(['suspect n3', 'trust n3']);
   expect(suspected(other)).toEqual(['suspect n3', 'trust n3']);
 });
 
 it('the failure detector suspects no running node in slow motion', () => {
-  const lab = startStack();
-  for (const { host } of lab.nodes) host.setPace(1 / 40, false);
-  lab.run(120_000);
-  for (const node of lab.nodes) expect(suspected(node)).toEqual([]);
-  expect(lab.nodes.flatMap(({ failures, violations }) => [...failures, ...violations])).toEqual([]);
+  const harness = startStack();
+  for (const { runtime } of harness.nodes) runtime.setTimeScale(1 / 40, false);
+  harness.run(120_000);
+  for (const node of harness.nodes) expect(suspected(node)).toEqual([]);
+  expect(harness.nodes.flatMap(({ failures, violations }) => [...failures, ...violations])).toEqual([]);
 });

@@ -1,28 +1,28 @@
-import type { ControlAction, InstanceName, NodeId, Notice, RequestId, RunId } from '../core/index.js';
-import type { FaultEntry, LiarSpec } from '../faults/index.js';
-import { Recorder, type TraceBody, type TraceEvent, type TraceLimits } from '../trace/index.js';
+import type { ControlAction, InstanceName, NodeId, ClientNotification, RequestId, RunId } from '../core/index.js';
+import type { FaultEntry, ByzantineSpec } from '../faults/index.js';
+import { TraceRecorder, type TraceBody, type TraceEvent, type TraceLimits } from '../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
-import type { HostContext, HostPorts, StepObserver } from './context.js';
-import type { Contradiction } from './evidence/statements.js';
+import type { RuntimeContext, RuntimePorts, StepObserver } from './context.js';
+import type { EquivocationProof } from './evidence/statements.js';
 import type { Instance } from './instance.js';
-import { type Cancel, LabClock } from './lab/lab-clock.js';
+import { type Cancel, ClusterClock } from './lab/lab-clock.js';
 import { reportSpeed } from './lab/speed.js';
-import type { LabStep, StepError, Until } from './lab/stepping.js';
-import { sleptMs, stoodStillMs, watchdogMs } from './limits.js';
+import type { ManualStep, StepError, PauseCondition } from './lab/stepping.js';
+import { sleepThresholdMs, clockStallThresholdMs, watchdogIntervalMs } from './limits.js';
 import { messageId } from './messages/message-id.js';
 import type { InputLimits, InputRecording } from './record/input-recording.js';
 import type { CreateRun, Run } from './run.js';
 import type { Membership, RunSpec } from './run-spec.js';
-import type { RequestAnswer } from './user-requests.js';
+import type { RequestResult } from './user-requests.js';
 
-export type HostOptions = {
+export type RuntimeOptions = {
   readonly self: NodeId;
   /** The room code, which is included in every signed statement. */
   readonly room?: string;
   /** The incarnation number, which increases each time this node's runtime starts. */
-  readonly life: number;
+  readonly incarnation: number;
   readonly seed: number;
-  readonly ports: HostPorts;
+  readonly ports: RuntimePorts;
   /** Creates a `Run`. Injected so that a page can load that code after joining its room. */
   readonly createRun: CreateRun;
   /** Returns Unix time in ms. Used only for trace timestamps. */
@@ -38,11 +38,11 @@ export type HostOptions = {
   /** Called for a frame that is malformed, has another version, or is not a valid message of its protocol. */
   readonly onViolation: (from: NodeId, error: Error) => void;
   /** Called when a client `Process` has a notification for its user. */
-  readonly onNotify?: (run: RunId, notice: Notice) => void;
+  readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
   /** Called with a `Process` output that no other instance on this node consumes. */
   readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
   /** Called when this node holds two conflicting statements from one signer. */
-  readonly onEvidence?: (run: RunId, contradiction: Contradiction) => void;
+  readonly onEvidence?: (run: RunId, contradiction: EquivocationProof) => void;
   readonly onStep?: StepObserver;
   /**
    * If set, each instance records its latest events, within these limits, together with the state that
@@ -55,11 +55,11 @@ export type HostOptions = {
   readonly membershipOf?: (run: RunId) => Membership | null;
 };
 
-export type HostParts = {
-  readonly context: HostContext;
+export type RuntimeInternals = {
+  readonly context: RuntimeContext;
   readonly runs: Map<RunId, Run>;
   readonly peersUp: Set<NodeId>;
-  readonly hasNews: boolean;
+  readonly hasPendingTrace: boolean;
 };
 
 /**
@@ -67,11 +67,11 @@ export type HostParts = {
  * changes, pauses and injected faults. It is independent of protocol and platform: the live node, the
  * simulator and the tests each supply their own ports.
  */
-export class Host {
-  readonly #options: HostOptions;
-  readonly #clock: LabClock;
-  readonly #recorder: Recorder;
-  readonly #context: HostContext;
+export class Runtime {
+  readonly #options: RuntimeOptions;
+  readonly #clock: ClusterClock;
+  readonly #recorder: TraceRecorder;
+  readonly #context: RuntimeContext;
   readonly #runs = new Map<RunId, Run>();
   readonly #peersUp = new Set<NodeId>();
   #lastSeenMs: number;
@@ -81,19 +81,19 @@ export class Host {
   #closed = false;
   #traceEveryMs: number;
 
-  constructor(options: HostOptions) {
+  constructor(options: RuntimeOptions) {
     this.#options = options;
-    const { self, life, seed, ports, wallMs } = options;
-    this.#clock = new LabClock(ports.clock);
+    const { self, incarnation, seed, ports, wallMs } = options;
+    this.#clock = new ClusterClock(ports.clock);
     const nowMs = (): number => ports.clock.nowMs();
-    this.#recorder = new Recorder({ node: self, life, wallMs, nowMs, limits: options.traceLimits });
+    this.#recorder = new TraceRecorder({ node: self, incarnation, wallMs, nowMs, limits: options.traceLimits });
     this.#lastSeenMs = ports.clock.nowMs();
     this.#lastDateMs = ports.clock.dateMs();
     this.#traceEveryMs = options.traceEveryMs;
     this.#context = {
       self,
       room: options.room ?? '',
-      life,
+      incarnation,
       seed,
       ports,
       clock: this.#clock,
@@ -106,8 +106,8 @@ export class Host {
       onEvidence: (run, contradiction) => options.onEvidence?.(run, contradiction),
       onStep: options.onStep ?? null,
       fail: (why, cause) => this.#fail(why, cause),
-      heed: (from, work) => this.#heed(from, work),
-      noticeSleep: () => this.#noticeSleep(),
+      runForPeer: (from, work) => this.#runForPeer(from, work),
+      detectSleep: () => this.#detectSleep(),
       recordInputs: options.recordInputs ?? null,
       isAdministrator: options.isAdministrator ?? (() => true),
       membershipOf: options.membershipOf ?? (() => null),
@@ -126,13 +126,13 @@ export class Host {
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
     if (this.#closed) return;
     this.stopRun(spec.run);
-    this.#recorder.open(spec.run);
+    this.#recorder.openRun(spec.run);
     const run = this.#options.createRun(spec, this.#context);
     this.#runs.set(spec.run, run);
-    if (this.#runs.size === 1) this.#beginWatch();
+    if (this.#runs.size === 1) this.#resetWatchdog();
     // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
     // report it.
-    this.#tracePace(spec.run);
+    this.#traceTimeScale(spec.run);
     for (const peer of this.#peersUp) run.peer(peer, true);
     run.start(ready);
   }
@@ -153,12 +153,12 @@ export class Host {
   }
 
   /**
-   * The internal state that `imageOf` saves and `restoreHost` fills. `hasPendingTrace` is true while a trace
+   * The internal state that `takeCheckpoint` saves and `restoreRuntime` fills. `hasPendingTrace` is true while a trace
    * flush is scheduled.
    */
-  get parts(): HostParts {
-    const hasNews = this.#cancelTrace !== null;
-    return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasNews };
+  get internals(): RuntimeInternals {
+    const hasPendingTrace = this.#cancelTrace !== null;
+    return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasPendingTrace };
   }
 
   run(id: RunId): Run | undefined {
@@ -178,17 +178,17 @@ export class Host {
     id: RunId,
     kind: 'propose' | 'read',
     operation: Uint8Array,
-    done: (answer: RequestAnswer) => void,
+    done: (answer: RequestResult) => void,
   ): RequestId | null {
-    return this.#runOf(id, done)?.request(kind, operation, done) ?? null;
+    return this.#findRunOrFail(id, done)?.request(kind, operation, done) ?? null;
   }
 
   /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
-  control(id: RunId, action: ControlAction, done: (answer: RequestAnswer) => void): RequestId | null {
-    return this.#runOf(id, done)?.control(action, done) ?? null;
+  control(id: RunId, action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
+    return this.#findRunOrFail(id, done)?.control(action, done) ?? null;
   }
 
-  #runOf(id: RunId, done: (answer: RequestAnswer) => void): Run | undefined {
+  #findRunOrFail(id: RunId, done: (answer: RequestResult) => void): Run | undefined {
     const run = this.#runs.get(id);
     if (run === undefined) done({ ok: false, error: 'stopped' });
     return run;
@@ -200,7 +200,7 @@ export class Host {
    */
   receive(from: NodeId, bytes: Uint8Array): void {
     if (this.#closed) return;
-    this.#heed(from, () => {
+    this.#runForPeer(from, () => {
       const frame = decodeFrame(bytes);
       const run = this.#runs.get(frame.run);
       if (run !== undefined) run.receive(from, frame, bytes);
@@ -208,7 +208,7 @@ export class Host {
     });
   }
 
-  #heed(from: NodeId, work: () => void): void {
+  #runForPeer(from: NodeId, work: () => void): void {
     try {
       work();
     } catch (error) {
@@ -232,8 +232,8 @@ export class Host {
    * Makes this node Byzantine in a run, or correct again if `spec` is null. Throws a `RangeError` if the
    * protocol does not support the behaviour.
    */
-  lie(id: RunId, spec: LiarSpec | null): void {
-    this.#runs.get(id)?.lie(spec);
+  setByzantine(id: RunId, spec: ByzantineSpec | null): void {
+    this.#runs.get(id)?.setByzantine(spec);
   }
 
   setFaults(id: RunId, entries: readonly FaultEntry[]): void {
@@ -244,28 +244,28 @@ export class Host {
    * Sets the speed of cluster time: 1 is real time and 1/40 is forty times slower. While paused, no timer
    * fires and no message is delivered.
    */
-  setPace(pace: number, paused: boolean): void {
-    const { pace: paceBefore, paused: wasPaused } = this.#clock;
-    const isChanged = pace !== paceBefore || paused !== wasPaused;
-    if (isChanged) this.#changeSpeed(pace, paused);
-    for (const run of this.#runs.keys()) this.#tracePace(run);
-    if (paused !== wasPaused) this.#beginWatch();
+  setTimeScale(timeScale: number, paused: boolean): void {
+    const { timeScale: previousTimeScale, paused: wasPaused } = this.#clock;
+    const isChanged = timeScale !== previousTimeScale || paused !== wasPaused;
+    if (isChanged) this.#changeSpeed(timeScale, paused);
+    for (const run of this.#runs.keys()) this.#traceTimeScale(run);
+    if (paused !== wasPaused) this.#resetWatchdog();
     if (!isChanged || paused) return;
-    for (const run of this.#runs.values()) run.paceChanged();
+    for (const run of this.#runs.values()) run.timeScaleChanged();
   }
 
   /** The clock is stopped while the servers convert their deadlines, so that no time passes at a speed they have not been given yet. */
-  #changeSpeed(pace: number, paused: boolean): void {
+  #changeSpeed(timeScale: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
-    this.#noticeSleep();
+    this.#detectSleep();
     this.#clock.setPaused(true);
-    this.#clock.setPace(pace);
-    for (const run of this.#runs.values()) reportSpeed(run, { pace, paused });
+    this.#clock.setTimeScale(timeScale);
+    for (const run of this.#runs.values()) reportSpeed(run, { timeScale, paused });
     this.#clock.setPaused(paused);
   }
 
   /** Performs a single step in a paused run. Returns null on success. */
-  step(id: RunId, step: LabStep): StepError | null {
+  step(id: RunId, step: ManualStep): StepError | null {
     if (!this.#clock.paused) return 'not-paused';
     const run = this.#runs.get(id);
     return run === undefined ? 'nothing-waits' : run.step(step);
@@ -275,21 +275,21 @@ export class Host {
    * Pauses this node as soon as its server reaches the milestone, then calls `reached` once. Passing null
    * cancels the watch. Other nodes keep running until they are paused too.
    */
-  pauseAt(id: RunId, until: Until | null, reached: () => void): void {
+  pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
     this.#runs.get(id)?.watchFor(until, () => {
-      this.setPace(this.#clock.pace, true);
+      this.setTimeScale(this.#clock.timeScale, true);
       reached();
     });
   }
 
   /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */
-  traceEvery(everyMs: number, limits: TraceLimits): void {
+  configureTrace(everyMs: number, limits: TraceLimits): void {
     this.#traceEveryMs = everyMs;
-    this.#recorder.limit(limits);
+    this.#recorder.setLimits(limits);
   }
 
   /** Emits each instance's complete visible state to the trace, for readers that missed earlier events. */
-  keyframe(): void {
+  emitKeyframes(): void {
     for (const [id, run] of this.#runs) {
       for (const [name, instance] of run.instances()) {
         if (!instance.running) continue;
@@ -298,7 +298,7 @@ export class Host {
           observation: instance.observe(),
           digest: instance.digest,
           timers: instance.timers(),
-          pace: this.#clock.pace,
+          timeScale: this.#clock.timeScale,
           paused: this.#clock.paused,
         });
       }
@@ -323,7 +323,7 @@ export class Host {
     for (const run of runs) this.#trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
     this.close();
     // Flush without observing state, because a `Process` that violated an invariant may be inconsistent.
-    while (this.#recorder.waits) this.#options.onTrace?.(this.#recorder.flush(this.#clock.nowMs()));
+    while (this.#recorder.hasPendingEvents) this.#options.onTrace?.(this.#recorder.flush(this.#clock.nowMs()));
     this.#options.onFailure(why, cause);
   }
 
@@ -348,48 +348,48 @@ export class Host {
    * clock stopped during the sleep, a leader would keep using a lease that has expired for the other nodes,
    * so the date is compared as well.
    */
-  #noticeSleep(): void {
+  #detectSleep(): void {
     const { clock } = this.#options.ports;
     const [nowMs, dateMs] = [clock.nowMs(), clock.dateMs()];
     const passedMs = nowMs - this.#lastSeenMs;
     const unseenMs = Math.max(0, dateMs - this.#lastDateMs - passedMs);
     this.#lastSeenMs = nowMs;
     this.#lastDateMs = dateMs;
-    const { paused, pace } = this.#clock;
+    const { paused, timeScale } = this.#clock;
     if (paused || this.#closed) return;
     // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
-    if (passedMs * pace <= sleptMs && unseenMs <= stoodStillMs) return;
-    const byMs = (passedMs + unseenMs) * pace;
+    if (passedMs * timeScale <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
+    const byMs = (passedMs + unseenMs) * timeScale;
     for (const run of this.#runs.values()) run.clockJumped(byMs);
   }
 
   /** Restarts sleep detection, which is needed only while a run is active and not paused. */
-  #beginWatch(): void {
+  #resetWatchdog(): void {
     const { clock } = this.#options.ports;
     [this.#lastSeenMs, this.#lastDateMs] = [clock.nowMs(), clock.dateMs()];
     this.#cancelWatchdog?.();
-    if (this.#runs.size > 0 && !this.#clock.paused) this.#watch();
+    if (this.#runs.size > 0 && !this.#clock.paused) this.#scheduleWatchdog();
   }
 
-  #watch(): void {
-    this.#cancelWatchdog = this.#options.ports.clock.schedule(watchdogMs, () => {
-      this.#noticeSleep();
-      if (!this.#closed) this.#watch();
+  #scheduleWatchdog(): void {
+    this.#cancelWatchdog = this.#options.ports.clock.schedule(watchdogIntervalMs, () => {
+      this.#detectSleep();
+      if (!this.#closed) this.#scheduleWatchdog();
     });
   }
 
-  #tracePace(run: RunId): void {
-    const { pace, paused } = this.#clock;
-    this.#trace(run, '', { type: 'pace', pace, paused });
+  #traceTimeScale(run: RunId): void {
+    const { timeScale, paused } = this.#clock;
+    this.#trace(run, '', { type: 'pace', timeScale, paused });
   }
 
   #trace(run: RunId, instance: InstanceName, body: TraceBody): void {
     if (this.#options.onTrace === null) return;
     this.#recorder.record(run, instance, this.#clock.nowMs(), body);
-    this.#flushLater();
+    this.#scheduleFlush();
   }
 
-  #flushLater(): void {
+  #scheduleFlush(): void {
     if (this.#cancelTrace !== null || this.#closed) return;
     this.#cancelTrace = this.#options.ports.clock.schedule(this.#traceEveryMs, () => this.#flushTrace());
   }
@@ -401,7 +401,7 @@ export class Host {
     if (onTrace === null) return;
     try {
       for (const [id, run] of this.#runs) {
-        run.tellNews();
+        run.flushReports();
         for (const [name, instance] of run.instances()) this.#traceState(id, name, instance);
       }
     } catch (cause) {
@@ -411,11 +411,11 @@ export class Host {
       );
     }
     onTrace(this.#recorder.flush(this.#clock.nowMs()));
-    if (this.#recorder.waits) this.#flushLater();
+    if (this.#recorder.hasPendingEvents) this.#scheduleFlush();
   }
 
   #traceState(run: RunId, name: InstanceName, instance: Instance): void {
-    const news = instance.running ? instance.news() : null;
-    if (news !== null) this.#recorder.record(run, name, this.#clock.nowMs(), news);
+    const stateEvent = instance.running ? instance.takeStateChange() : null;
+    if (stateEvent !== null) this.#recorder.record(run, name, this.#clock.nowMs(), stateEvent);
   }
 }

@@ -4,20 +4,20 @@ import type {
   Index,
   InstanceName,
   NodeId,
-  Notice,
+  ClientNotification,
   ProcessEvent,
   RequestError,
   RequestId,
   WrittenEntry,
 } from '../core/index.js';
 import type { TraceBody } from '../trace/index.js';
-import type { LabClock } from './lab/lab-clock.js';
+import type { ClusterClock } from './lab/lab-clock.js';
 import type { Disk } from './ports.js';
 import type { InputLimits } from './record/input-recording.js';
-import type { SilenceContext } from './store/silence.js';
+import type { SessionExpiryContext } from './store/silence.js';
 
 /** The latest snapshot of an instance. `serial` distinguishes the snapshots of one incarnation. */
-export type HeldSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
+export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
 
 /** The services that an `Instance` needs from its runtime. */
 export type InstanceContext = {
@@ -27,12 +27,12 @@ export type InstanceContext = {
   readonly voters: readonly NodeId[];
   readonly options: unknown;
   readonly seed: number;
-  readonly clock: LabClock;
+  readonly clock: ClusterClock;
   /** The clock that the `Process` reads, including any injected skew. */
-  readonly ownClock: LabClock;
+  readonly localClock: ClusterClock;
   readonly disk: Disk;
   /** Whether snapshot events passed to the `Process` include the snapshot's digest. */
-  readonly provesSnapshots: boolean;
+  readonly usesSnapshotDigests: boolean;
   /** False in fast simulator runs, where the trace is not read. */
   readonly tracing: boolean;
   readonly trace: (body: TraceBody) => void;
@@ -50,12 +50,12 @@ export type InstanceContext = {
   readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
   /** Called when an outgoing message is dropped because a queue is full. */
   readonly overflow: (to: NodeId) => void;
-  readonly sendSnapshot: (to: NodeId, message: unknown, snapshot: HeldSnapshot) => void;
+  readonly sendSnapshot: (to: NodeId, message: unknown, snapshot: LocalSnapshot) => void;
   readonly connect: (peer: NodeId, wanted: boolean) => void;
   readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
-  readonly notify: (notice: Notice) => void;
+  readonly notify: (notice: ClientNotification) => void;
   /** Configures how sessions in the instance's store expire. */
-  readonly expiry: Pick<SilenceContext, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
+  readonly expiry: Pick<SessionExpiryContext, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
     readonly claimsNeeded: number;
   };
   /** Whether a node has been removed from the room. */
@@ -69,7 +69,7 @@ export type InstanceContext = {
   readonly stepped: (effects: readonly Effect<unknown>[]) => void;
   /** Stops the node, because a write failed or an internal assertion was violated. */
   readonly fail: (why: string, cause: Error) => void;
-  readonly noticeSleep: () => void;
+  readonly detectSleep: () => void;
   /** Limits for the replayable input recording. Null disables recording. */
   readonly recordInputs: InputLimits | null;
   /** Decodes the message in a frame that this instance received. */

@@ -3,70 +3,70 @@ import {
   type DiskOp,
   type Effect,
   type Index,
-  type Lease,
+  type LeaseStatus,
   type NodeId,
   type Observation,
-  type Outcome,
-  type Place,
+  type ApplyResult,
+  type TimerPosition,
   type Process,
   type ProcessEvent,
-  type Standing,
+  type LeadershipStatus,
   unreachable,
   type WriteId,
   type WrittenEntry,
 } from '../core/index.js';
-import { saidBy, type Tally } from '../store/index.js';
+import { chatMessageOfEntry, type ValueTally } from '../store/index.js';
 import type { RunningTimer, TraceBody } from '../trace/index.js';
 import { encodeValue } from '../wire/index.js';
-import { decodeImage, encodeOps } from './disk/disk-codec.js';
-import type { HeldSnapshot, InstanceContext } from './instance-context.js';
+import { decodeDiskContents, encodeOps } from './disk/disk-codec.js';
+import type { LocalSnapshot, InstanceContext } from './instance-context.js';
 import type { Cancel } from './lab/lab-clock.js';
-import { Timers, type TimersImage } from './lab/timers.js';
-import { earlyEventsMax, queriesMax } from './limits.js';
+import { Timers, type TimersCheckpoint } from './lab/timers.js';
+import { maxEarlyEvents, maxPendingQueries } from './limits.js';
 import { HeldSends } from './messages/held-sends.js';
 import type { StoredOp } from './ports.js';
-import { deliveryTold } from './record/delivery-told.js';
+import { toDeliveryEvent } from './record/delivery-told.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { snapshotDigest } from './snapshots/snapshot-digest.js';
-import { Silence, type SilenceImage } from './store/silence.js';
-import { Stores, type StoresImage } from './store/stores.js';
+import { SessionExpiry, type SessionExpiryCheckpoint } from './store/silence.js';
+import { TentativeStores, type StoresCheckpoint } from './store/stores.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 type AnyEvent = ProcessEvent<unknown>;
 type AnyEffect = Effect<unknown>;
 /** A process event without its timestamp, which is added when the event is dispatched. */
-export type EventBody = AnyEvent extends infer E
+export type UntimedEvent = AnyEvent extends infer E
   ? E extends { now: number }
     ? Omit<E, 'now'>
     : never
   : never;
 
 /** A request from the node's local user or administrator. */
-type RequestBody = Extract<EventBody, { type: 'propose' | 'read' | 'control' }>;
+type RequestBody = Extract<UntimedEvent, { type: 'propose' | 'read' | 'control' }>;
 type Send = Extract<AnyEffect, { type: 'send' }>;
 type Query = Extract<AnyEffect, { type: 'query' }>;
 type Commit = Extract<AnyEffect, { type: 'commit' }>;
 /** A queued event, with the frame that carried its message or the snapshot that accompanied it. */
-type Queued = {
-  readonly body: EventBody;
+type QueuedEvent = {
+  readonly body: UntimedEvent;
   readonly frame?: Uint8Array | null;
   readonly snapshot?: Uint8Array | null;
 };
 
 /** The checkpoint of a running, idle instance: one with no write in progress and no queued events. */
-export type InstanceImage = {
+export type InstanceCheckpoint = {
   /** The state of the `Process`, not copied. */
   readonly state: unknown;
-  readonly timers: TimersImage;
+  readonly timers: TimersCheckpoint;
   readonly lastDurable: WriteId;
-  readonly stores: StoresImage;
-  readonly silence: SilenceImage;
+  readonly stores: StoresCheckpoint;
+  readonly sessionExpiry: SessionExpiryCheckpoint;
   readonly queries: readonly Query[];
-  readonly snapshot: HeldSnapshot | null;
+  readonly snapshot: LocalSnapshot | null;
   /** User requests that were submitted while the cluster was paused. */
-  readonly asked: readonly (readonly [asked: RequestBody, at: Place])[];
+  readonly pausedRequests: readonly (readonly [pausedRequests: RequestBody, at: TimerPosition])[];
   readonly role: string;
-  readonly told: string;
+  readonly lastTracedState: string;
 };
 
 /**
@@ -77,40 +77,40 @@ export class Instance {
   readonly #context: InstanceContext;
   readonly #process: AnyProcess;
   readonly #area: string;
-  readonly #events: Queued[] = [];
+  readonly #events: QueuedEvent[] = [];
   /** Local events that arrived before the disk was open: user requests and outputs of other instances. */
-  readonly #early: EventBody[] = [];
+  readonly #earlyEvents: UntimedEvent[] = [];
   /** User requests that were submitted while the cluster was paused. */
-  readonly #asked = new Map<RequestBody, Cancel>();
+  readonly #pausedRequests = new Map<RequestBody, Cancel>();
   readonly #timers: Timers;
-  readonly #held = new HeldSends<Send>();
+  readonly #heldSends = new HeldSends<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
-  #received: Uint8Array | null = null;
+  #receivedSnapshot: Uint8Array | null = null;
   #state: unknown;
-  readonly #stores: Stores;
-  readonly #silence: Silence;
+  readonly #stores: TentativeStores;
+  readonly #sessionExpiry: SessionExpiry;
   #queries: Query[] = [];
-  #snapshot: HeldSnapshot | null = null;
+  #snapshot: LocalSnapshot | null = null;
   #phase: 'opening' | 'running' | 'closed' = 'opening';
   readonly #inputs: InputRecorder | null;
   #draining = false;
   #role = '';
   /** The last `state` event emitted, as JSON. */
-  #told = '';
+  #lastTracedState = '';
 
   constructor(process: AnyProcess, context: InstanceContext) {
     this.#process = process;
     this.#context = context;
     this.#area = `${context.run}/${context.name}`;
-    this.#timers = new Timers(context.ownClock, (timer) => this.#fired(timer));
-    this.#stores = new Stores(context.expiry.claimsNeeded);
-    this.#silence = new Silence({
+    this.#timers = new Timers(context.localClock, (timer) => this.#onTimerFired(timer));
+    this.#stores = new TentativeStores(context.expiry.claimsNeeded);
+    this.#sessionExpiry = new SessionExpiry({
       ...context.expiry,
       self: context.self,
-      clock: context.ownClock,
-      expiring: () => this.#stores.committed.expiring(),
+      clock: context.localClock,
+      expiring: () => this.#stores.committed.expirableSessions(),
       isRemoved: context.isRemoved,
-      standing: () => this.#standing(),
+      standing: () => this.#roleState(),
     });
     const { self, run, voters, options, seed, recordInputs, decode } = context;
     this.#inputs = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
@@ -126,13 +126,13 @@ export class Instance {
   }
 
   /** Counts the broadcast values in the part of the log that this node has applied. */
-  tally(): Tally {
+  tally(): ValueTally {
     return this.#stores.committed.tally(this.#context.isRemoved);
   }
 
   /** Call this when a tab may have been removed, so that its sessions expire promptly. */
   membershipChanged(): void {
-    this.#silence.watch();
+    this.#sessionExpiry.scheduleCheck();
   }
 
   timers(): { readonly [timer: string]: RunningTimer } {
@@ -140,19 +140,19 @@ export class Instance {
   }
 
   observe(): Observation {
-    const seen = this.#process.observe(this.#state);
-    return seen.lease === undefined ? seen : { ...seen, lease: this.#inLabTime(seen.lease) };
+    const observation = this.#process.observe(this.#state);
+    return observation.lease === undefined ? observation : { ...observation, lease: this.#toClusterTime(observation.lease) };
   }
 
   /** Converts a lease's deadlines from the node's possibly skewed clock to cluster time. */
-  #inLabTime({ heldUntilMs, grantedUntilMs }: Lease): Lease {
+  #toClusterTime({ heldUntilMs, grantedUntilMs }: LeaseStatus): LeaseStatus {
     const when = (ms: number | null): number | null =>
-      ms === null ? null : this.#context.ownClock.whenMs(ms);
+      ms === null ? null : this.#context.localClock.toParentMs(ms);
     return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
   }
 
   /** Queries this node's store as of its applied index. The read is not linearizable. */
-  lookUp(operation: Uint8Array): Uint8Array {
+  queryLocal(operation: Uint8Array): Uint8Array {
     return this.#stores.committed.query(operation);
   }
 
@@ -162,11 +162,11 @@ export class Instance {
   }
 
   /** Returns a `state` trace event, or null if the state has not changed since the last call. */
-  news(): Extract<TraceBody, { type: 'state' }> | null {
+  takeStateChange(): Extract<TraceBody, { type: 'state' }> | null {
     const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
-    const told = JSON.stringify(body);
-    if (told === this.#told) return null;
-    this.#told = told;
+    const serialised = JSON.stringify(body);
+    if (serialised === this.#lastTracedState) return null;
+    this.#lastTracedState = serialised;
     return body;
   }
 
@@ -177,26 +177,26 @@ export class Instance {
 
   /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
   start(opened: () => void): void {
-    this.#context.disk.open(this.#area, (error, image) => {
+    this.#context.disk.open(this.#area, (error, contents) => {
       if (this.#phase === 'closed') return;
       if (error !== null) return this.#context.fail('its disk could not be opened', error);
       // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
       // assumptions yet.
-      this.#context.noticeSleep();
+      this.#context.detectSleep();
       this.#guard(() => {
         if (this.#isClosed()) return;
-        const disk = decodeImage(image, this.#context.provesSnapshots ? snapshotDigest : undefined);
-        if (image.snapshot !== null) {
-          this.#stores.committed.restore(image.snapshot.data);
-          this.#hold(image.snapshot.index, image.snapshot.data);
+        const disk = decodeDiskContents(contents, this.#context.usesSnapshotDigests ? snapshotDigest : undefined);
+        if (contents.snapshot !== null) {
+          this.#stores.committed.restore(contents.snapshot.data);
+          this.#retainSnapshot(contents.snapshot.index, contents.snapshot.data);
         }
         this.#phase = 'running';
-        const recovered = image.log.length > 0 || image.values.size > 0 || image.snapshot !== null;
+        const recovered = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
         this.#context.trace({ type: 'started', recovered });
-        if (image.snapshot !== null) this.#tellRestored(image.snapshot.index);
+        if (contents.snapshot !== null) this.#traceRestored(contents.snapshot.index);
         this.dispatch({ type: 'start', disk });
         opened();
-        for (const event of this.#early.splice(0)) {
+        for (const event of this.#earlyEvents.splice(0)) {
           if (isRequest(event)) this.request(event);
           else this.dispatch(event);
         }
@@ -205,44 +205,44 @@ export class Instance {
   }
 
   /** Takes a checkpoint. The cluster must be paused, with no port operation pending. */
-  image(): InstanceImage {
+  checkpoint(): InstanceCheckpoint {
     assert(this.running && !this.#draining, 'a checkpoint is taken between the steps of a running instance');
     return {
       state: this.#state,
-      timers: this.#timers.image(),
-      lastDurable: this.#held.lastDurable,
-      stores: this.#stores.image(),
-      silence: this.#silence.image(),
+      timers: this.#timers.checkpoint(),
+      lastDurable: this.#heldSends.lastDurable,
+      stores: this.#stores.checkpoint(),
+      sessionExpiry: this.#sessionExpiry.checkpoint(),
       queries: this.#queries,
       snapshot: this.#snapshot,
-      asked: [...this.#asked].flatMap(([asked, cancel]) => {
-        const at = this.#context.clock.placeOf(cancel);
+      pausedRequests: [...this.#pausedRequests].flatMap(([asked, cancel]) => {
+        const at = this.#context.clock.positionOf(cancel);
         return at === null ? [] : [[asked, at] as const];
       }),
       role: this.#role,
-      told: this.#told,
+      lastTracedState: this.#lastTracedState,
     };
   }
 
   /** Resumes from a checkpoint instead of calling `start`. The `Process` cannot observe the difference. */
-  restore(image: InstanceImage): void {
+  restore(checkpoint: InstanceCheckpoint): void {
     // The disk queues any writes until the area is open.
     this.#context.disk.open(this.#area, (error) => {
       if (error !== null && !this.#isClosed()) this.#context.fail('its disk could not be opened', error);
     });
-    this.#state = image.state;
-    this.#timers.restore(image.timers);
-    this.#held.restore(image.lastDurable);
-    this.#stores.restore(image.stores);
-    this.#silence.restore(image.silence);
-    this.#queries = [...image.queries];
-    this.#snapshot = image.snapshot;
-    for (const [asked, at] of image.asked) {
-      const cancel = this.#context.clock.resume(at, () => this.#handOver(asked));
-      this.#asked.set(asked, cancel);
+    this.#state = checkpoint.state;
+    this.#timers.restore(checkpoint.timers);
+    this.#heldSends.restore(checkpoint.lastDurable);
+    this.#stores.restore(checkpoint.stores);
+    this.#sessionExpiry.restore(checkpoint.sessionExpiry);
+    this.#queries = [...checkpoint.queries];
+    this.#snapshot = checkpoint.snapshot;
+    for (const [asked, at] of checkpoint.pausedRequests) {
+      const cancel = this.#context.clock.scheduleAt(at, () => this.#dispatchPausedRequest(asked));
+      this.#pausedRequests.set(asked, cancel);
     }
-    this.#role = image.role;
-    this.#told = image.told;
+    this.#role = checkpoint.role;
+    this.#lastTracedState = checkpoint.lastTracedState;
     this.#phase = 'running';
   }
 
@@ -250,8 +250,8 @@ export class Instance {
    * Traces the store's digest after restoring a snapshot. Otherwise readers would not know it until the next
    * entry is applied.
    */
-  #tellRestored(index: number): void {
-    this.#silence.watch();
+  #traceRestored(index: number): void {
+    this.#sessionExpiry.scheduleCheck();
     this.#context.trace({
       type: 'applied',
       first: index,
@@ -265,59 +265,59 @@ export class Instance {
    * The caller limits the number of pending requests.
    */
   request(event: RequestBody): void {
-    if (this.#phase === 'opening') this.#early.push(event);
+    if (this.#phase === 'opening') this.#earlyEvents.push(event);
     // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
     // state.
     else if (this.#context.clock.paused)
-      this.#asked.set(
+      this.#pausedRequests.set(
         event,
-        this.#context.clock.schedule(0, () => this.#handOver(event)),
+        this.#context.clock.schedule(0, () => this.#dispatchPausedRequest(event)),
       );
     else this.dispatch(event);
   }
 
-  #handOver(asked: RequestBody): void {
-    this.#asked.delete(asked);
+  #dispatchPausedRequest(asked: RequestBody): void {
+    this.#pausedRequests.delete(asked);
     this.dispatch(asked);
   }
 
   /** Dispatches an event from another instance on this node, deferring it until this instance has started. */
-  hear(event: EventBody): void {
+  dispatchLocal(event: UntimedEvent): void {
     if (this.#phase !== 'opening') return this.dispatch(event);
-    assert(this.#early.length < earlyEventsMax, 'the number of events queued before the disk is open stays bounded');
-    this.#early.push(event);
+    assert(this.#earlyEvents.length < maxEarlyEvents, 'the number of events queued before the disk is open stays bounded');
+    this.#earlyEvents.push(event);
   }
 
   /** Stops the instance. Writes in progress may still reach the disk. */
   close(): void {
     this.#phase = 'closed';
     this.#timers.cancelAll();
-    this.#silence.close();
+    this.#sessionExpiry.close();
     this.#events.length = 0;
-    this.#early.length = 0;
-    this.#held.clear();
-    this.#received = null;
+    this.#earlyEvents.length = 0;
+    this.#heldSends.clear();
+    this.#receivedSnapshot = null;
   }
 
   /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
-  dispatch(body: EventBody, frame: Uint8Array | null = null): void {
-    this.#take({ body, frame });
+  dispatch(body: UntimedEvent, frame: Uint8Array | null = null): void {
+    this.#enqueue({ body, frame });
   }
 
-  #take(queued: Queued): void {
+  #enqueue(queued: QueuedEvent): void {
     if (this.#phase !== 'running') return;
     if (this.#draining) {
       this.#events.push(queued);
       return;
     }
-    this.#context.noticeSleep();
+    this.#context.detectSleep();
     if (!this.running) return;
     this.#events.push(queued);
     this.#drain();
   }
 
   /** Queues an event caused by the current step or write. The running drain loop processes it. */
-  #follow(body: EventBody): void {
+  #enqueueFollowUp(body: UntimedEvent): void {
     this.#events.push({ body });
   }
 
@@ -331,11 +331,11 @@ export class Instance {
 
   /** Delivers a completely received snapshot together with the message that announced it. */
   deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
-    this.#take({ body: { type: 'deliver', from, message, snapshot: this.#proof(data) }, snapshot: data });
+    this.#enqueue({ body: { type: 'deliver', from, message, snapshot: this.#digestField(data) }, snapshot: data });
   }
 
-  #proof(data: Uint8Array): { readonly digest?: string } {
-    return this.#context.provesSnapshots ? { digest: snapshotDigest(data) } : {};
+  #digestField(data: Uint8Array): { readonly digest?: string } {
+    return this.#context.usesSnapshotDigests ? { digest: snapshotDigest(data) } : {};
   }
 
   /** A method, so that TypeScript does not narrow `#phase` across calls that may close the instance. */
@@ -354,24 +354,24 @@ export class Instance {
     }
   }
 
-  #step({ body, frame = null, snapshot = null }: Queued): void {
-    const event: AnyEvent = { ...body, now: this.#context.ownClock.nowMs() };
+  #step({ body, frame = null, snapshot = null }: QueuedEvent): void {
+    const event: AnyEvent = { ...body, now: this.#context.localClock.nowMs() };
     this.#inputs?.record(this.#state, event, frame);
-    if (event.type === 'clockJumped') this.#silence.forget();
+    if (event.type === 'clockJumped') this.#sessionExpiry.reset();
     const effects = this.#process.step(this.#state, event);
     this.#context.onStep?.(this.#state, event, effects);
-    this.#received = snapshot;
+    this.#receivedSnapshot = snapshot;
     for (const effect of effects) {
       if (this.#phase !== 'running') return;
-      this.#carryOut(effect);
+      this.#performEffect(effect);
     }
-    this.#received = null;
+    this.#receivedSnapshot = null;
     if (this.#context.tracing) this.#traceRole();
     this.#context.stepped(effects);
   }
 
-  #standing(): Standing {
-    return this.#process.standing?.(this.#state) ?? this.observe();
+  #roleState(): LeadershipStatus {
+    return this.#process.leadershipStatus?.(this.#state) ?? this.observe();
   }
 
   /**
@@ -379,20 +379,20 @@ export class Instance {
    * the next `state` event.
    */
   #traceRole(): void {
-    const { role, reign, leader } = this.#standing();
-    const key = `${role} ${reign} ${leader}`;
+    const { role, epoch, leader } = this.#roleState();
+    const key = `${role} ${epoch} ${leader}`;
     if (key === this.#role) return;
     this.#role = key;
-    this.#context.trace({ type: 'role', role, reign, leader });
+    this.#context.trace({ type: 'role', role, epoch, leader });
   }
 
-  #carryOut(effect: AnyEffect): void {
+  #performEffect(effect: AnyEffect): void {
     const context = this.#context;
     switch (effect.type) {
       case 'send':
         return this.#send(effect);
       case 'persist':
-        this.#tellWritten(effect.ops);
+        this.#traceWritten(effect.ops);
         return this.#persist(effect.write, encodeOps(effect.ops));
       case 'setTimer':
         return this.#timers.set(effect.timer, effect.afterMs);
@@ -430,7 +430,7 @@ export class Instance {
     }
   }
 
-  #tellWritten(ops: readonly DiskOp[]): void {
+  #traceWritten(ops: readonly DiskOp[]): void {
     const { tracing, entryIn, written, writes } = this.#context;
     if (!tracing) return;
     writes(ops);
@@ -439,25 +439,25 @@ export class Instance {
   }
 
   #isLeader(): boolean {
-    return this.#standing().leader === this.#context.self;
+    return this.#roleState().leader === this.#context.self;
   }
 
   #persist(write: WriteId, ops: readonly StoredOp[]): void {
-    assert(write > this.#held.lastDurable, 'write ids increase');
+    assert(write > this.#heldSends.lastDurable, 'write ids increase');
     this.#context.disk.write(this.#area, ops, (error) => {
       if (this.#phase === 'closed') return;
       if (error !== null) return this.#context.fail('its disk could not write', error);
       this.#context.trace({ type: 'persisted', write, ops: ops.length });
       // Release the held messages first, so that they precede whatever the `Process` sends next.
       this.#guard(() => {
-        for (const effect of this.#held.release(write)) this.#emit(effect);
+        for (const effect of this.#heldSends.release(write)) this.#emit(effect);
       });
       this.dispatch({ type: 'persisted', write });
     });
   }
 
   #send(effect: Send): void {
-    const held = this.#held.hold(effect);
+    const held = this.#heldSends.hold(effect);
     if (held === 'due') this.#emit(effect);
     else if (held === 'lost') this.#context.overflow(effect.to);
   }
@@ -468,14 +468,14 @@ export class Instance {
     else send(to, instance ?? name, message);
   }
 
-  #fired(timer: string): void {
+  #onTimerFired(timer: string): void {
     this.#context.trace({ type: 'timerFired', timer });
     this.dispatch({ type: 'timeout', timer });
   }
 
   #apply({ entries, isTentative }: Commit): void {
     if (isTentative) {
-      this.#follow({ type: 'executed', ...this.#stores.execute(entries), isTentative });
+      this.#enqueueFollowUp({ type: 'executed', ...this.#stores.execute(entries), isTentative });
       return;
     }
     const first = entries[0];
@@ -488,27 +488,27 @@ export class Instance {
       this.#context.committed(entries);
       if (this.#context.entryIn === null || this.#isLeader())
         this.#context.written(entries.filter(isCommand));
-      this.#traceSaid(entries, outcomes);
+      this.#traceBroadcasts(entries, outcomes);
     }
-    this.#silence.watch();
-    this.#follow({ type: 'executed', outcomes, digest });
+    this.#sessionExpiry.scheduleCheck();
+    this.#enqueueFollowUp({ type: 'executed', outcomes, digest });
     this.#answerQueries();
   }
 
   /** Traces broadcast commands in the log as `delivery` events, as the dedicated broadcast protocols do. */
-  #traceSaid(entries: Commit['entries'], outcomes: readonly Outcome[]): void {
+  #traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
     entries.forEach(({ index, command }, i) => {
-      const said = command === null ? null : saidBy(index, command, outcomes[i]?.result ?? new Uint8Array());
-      if (said === null) return;
-      const { from: origin, payload } = said;
-      const delivery = { type: 'delivery', origin, incarnation: 1, sequence: index, payload } as const;
+      const broadcast = command === null ? null : chatMessageOfEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
+      if (broadcast === null) return;
+      const { from: origin, payload } = broadcast;
+      const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
       // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
-      this.#context.trace(deliveryTold(delivery, true));
+      this.#context.trace(toDeliveryEvent(delivery, true));
     });
   }
 
   #query(effect: Query): void {
-    assert(this.#queries.length < queriesMax, 'queries that wait for the store stay bounded');
+    assert(this.#queries.length < maxPendingQueries, 'queries that wait for the store stay bounded');
     this.#queries.push(effect);
     this.#answerQueries();
   }
@@ -520,7 +520,7 @@ export class Instance {
     if (due.length === 0) return;
     this.#queries = this.#queries.filter((query) => query.atIndex > index);
     for (const { query, operation } of due) {
-      this.#follow({ type: 'queried', query, index, result: this.#stores.committed.query(operation) });
+      this.#enqueueFollowUp({ type: 'queried', query, index, result: this.#stores.committed.query(operation) });
     }
   }
 
@@ -529,15 +529,15 @@ export class Instance {
     const data = this.#stores.committed.snapshot();
     this.#writeSnapshot(index, meta, data, ops, () => {
       this.#context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
-      this.dispatch({ type: 'snapshotTaken', index, ...this.#proof(data) });
+      this.dispatch({ type: 'snapshotTaken', index, ...this.#digestField(data) });
     });
   }
 
   #installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
     const { index, meta, ops } = effect;
-    const data = this.#received;
+    const data = this.#receivedSnapshot;
     assert(data !== null, 'a snapshot is installed once, in the step that receives it');
-    this.#received = null;
+    this.#receivedSnapshot = null;
     const restored = this.#stores.create();
     try {
       restored.restore(data);
@@ -545,13 +545,13 @@ export class Instance {
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
       this.#context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
-      this.#follow({ type: 'snapshotRejected', reason });
+      this.#enqueueFollowUp({ type: 'snapshotRejected', reason });
       return;
     }
     this.#writeSnapshot(index, meta, data, ops, () => {
       this.#stores.replace(restored);
       this.#context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
-      this.#tellRestored(index);
+      this.#traceRestored(index);
       this.dispatch({ type: 'snapshotInstalled', index });
       this.#guard(() => this.#answerQueries());
       this.#drain();
@@ -572,12 +572,12 @@ export class Instance {
     this.#context.disk.write(this.#area, stored, (error) => {
       if (this.#phase === 'closed') return;
       if (error !== null) return this.#context.fail('its disk could not write a snapshot', error);
-      this.#hold(index, data);
+      this.#retainSnapshot(index, data);
       done();
     });
   }
 
-  #hold(index: Index, data: Uint8Array): void {
+  #retainSnapshot(index: Index, data: Uint8Array): void {
     const serial = (this.#snapshot?.serial ?? 0) + 1;
     this.#snapshot = { serial, index, data };
   }
@@ -587,6 +587,6 @@ function isCommand(entry: Commit['entries'][number]): entry is WrittenEntry {
   return entry.command !== null;
 }
 
-function isRequest(event: EventBody): event is RequestBody {
+function isRequest(event: UntimedEvent): event is RequestBody {
   return event.type === 'propose' || event.type === 'read' || event.type === 'control';
 }

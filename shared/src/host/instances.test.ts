@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { instancesAt } from '../core/index.js';
-import { Lab, type LabNode, labRun, toyStack } from '../sim/testing/index.js';
+import { RuntimeHarness, type HarnessNode, harnessRun, toyStack } from '../sim/testing/index.js';
 
 const names = instancesAt(toyStack, true);
 
 /** Creates a harness of the given size whose first node runs the protocol stack. */
-function stackedNode(nodes: number, instances: readonly string[] = names): { lab: Lab; node: LabNode } {
-  const lab = new Lab({ nodes });
-  const node = lab.node(1);
+function stackedNode(nodes: number, instances: readonly string[] = names): { harness: RuntimeHarness; node: HarnessNode } {
+  const harness = new RuntimeHarness({ nodes });
+  const node = harness.node(1);
   node.boot();
-  lab.startRun(node, { protocol: toyStack, instances });
-  lab.run(20);
-  return { lab, node };
+  harness.startRun(node, { protocol: toyStack, instances });
+  harness.run(20);
+  return { harness, node };
 }
 
-const suspected = (node: LabNode, instance = 'server'): string[] =>
+const suspected = (node: HarnessNode, instance = 'server'): string[] =>
   node.steps.flatMap(({ instance: name, event }) =>
     name === instance && (event.type === 'suspect' || event.type === 'trust')
       ? [`${event.type} ${event.node}`]
@@ -30,15 +30,15 @@ describe('instance definitions of a protocol', () => {
   it('throws if an instance, or one that it uses, is not defined', () => {
     const { server } = toyStack.instances;
     const protocol = { ...toyStack, instances: { server } };
-    const lab = new Lab({ nodes: 1 });
-    lab.node(1).boot();
-    expect(() => lab.startRun(lab.node(1), { protocol })).toThrow('has the instance detector');
-    expect(() => lab.startRun(lab.node(1), { instances: ['oracle'] })).toThrow('has an instance oracle');
+    const harness = new RuntimeHarness({ nodes: 1 });
+    harness.node(1).boot();
+    expect(() => harness.startRun(harness.node(1), { protocol })).toThrow('has the instance detector');
+    expect(() => harness.startRun(harness.node(1), { instances: ['oracle'] })).toThrow('has an instance oracle');
   });
 
   it('reports a message that the target instance does not accept as a violation by its sender', () => {
     const { node } = stackedNode(1);
-    node.hear('n2', { type: 'echo', left: 1 }, 'detector');
+    node.injectMessage('n2', { type: 'echo', onDequeued: 1 }, 'detector');
     expect(node.violations).toEqual(['n2: no message for a detector']);
   });
 });
@@ -47,8 +47,8 @@ describe('failure detector output', () => {
   it('reaches the instance above as suspect and trust events', () => {
     const { node } = stackedNode(2);
     node.steps = [];
-    node.host.peerDown('n2');
-    node.host.peerUp('n2');
+    node.runtime.peerDown('n2');
+    node.runtime.peerUp('n2');
     expect(suspected(node)).toEqual(['suspect n2', 'trust n2']);
   });
 
@@ -72,7 +72,7 @@ describe('failure detector output', () => {
 
   it('fails the node if it is not a valid suspicion', () => {
     const { node } = stackedNode(2);
-    node.hear('n2', { type: 'say', text: 'guess' }, 'detector');
+    node.injectMessage('n2', { type: 'say', text: 'guess' }, 'detector');
     expect(node.failures).toEqual([expect.stringContaining('a failure detector outputs only')]);
   });
 });
@@ -80,9 +80,9 @@ describe('failure detector output', () => {
 describe('a delivered broadcast', () => {
   it("is indicated in order to every instance that uses the broadcast, with the source instance's name", () => {
     const { node } = stackedNode(1);
-    for (const text of ['a', 'b']) node.hear('n2', { type: 'say', text }, 'broadcast');
+    for (const text of ['a', 'b']) node.injectMessage('n2', { type: 'say', text }, 'broadcast');
     for (const instance of ['server', 'client']) {
-      expect(node.seen('indicated', instance)).toMatchObject([
+      expect(node.eventsOfType('indicated', instance)).toMatchObject([
         { from: 'broadcast', output: 'a' },
         { from: 'broadcast', output: 'b' },
       ]);
@@ -92,7 +92,7 @@ describe('a delivered broadcast', () => {
 
   it("goes to the runtime's owner if no instance uses the broadcast", () => {
     const { node } = stackedNode(1, ['broadcast']);
-    node.hear('n2', { type: 'say', text: 'a' }, 'broadcast');
+    node.injectMessage('n2', { type: 'say', text: 'a' }, 'broadcast');
     expect(node.indications).toEqual(['a']);
   });
 });
@@ -104,12 +104,12 @@ it('delivers a message to a local instance that has not started yet once it star
     instance: 'server',
     message: { type: 'say', text: 'hello' },
   } as const;
-  const lab = new Lab({ nodes: 1, toy: { on: { start: [hello] } } });
-  const node = lab.node(1);
+  const harness = new RuntimeHarness({ nodes: 1, toy: { on: { start: [hello] } } });
+  const node = harness.node(1);
   node.boot();
-  lab.startRun(node, { instances: ['client', 'server'] });
-  lab.run(20);
-  expect(node.host.run(labRun)?.instance('server')?.running).toBe(true);
+  harness.startRun(node, { instances: ['client', 'server'] });
+  harness.run(20);
+  expect(node.runtime.run(harnessRun)?.instance('server')?.running).toBe(true);
   expect(node.texts()).toEqual(['hello', 'hello']);
-  expect(node.seen('deliver')).toHaveLength(2);
+  expect(node.eventsOfType('deliver')).toHaveLength(2);
 });

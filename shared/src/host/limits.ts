@@ -1,89 +1,89 @@
-import { storeSnapshotBytesMax } from '../store/index.js';
+import { maxStoreSnapshotBytes } from '../store/index.js';
 
 /**
  * Maximum number of messages waiting in a node's inbox for their delivery time. Further messages are dropped,
  * as by a full socket buffer.
  */
-export const inboxMessagesMax = 20_000;
+export const maxInboxMessages = 20_000;
 /**
  * Maximum total size of the frames in a node's inbox, so that a long pause cannot exhaust a phone's memory.
  */
-export const inboxBytesMax = 32 * 1024 * 1024;
+export const maxInboxBytes = 32 * 1024 * 1024;
 /**
  * Maximum number of outgoing messages waiting for a signature, or queued behind one that is. Further messages
  * are dropped.
  */
-export const outboxMessagesMax = 20_000;
+export const maxOutboxMessages = 20_000;
 /** Maximum number of signed statements in one message, unless the protocol sets its own limit. */
-export const signaturesPerMessageMax = 256;
+export const maxSignaturesPerMessage = 256;
 /** Maximum number of messages held until a write is durable. Further messages are dropped. */
-export const heldSendsMax = 20_000;
+export const maxHeldSends = 20_000;
 /**
  * Maximum number of events that other local instances may queue for an instance whose disk is not open yet.
  */
-export const earlyEventsMax = 20_000;
+export const maxEarlyEvents = 20_000;
 /** Maximum number of links that one instance may request. A browser tab supports no more. */
-export const linksWantedMax = 256;
+export const maxRequestedLinks = 256;
 /** Maximum number of pending local requests. Further requests fail with `busy`. */
-export const requestsMax = 4_096;
+export const maxPendingRequests = 4_096;
 /** Maximum number of queries waiting for the store to catch up. Exceeding it indicates a protocol bug. */
-export const queriesMax = 20_000;
+export const maxPendingQueries = 20_000;
 /** Size of a snapshot chunk. It fills three data-channel messages and lets other bulk data interleave. */
 export const snapshotChunkBytes = 48 * 1024;
 /** Size of the largest snapshot that a node accepts, which is the largest that the store produces. */
-export const snapshotBytesMax = storeSnapshotBytesMax;
+export const maxSnapshotBytes = maxStoreSnapshotBytes;
 /**
  * Minimum number of snapshots that an instance can receive concurrently, including those awaiting delivery.
  * The limit is higher if more nodes may be Byzantine.
  */
-export const snapshotRoomsMin = 4;
+export const minSnapshotSlots = 4;
 /**
  * Maximum number of snapshot chunks and acknowledgements waiting for their delivery time. Each transfer has
  * only a few in flight.
  */
-export const bulkFramesMax = 1_024;
-export const bulkBytesMax = 8 * 1024 * 1024;
+export const maxBulkFrames = 1_024;
+export const maxBulkBytes = 8 * 1024 * 1024;
 /**
  * Maximum number of statement requests and replies waiting for their delivery time. Further frames are
  * dropped and the request is retried.
  */
-export const evidenceFramesMax = 64;
-export const evidenceFrameBytesMax = 16 * 1024;
+export const maxEvidenceFrames = 64;
+export const maxEvidenceFrameBytes = 16 * 1024;
 /**
  * Maximum size of one batch of disk operations. Fits the largest snapshot and the values and entries written
  * with it.
  */
-export const diskBatchBytesMax = snapshotBytesMax + 16 * 1024 * 1024;
+export const maxDiskBatchBytes = maxSnapshotBytes + 16 * 1024 * 1024;
 /** Size at which a disk stops adding batches to a group commit, which bounds the records in its files. */
-export const diskGroupBytesMax = 16 * 1024 * 1024;
+export const maxDiskGroupBytes = 16 * 1024 * 1024;
 /** Time without an acknowledgement after which a snapshot transfer resends its last chunk, in cluster ms. */
 export const snapshotRetryMs = 1_000;
 /** Number of retries without progress after which a snapshot transfer is abandoned. */
-export const snapshotRetriesMax = 8;
+export const maxSnapshotRetries = 8;
 /**
  * Time without a new chunk after which the receiver discards a partial snapshot as abandoned, in cluster ms.
  */
-export const snapshotAbandonedMs = snapshotRetryMs * (snapshotRetriesMax + 2);
+export const snapshotAbandonedMs = snapshotRetryMs * (maxSnapshotRetries + 2);
 /**
  * How long a partial snapshot is kept after the link to its sender goes down, so that the transfer can
  * resume, in cluster ms.
  */
-export const snapshotKeptMs = 120_000;
+export const partialSnapshotRetentionMs = 120_000;
 /**
  * A node that has not run for this long is considered to have slept, which invalidates its timing
  * assumptions. In cluster ms.
  */
-export const sleptMs = 1_000;
+export const sleepThresholdMs = 1_000;
 /**
  * If the date advances this much more than the monotonic clock, the machine has slept. Smaller differences
  * come from browsers rounding both. In real ms.
  */
-export const stoodStillMs = 250;
+export const clockStallThresholdMs = 250;
 /**
  * Interval at which the runtime checks whether the machine slept, in real ms. Well below `sleepThresholdMs`
  * at any speed.
  */
-export const watchdogMs = 250;
+export const watchdogIntervalMs = 250;
 /**
  * Transit time of a message in slow motion, in cluster ms. At 1/40 speed this is about one real second: long
  * enough to watch, and well below an election timeout.

@@ -13,7 +13,7 @@ export type StoredOp =
     };
 
 /** The contents of a disk area at the time it was opened. `log` has contiguous, ascending indices. */
-export type StoredImage = {
+export type StoredContents = {
   readonly values: ReadonlyMap<string, Uint8Array>;
   readonly log: readonly { readonly index: Index; readonly value: Uint8Array }[];
   readonly snapshot: { readonly index: Index; readonly meta: Uint8Array; readonly data: Uint8Array } | null;
@@ -36,7 +36,7 @@ export type StoredImage = {
  * may retain and return the buffers it is given, so callers must not modify them.
  */
 export interface Disk {
-  open(area: string, done: (error: Error | null, image: StoredImage) => void): void;
+  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void;
   write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void;
   /** Deletes an area and its contents. */
   remove(area: string, done: (error: Error | null) => void): void;

@@ -34,7 +34,7 @@ export type RunSpec = {
 };
 
 /** Returns the definition of an instance. Throws if the protocol lacks it, or an instance that it uses. */
-export function definitionOf(
+export function getInstanceDefinition(
   { instances }: AnyProtocol,
   name: InstanceName,
 ): ProtocolInstance<unknown, unknown, unknown> {
@@ -46,7 +46,7 @@ export function definitionOf(
 }
 
 /** Parses the message in a frame that was delivered to this instance earlier. */
-export function messageIn(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
+export function parseFrameMessage(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
   const frame = decodeFrame(bytes);
   assert(frame.kind === 'message', 'a delivered frame is a message frame');
   return protocol.parseMessage(frame.body, name);

@@ -5,8 +5,8 @@ import {
   type Effect,
   type InstanceName,
   isDelivery,
-  isRecovery,
-  liarsTolerated,
+  isRecoveredDeliveries,
+  byzantineFaultsTolerated,
   type NodeId,
   nextUint32,
   type RandomState,
@@ -14,78 +14,78 @@ import {
   seedRandom,
   serverInstance,
 } from '../core/index.js';
-import type { FaultEntry, LiarSpec } from '../faults/index.js';
-import type { Tally } from '../store/index.js';
-import { decidedLengthMax, type LossReason, type TraceBody, talliedMax } from '../trace/index.js';
-import { type Frame, shortened } from '../wire/index.js';
-import type { HostContext } from './context.js';
-import { Testimony } from './evidence/testimony.js';
-import type { RunImage } from './image/images.js';
+import type { FaultEntry, ByzantineSpec } from '../faults/index.js';
+import type { ValueTally } from '../store/index.js';
+import { maxCommandTextLength, type LossReason, type TraceBody, maxTallyEntries } from '../trace/index.js';
+import { type Frame, truncateText } from '../wire/index.js';
+import type { RuntimeContext } from './context.js';
+import { EquivocationDetector } from './evidence/testimony.js';
+import type { RunCheckpoint } from './image/images.js';
 import { Instance } from './instance.js';
-import type { HeldSnapshot } from './instance-context.js';
+import type { LocalSnapshot } from './instance-context.js';
 import { ClockFaults } from './lab/clock-faults.js';
-import { LabClock } from './lab/lab-clock.js';
+import { ClusterClock } from './lab/lab-clock.js';
 import { clockBoundOf, reportSpeed } from './lab/speed.js';
-import { type LabStep, MilestoneWatch, type StepError, type Until } from './lab/stepping.js';
-import { signaturesPerMessageMax, snapshotAbandonedMs } from './limits.js';
-import { FaultyLinks, type Touch } from './links/faulty-links.js';
-import { LinkWishes } from './links/link-wishes.js';
-import { Arrivals, type Arrived, type MessageFrame } from './messages/arrivals.js';
+import { type ManualStep, MilestoneDetector, type StepError, type PauseCondition } from './lab/stepping.js';
+import { maxSignaturesPerMessage, snapshotAbandonedMs } from './limits.js';
+import { FaultyLinks, type FaultHit } from './links/faulty-links.js';
+import { ConnectionRequests } from './links/link-wishes.js';
+import { InboundPipeline, type InboundItem, type MessageFrame } from './messages/arrivals.js';
 import { Authorisation } from './messages/authorisation.js';
-import { Departures } from './messages/departures.js';
+import { OutboundPipeline } from './messages/departures.js';
 import { messageId } from './messages/message-id.js';
-import { Signing } from './messages/signing.js';
-import { deliveryTold } from './record/delivery-told.js';
-import { LastDecided } from './record/last-decided.js';
-import { ProposalsTold } from './record/proposals-told.js';
-import { WordsTold } from './record/words-told.js';
-import { definitionOf, messageIn, type RunSpec } from './run-spec.js';
-import { type Parcel, SnapshotExchange } from './snapshots/snapshot-exchange.js';
-import { UnderWay } from './under-way.js';
-import { type RequestAnswer, UserRequests } from './user-requests.js';
+import { MessageSigner } from './messages/signing.js';
+import { toDeliveryEvent } from './record/delivery-told.js';
+import { RecentCommands } from './record/last-decided.js';
+import { ProposalReporter } from './record/proposals-told.js';
+import { CommandReporter } from './record/words-told.js';
+import { getInstanceDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
+import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-exchange.js';
+import { PendingIoTracker } from './under-way.js';
+import { type RequestResult, UserRequests } from './user-requests.js';
 
 /** One run on one node. Owns the run's instances and handles all traffic between them and the network. */
 export class Run {
   /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
-  readonly clock: LabClock;
+  readonly clock: ClusterClock;
   readonly spec: RunSpec;
-  readonly #context: HostContext;
+  readonly #context: RuntimeContext;
   readonly #random: RandomState;
   readonly #authorisation: Authorisation;
   readonly #links: FaultyLinks;
-  readonly #signing: Signing;
-  readonly #departures: Departures;
+  readonly #signing: MessageSigner;
+  readonly #outbound: OutboundPipeline;
   readonly #instances = new Map<InstanceName, Instance>();
-  readonly #arrivals: Arrivals;
+  readonly #inbound: InboundPipeline;
   readonly #snapshots: SnapshotExchange;
-  readonly #testimony: Testimony;
+  readonly #equivocationDetector: EquivocationDetector;
   readonly #requests = new UserRequests();
-  readonly #decided = new LastDecided();
-  readonly #words = new WordsTold();
-  readonly #proposals = new ProposalsTold();
+  readonly #recentCommands = new RecentCommands();
+  readonly #commandReporter = new CommandReporter();
+  readonly #proposalReporter = new ProposalReporter();
   readonly #clockFaults: ClockFaults;
-  readonly #wishes = new Map<InstanceName, LinkWishes>();
-  readonly #underWay = new UnderWay();
+  readonly #connectionRequests = new Map<InstanceName, ConnectionRequests>();
+  readonly #pendingIo = new PendingIoTracker();
   /** Snapshots that this node is delaying or withholding because it is Byzantine. */
-  readonly #keptBack = new Set<Parcel>();
+  readonly #withheldSnapshots = new Set<OutgoingSnapshot>();
   readonly #peersUp = new Set<NodeId>();
-  #milestone: { readonly watch: MilestoneWatch; readonly reached: () => void } | null = null;
+  #milestone: { readonly watch: MilestoneDetector; readonly reached: () => void } | null = null;
   #closed = false;
 
-  constructor(spec: RunSpec, host: HostContext) {
-    const context = { ...host, ports: this.#underWay.watch(host.ports) };
+  constructor(spec: RunSpec, runtime: RuntimeContext) {
+    const context = { ...runtime, ports: this.#pendingIo.wrapPorts(runtime.ports) };
     this.spec = spec;
     this.#context = context;
     this.#random = seedRandom(context.seed, spec.run);
     this.#authorisation = new Authorisation(spec, context);
     this.#links = new FaultyLinks(context.self, this.#random);
-    this.clock = new LabClock(context.clock, context.clock.nowMs());
+    this.clock = new ClusterClock(context.clock, context.clock.nowMs());
     this.#clockFaults = new ClockFaults(context.self, this.clock);
     const { self, room, ports } = context;
     const { run, protocol, voters, options } = spec;
-    const partsMax = protocol.signed?.partsMax?.(voters.length, options) ?? signaturesPerMessageMax;
-    this.#signing = new Signing({ crypto: ports.crypto, self, room, run, protocol, partsMax });
-    this.#departures = new Departures({
+    const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
+    this.#signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
+    this.#outbound = new OutboundPipeline({
       self,
       protocol,
       voters,
@@ -95,8 +95,8 @@ export class Run {
       transmit: (name, to, target, message) => this.#transmit(name, to, target, message),
       overflow: (name, to) => this.#overflow(name, to),
     });
-    this.#arrivals = new Arrivals({
-      host: context,
+    this.#inbound = new InboundPipeline({
+      runtime: context,
       spec,
       authorisation: this.#authorisation,
       links: this.#links,
@@ -105,24 +105,24 @@ export class Run {
       touched: (name, message, touches) => this.#traceTouches(name, message, touches),
       lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
       transitMs: (fullMs) => this.#transitMs(fullMs),
-      deliver: (name, from, arrived) => context.heed(from, () => this.#deliver(name, from, arrived)),
-      snapshotLeft: (name, from) => this.#snapshots.left(name, from),
+      deliver: (name, from, arrived) => context.runForPeer(from, () => this.#deliver(name, from, arrived)),
+      onSnapshotDequeued: (name, from) => this.#snapshots.onDequeued(name, from),
     });
     this.#snapshots = new SnapshotExchange({
-      host: context,
+      runtime: context,
       spec,
       links: this.#links,
       signing: this.#signing,
       instance: (name) => this.#instances.get(name),
       trace: (name, body) => this.#trace(name, body),
       transitMs: (fullMs) => this.#transitMs(fullMs),
-      onArrive: (name, from, snapshot) => this.#arrivals.takeSnapshot(name, from, snapshot),
+      onArrive: (name, from, snapshot) => this.#inbound.receiveSnapshot(name, from, snapshot),
     });
-    this.#testimony = new Testimony({
-      host: context,
+    this.#equivocationDetector = new EquivocationDetector({
+      runtime: context,
       spec,
       links: this.#links,
-      club: () => this.#departures.club,
+      colluders: () => this.#outbound.colluders,
       trace: (body) => this.#trace(serverInstance, body),
       transitMs: (fullMs) => this.#transitMs(fullMs),
     });
@@ -152,7 +152,7 @@ export class Run {
       instance.start(() => {
         reportSpeed(this, this.#context.clock);
         for (const peer of this.#peersUp) {
-          if (!this.#links.separates(peer)) instance.dispatch({ type: 'peerUp', peer });
+          if (!this.#links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
         waiting -= 1;
         if (waiting === 0) ready();
@@ -163,12 +163,12 @@ export class Run {
   /** Stops the run. Pending requests fail with `stopped`. */
   close(): void {
     this.#closed = true;
-    this.#departures.close();
+    this.#outbound.close();
     this.#snapshots.close();
-    this.#testimony.close();
-    this.#arrivals.close();
+    this.#equivocationDetector.close();
+    this.#inbound.close();
     for (const instance of this.#instances.values()) instance.close();
-    for (const wishes of this.#wishes.values()) wishes.close();
+    for (const connectionRequests of this.#connectionRequests.values()) connectionRequests.close();
     this.#requests.close();
   }
 
@@ -176,9 +176,9 @@ export class Run {
    * Takes a checkpoint of the run, which must be paused. Returns null while I/O is pending, in which case the
    * caller should retry shortly.
    */
-  image(): RunImage | null {
-    const wishes = [...this.#wishes.values()];
-    if (!this.#underWay.isNone || !wishes.every(({ areAnswered }) => areAnswered)) return null;
+  checkpoint(): RunCheckpoint | null {
+    const connectionRequests = [...this.#connectionRequests.values()];
+    if (!this.#pendingIo.isIdle || !connectionRequests.every(({ areAllAnswered }) => areAllAnswered)) return null;
     const { run, protocol, voters, options } = this.spec;
     return {
       run,
@@ -186,44 +186,44 @@ export class Run {
       voters,
       options,
       random: this.#random,
-      clock: this.clock.image(this.#context.clock),
-      faults: this.#links.image(),
-      clockFaults: this.#clockFaults.image(),
+      clock: this.clock.checkpoint(this.#context.clock),
+      faults: this.#links.checkpoint(),
+      clockFaults: this.#clockFaults.checkpoint(),
       peersUp: [...this.#peersUp],
       instances: [...this.#instances].map(
-        ([name, instance]) => [name, instance.image(), this.#wishes.get(name)?.image() ?? []] as const,
+        ([name, instance]) => [name, instance.checkpoint(), this.#connectionRequests.get(name)?.checkpoint() ?? []] as const,
       ),
-      arrivals: this.#arrivals.image(),
-      snapshots: this.#snapshots.image(),
-      keptBack: [...this.#keptBack],
-      testimony: this.#testimony.image(),
-      requests: this.#requests.image(),
-      decided: this.#decided.image(),
-      words: this.#words.image(),
-      proposals: this.#proposals.image(),
+      arrivals: this.#inbound.checkpoint(),
+      snapshots: this.#snapshots.checkpoint(),
+      withheldSnapshots: [...this.#withheldSnapshots],
+      equivocationDetector: this.#equivocationDetector.checkpoint(),
+      requests: this.#requests.checkpoint(),
+      recentCommands: this.#recentCommands.checkpoint(),
+      words: this.#commandReporter.checkpoint(),
+      proposals: this.#proposalReporter.checkpoint(),
     };
   }
 
   /** Resumes from a checkpoint instead of calling `start`. */
-  restore(image: RunImage): void {
-    Object.assign(this.#random, image.random);
-    this.clock.restore(image.clock, this.#context.clock);
-    this.#links.restore(image.faults);
-    this.#clockFaults.restore(image.clockFaults);
-    for (const peer of image.peersUp) this.#peersUp.add(peer);
-    this.#requests.restore(image.requests);
-    for (const [name, instance, wishes] of image.instances) {
-      this.#wishes.get(name)?.restore(wishes);
+  restore(checkpoint: RunCheckpoint): void {
+    Object.assign(this.#random, checkpoint.random);
+    this.clock.restore(checkpoint.clock, this.#context.clock);
+    this.#links.restore(checkpoint.faults);
+    this.#clockFaults.restore(checkpoint.clockFaults);
+    for (const peer of checkpoint.peersUp) this.#peersUp.add(peer);
+    this.#requests.restore(checkpoint.requests);
+    for (const [name, instance, connectionRequests] of checkpoint.instances) {
+      this.#connectionRequests.get(name)?.restore(connectionRequests);
       this.#instances.get(name)?.restore(instance);
     }
-    this.#arrivals.restore(image.arrivals);
-    this.#snapshots.restore(image.snapshots);
-    for (const { name, to, announcement, snapshot } of image.keptBack)
+    this.#inbound.restore(checkpoint.arrivals);
+    this.#snapshots.restore(checkpoint.snapshots);
+    for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
       this.#snapshots.send(name, to, announcement, snapshot);
-    this.#testimony.restore(image.testimony);
-    this.#decided.restore(image.decided);
-    this.#words.restore(image.words);
-    this.#proposals.restore(image.proposals);
+    this.#equivocationDetector.restore(checkpoint.equivocationDetector);
+    this.#recentCommands.restore(checkpoint.recentCommands);
+    this.#commandReporter.restore(checkpoint.words);
+    this.#proposalReporter.restore(checkpoint.proposals);
   }
 
   instance(name: InstanceName): Instance | undefined {
@@ -235,17 +235,17 @@ export class Run {
   }
 
   /** The latest commands that this incarnation has seen committed, newest last. */
-  get decided(): readonly string[] {
-    return this.#decided.words();
+  get recentCommands(): readonly string[] {
+    return this.#recentCommands.texts();
   }
 
   /**
    * The most common values among each sender's latest broadcast, with their counts. Empty if this node has no
    * store.
    */
-  get tally(): Tally {
-    const said = this.#instances.get(serverInstance)?.tally() ?? [];
-    return said.slice(0, talliedMax).map(([word, count]) => [shortened(word, decidedLengthMax), count]);
+  get tally(): ValueTally {
+    const counts = this.#instances.get(serverInstance)?.tally() ?? [];
+    return counts.slice(0, maxTallyEntries).map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
   }
 
   faultCounts(): { readonly [fault: string]: number } {
@@ -258,54 +258,54 @@ export class Run {
   request(
     kind: 'propose' | 'read',
     operation: Uint8Array,
-    done: (answer: RequestAnswer) => void,
+    done: (answer: RequestResult) => void,
   ): RequestId | null {
-    return this.#requests.ask(this.#asked(), done, (asked, request) =>
-      asked.request({ type: kind, request, operation }),
+    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+      target.request({ type: kind, request, operation }),
     );
   }
 
   /** Submits an administrator's request to the client `Process`. A successful result is empty. */
-  control(action: ControlAction, done: (answer: RequestAnswer) => void): RequestId | null {
+  control(action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
     if (!this.spec.protocol.voters.canChange) {
       done({ ok: false, error: 'unsupported' });
       return null;
     }
-    return this.#requests.ask(this.#asked(), done, (asked, request) =>
-      asked.request({ type: 'control', request, action }),
+    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+      target.request({ type: 'control', request, action }),
     );
   }
 
   /** Attaches `done` to a request that was pending in the checkpoint from which this run was restored. */
-  hear(request: RequestId, done: (answer: RequestAnswer) => void): void {
-    this.#requests.hear(request, done);
+  reattachRequest(request: RequestId, done: (answer: RequestResult) => void): void {
+    this.#requests.reattach(request, done);
   }
 
-  #asked(): Instance | undefined {
+  #requestTarget(): Instance | undefined {
     return this.#instances.get(clientInstance) ?? this.#instances.get(serverInstance);
   }
 
   /** Returns the ids of the messages that `step` can deliver or drop next. */
   waitingMessages(): readonly string[] {
-    return this.#arrivals.next();
+    return this.#inbound.nextMessageIds();
   }
 
   /**
    * Delivers or drops one message, or fires one timer, regardless of its due time. Returns null on success.
    */
-  step(step: LabStep): StepError | null {
+  step(step: ManualStep): StepError | null {
     if (step.kind === 'fire') {
       return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'nothing-waits';
     }
-    return this.#arrivals.settle(step.message, step.kind === 'lose');
+    return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
   }
 
   /** Calls `reached` once when this node's server reaches the milestone. Passing null cancels the watch. */
-  watchFor(until: Until | null, reached: () => void): void {
+  watchFor(until: PauseCondition | null, reached: () => void): void {
     const server = this.#instances.get(serverInstance);
     this.#milestone = null;
     if (until === null || server === undefined) return;
-    const watch = new MilestoneWatch(until, this.#context.self, server.observe(), this.spec.protocol);
+    const watch = new MilestoneDetector(until, this.#context.self, server.observe(), this.spec.protocol);
     this.#milestone = { watch, reached };
   }
 
@@ -313,11 +313,11 @@ export class Run {
    * Emits the unsigned claims received from other nodes, and the text of new entries and proposals, to the
    * trace.
    */
-  tellNews(): void {
-    this.#testimony.tell();
-    const words = this.#words.news();
-    if (words !== null) this.#trace(serverInstance, words);
-    for (const proposed of this.#proposals.news()) this.#trace(serverInstance, proposed);
+  flushReports(): void {
+    this.#equivocationDetector.flushClaims();
+    const written = this.#commandReporter.takeEvent();
+    if (written !== null) this.#trace(serverInstance, written);
+    for (const proposed of this.#proposalReporter.takeEvents()) this.#trace(serverInstance, proposed);
   }
 
   #stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
@@ -328,23 +328,23 @@ export class Run {
     reached();
   }
 
-  lie(spec: LiarSpec | null): void {
-    this.#departures.lie(spec);
+  setByzantine(spec: ByzantineSpec | null): void {
+    this.#outbound.setByzantine(spec);
   }
 
   setFaults(entries: readonly FaultEntry[]): void {
-    const before = new Map([...this.#peersUp].map((peer) => [peer, this.#links.separates(peer)]));
+    const before = new Map([...this.#peersUp].map((peer) => [peer, this.#links.isPartitionedFrom(peer)]));
     const cutBefore = this.#cutLinks();
     this.#links.replace(entries);
     const links = this.#cutLinks();
     if (this.#instances.has(serverInstance) && links.join() !== cutBefore.join())
       this.#trace(serverInstance, { type: 'cuts', links });
     this.#clockFaults.replace(entries);
-    this.#arrivals.cut();
-    this.#snapshots.cut();
+    this.#inbound.dropCutMessages();
+    this.#snapshots.dropCutFrames();
     for (const [peer, wasCut] of before) {
-      const isCut = this.#links.separates(peer);
-      if (isCut !== wasCut) this.#tellPeer(peer, !isCut);
+      const isCut = this.#links.isPartitionedFrom(peer);
+      if (isCut !== wasCut) this.#notifyPeerChange(peer, !isCut);
     }
   }
 
@@ -361,14 +361,14 @@ export class Run {
       this.#peersUp.delete(peer);
       this.#snapshots.peerDown(peer);
     }
-    if (!this.#links.separates(peer)) this.#tellPeer(peer, up);
+    if (!this.#links.isPartitionedFrom(peer)) this.#notifyPeerChange(peer, up);
   }
 
   /**
    * Reports that the node resumed or changed speed, which ends a leader's lease. A clock that an injected fault has slowed beyond the protocol's
    * drift bound is exempt: its lease is already unsafe, and a class must be able to pause and discuss the stale read before it happens.
    */
-  paceChanged(): void {
+  timeScaleChanged(): void {
     if (!this.#clockFaults.isSlowerThan(clockBoundOf(this.spec))) this.clockJumped(0);
   }
 
@@ -388,28 +388,28 @@ export class Run {
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.#snapshots.receive(from, frame, bytes.length);
-    if (frame.kind !== 'message') return this.#testimony.receive(from, frame, bytes.length);
-    if (this.#instances.get(frame.to)?.running === true) this.#arrivals.take(from, frame, bytes);
+    if (frame.kind !== 'message') return this.#equivocationDetector.receive(from, frame, bytes.length);
+    if (this.#instances.get(frame.to)?.running === true) this.#inbound.receiveMessage(from, frame, bytes);
     else this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'no-instance');
   }
 
-  #wishesOf(name: InstanceName): LinkWishes {
+  #createConnectionRequests(name: InstanceName): ConnectionRequests {
     const { network } = this.#context.ports;
-    const wishes = new LinkWishes(network, `${this.spec.run}/${name}`, (peer, up) => {
+    const connectionRequests = new ConnectionRequests(network, `${this.spec.run}/${name}`, (peer, up) => {
       // The `Process` sees a link that is partitioned in both directions as down.
-      if (up && !this.#links.separates(peer)) return;
+      if (up && !this.#links.isPartitionedFrom(peer)) return;
       this.#instances.get(name)?.dispatch({ type: 'connectFailed', peer });
     });
-    this.#wishes.set(name, wishes);
-    return wishes;
+    this.#connectionRequests.set(name, connectionRequests);
+    return connectionRequests;
   }
 
   #add(name: InstanceName): Instance {
     const context = this.#context;
     const { protocol } = this.spec;
-    const { process } = definitionOf(protocol, name);
-    const bearsLiars = this.spec.protocol.bears.liars !== undefined;
-    const wishes = this.#wishesOf(name);
+    const { process } = getInstanceDefinition(protocol, name);
+    const toleratesByzantine = this.spec.protocol.faultModel.maxByzantineNodes !== undefined;
+    const connectionRequests = this.#createConnectionRequests(name);
     const instance: Instance = new Instance(process, {
       self: context.self,
       run: this.spec.run,
@@ -418,31 +418,31 @@ export class Run {
       options: this.spec.options,
       seed: nextUint32(this.#random),
       clock: context.clock,
-      ownClock: this.clock,
+      localClock: this.clock,
       disk: context.ports.disk,
-      provesSnapshots: this.spec.protocol.signed?.provesSnapshots ?? false,
+      usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
       tracing: context.tracing,
       trace: (body) => this.#trace(name, body),
-      committed: (entries) => this.#decided.commit(entries),
+      committed: (entries) => this.#recentCommands.commit(entries),
       entryIn: name === serverInstance ? (protocol.entryIn ?? null) : null,
-      written: (entries) => this.#words.add(entries),
+      written: (entries) => this.#commandReporter.add(entries),
       writes: (ops) => {
-        if (name === serverInstance) this.#proposals.add(protocol.proposalsIn?.(ops) ?? []);
+        if (name === serverInstance) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
       },
       send: (to, target, message) => this.#send(name, to, target, message),
       overflow: (to) => this.#overflow(name, to),
       sendSnapshot: (to, message, snapshot) => this.#sendSnapshot(name, to, message, snapshot),
       connect: (peer, wanted) => {
-        if (wanted) wishes.connect(peer);
-        else wishes.disconnect(peer);
+        if (wanted) connectionRequests.connect(peer);
+        else connectionRequests.disconnect(peer);
       },
       answer: (request, answer) => this.#requests.answer(request, answer),
       notify: (notice) => context.onNotify(this.spec.run, notice),
       expiry: {
-        isLeaderBelieved: !bearsLiars,
-        claimsNeeded: bearsLiars ? liarsTolerated(this.spec.voters.length) + 1 : 1,
+        trustsLeader: !toleratesByzantine,
+        claimsNeeded: toleratesByzantine ? byzantineFaultsTolerated(this.spec.voters.length) + 1 : 1,
         claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
-        hear: (request, done) => this.hear(request, ({ ok }) => done(ok)),
+        reattachRequest: (request, done) => this.reattachRequest(request, ({ ok }) => done(ok)),
       },
       isRemoved: (node) => this.#authorisation.isRemoved(node),
       indicate: (output) => this.#indicate(name, output),
@@ -452,22 +452,22 @@ export class Run {
           : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
       stepped: (effects) => this.#stepped(name, effects),
       fail: context.fail,
-      noticeSleep: context.noticeSleep,
+      detectSleep: context.detectSleep,
       recordInputs: context.recordInputs,
-      decode: (frame) => messageIn(protocol, name, frame),
+      decode: (frame) => parseFrameMessage(protocol, name, frame),
     });
     this.#instances.set(name, instance);
-    this.#arrivals.open(name);
+    this.#inbound.open(name);
     return instance;
   }
 
   #trace(instance: InstanceName, body: TraceBody): void {
     const { run, protocol } = this.spec;
-    const proves = body.type === 'note' && protocol.rules.provingNotes?.includes(body.code) === true;
+    const proves = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
     this.#context.trace(run, instance, proves ? { ...body, proves } : body);
   }
 
-  #tellPeer(peer: NodeId, up: boolean): void {
+  #notifyPeerChange(peer: NodeId, up: boolean): void {
     for (const [name, instance] of this.#instances) {
       this.#trace(name, { type: 'peer', peer, up });
       instance.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
@@ -480,47 +480,47 @@ export class Run {
   #indicate(name: InstanceName, output: unknown): void {
     const { run, protocol } = this.spec;
     if (this.#context.tracing) this.#traceDeliveries(name, output);
-    let isHeard = false;
+    let isConsumed = false;
     for (const [above, instance] of this.#instances) {
       const read = protocol.instances[above]?.uses?.[name];
       if (read === undefined) continue;
-      isHeard = true;
-      instance.hear(read(output, name));
+      isConsumed = true;
+      instance.dispatchLocal(read(output, name));
     }
-    if (!isHeard) this.#context.onIndicate(run, name, output);
+    if (!isConsumed) this.#context.onIndicate(run, name, output);
   }
 
   #traceDeliveries(name: InstanceName, output: unknown): void {
-    const tell = (delivery: Delivery, isRecovered: boolean): void => {
-      this.#trace(name, deliveryTold(delivery, isRecovered));
-      this.#decided.deliver(delivery);
+    const traceDelivery = (delivery: Delivery, isRecovered: boolean): void => {
+      this.#trace(name, toDeliveryEvent(delivery, isRecovered));
+      this.#recentCommands.deliver(delivery);
     };
-    if (isDelivery(output)) tell(output, false);
-    else if (isRecovery(output)) for (const delivery of output.deliveries) tell(delivery, true);
+    if (isDelivery(output)) traceDelivery(output, false);
+    else if (isRecoveredDeliveries(output)) for (const delivery of output.deliveries) traceDelivery(delivery, true);
   }
 
   #send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     if (to === this.#context.self) {
-      this.#instances.get(target)?.hear({ type: 'deliver', from: to, message });
+      this.#instances.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
       return;
     }
-    this.#departures.send(name, to, target, message);
+    this.#outbound.send(name, to, target, message);
   }
 
   /**
    * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
    */
-  #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: HeldSnapshot): void {
-    const isHonest = this.#departures.club.length === 0 || name !== serverInstance;
-    if (isHonest) return this.#snapshots.send(name, to, message, snapshot);
-    const handed = this.#departures.hand(name, to, message);
-    const parcel = { name, to, announcement: message, snapshot };
-    this.#keptBack.add(parcel);
-    this.#context.clock.schedule(handed?.afterMs ?? snapshotAbandonedMs, () => {
-      this.#keptBack.delete(parcel);
+  #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
+    const isCorrect = this.#outbound.colluders.length === 0 || name !== serverInstance;
+    if (isCorrect) return this.#snapshots.send(name, to, message, snapshot);
+    const outgoing = this.#outbound.mutateAnnouncement(name, to, message);
+    const transfer = { name, to, announcement: message, snapshot };
+    this.#withheldSnapshots.add(transfer);
+    this.#context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonedMs, () => {
+      this.#withheldSnapshots.delete(transfer);
       if (this.#closed) return;
-      if (handed === null) this.#instances.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
-      else this.#snapshots.send(name, to, handed.message, snapshot);
+      if (outgoing === null) this.#instances.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
+      else this.#snapshots.send(name, to, outgoing.message, snapshot);
     });
   }
 
@@ -531,8 +531,8 @@ export class Run {
       run: this.spec.run,
       from: name,
       to: target,
-      message: recorder.nextMessage(),
-      life: this.#context.life,
+      message: recorder.nextMessageNumber(),
+      incarnation: this.#context.incarnation,
       clock: recorder.tick(),
       body: message,
     };
@@ -542,7 +542,7 @@ export class Run {
       const info = this.spec.protocol.describe(message);
       this.#trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
     }
-    const { copies, touched, lostTo } = this.#links.depart(to);
+    const { copies, touched, lostTo } = this.#links.applyOnSend(to);
     this.#traceTouches(name, id, touched);
     if (lostTo === 'cut' || lostTo === 'drop') return this.#lost(name, id, self, to, lostTo);
     for (let copy = 0; copy < copies; copy++) {
@@ -552,26 +552,26 @@ export class Run {
 
   /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
   #overflow(name: InstanceName, to: NodeId): void {
-    const { self, life, recorder } = this.#context;
-    this.#lost(name, messageId(self, { life, message: recorder.nextMessage() }), self, to, 'overflow');
+    const { self, incarnation, recorder } = this.#context;
+    this.#lost(name, messageId(self, { incarnation, message: recorder.nextMessageNumber() }), self, to, 'overflow');
   }
 
   #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason): void {
     this.#trace(name, { type: 'lost', message, from, to, reason });
   }
 
-  #traceTouches(name: InstanceName, message: string, touches: readonly Touch[]): void {
+  #traceTouches(name: InstanceName, message: string, touches: readonly FaultHit[]): void {
     for (const { by, fault } of touches) this.#trace(name, { type: 'touched', message, by, fault });
   }
 
   /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */
   #transitMs(fullMs: number): number {
-    return fullMs * Math.max(0, 1 - this.#context.clock.pace);
+    return fullMs * Math.max(0, 1 - this.#context.clock.timeScale);
   }
 
-  #deliver(name: InstanceName, from: NodeId, arrived: Arrived): void {
+  #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
     const { message } = arrived;
-    if (name === serverInstance) this.#testimony.heard(from, message);
+    if (name === serverInstance) this.#equivocationDetector.observe(from, message);
     if (arrived.snapshot !== null)
       return this.#instances.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
     if (this.#context.tracing) {
@@ -582,11 +582,11 @@ export class Run {
         info: this.spec.protocol.describe(message),
       });
     }
-    if (name === serverInstance) this.#departures.heard(message);
+    if (name === serverInstance) this.#outbound.observe(message);
     this.#instances.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
   }
 }
 
-export type CreateRun = (spec: RunSpec, context: HostContext) => Run;
+export type CreateRun = (spec: RunSpec, context: RuntimeContext) => Run;
 
 export const createRun: CreateRun = (spec, context) => new Run(spec, context);

@@ -1,8 +1,8 @@
 import type { RequestError, RequestId } from '../core/index.js';
 import type { Instance } from './instance.js';
-import { requestsMax } from './limits.js';
+import { maxPendingRequests } from './limits.js';
 
-export type RequestAnswer =
+export type RequestResult =
   | { readonly ok: true; readonly result: Uint8Array }
   | { readonly ok: false; readonly error: RequestError };
 
@@ -10,11 +10,11 @@ export type RequestAnswer =
  * The checkpoint of `UserRequests`: the next id and the pending ids in ascending order. Callbacks are not
  * saved.
  */
-export type RequestsImage = { readonly next: RequestId; readonly open: readonly RequestId[] };
+export type RequestsCheckpoint = { readonly next: RequestId; readonly open: readonly RequestId[] };
 
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
-  readonly #open = new Map<RequestId, (answer: RequestAnswer) => void>();
+  readonly #pending = new Map<RequestId, (answer: RequestResult) => void>();
   #next: RequestId = 1;
   #closed = false;
 
@@ -22,49 +22,49 @@ export class UserRequests {
    * Assigns a request id and calls `dispatch` to pass the request to `target`, which is undefined if this
    * node has no suitable instance. Returns the id, or null if the request was rejected immediately.
    */
-  ask(
-    asked: Instance | undefined,
-    done: (answer: RequestAnswer) => void,
-    make: (asked: Instance, request: RequestId) => void,
+  submit(
+    target: Instance | undefined,
+    done: (answer: RequestResult) => void,
+    dispatch: (target: Instance, request: RequestId) => void,
   ): RequestId | null {
-    if (asked === undefined || this.#closed) return refuse(done, 'stopped');
-    if (this.#open.size >= requestsMax) return refuse(done, 'busy');
+    if (target === undefined || this.#closed) return refuse(done, 'stopped');
+    if (this.#pending.size >= maxPendingRequests) return refuse(done, 'busy');
     const request = this.#next++;
-    this.#open.set(request, done);
-    make(asked, request);
+    this.#pending.set(request, done);
+    dispatch(target, request);
     return request;
   }
 
   /** Attaches `done` to a request restored from a checkpoint. Without this call the result is discarded. */
-  hear(request: RequestId, done: (answer: RequestAnswer) => void): void {
-    if (this.#open.has(request)) this.#open.set(request, done);
+  reattach(request: RequestId, done: (answer: RequestResult) => void): void {
+    if (this.#pending.has(request)) this.#pending.set(request, done);
   }
 
-  image(): RequestsImage {
-    return { next: this.#next, open: [...this.#open.keys()] };
+  checkpoint(): RequestsCheckpoint {
+    return { next: this.#next, open: [...this.#pending.keys()] };
   }
 
-  restore({ next, open }: RequestsImage): void {
+  restore({ next, open }: RequestsCheckpoint): void {
     this.#next = next;
-    for (const request of open) this.#open.set(request, () => undefined);
+    for (const request of open) this.#pending.set(request, () => undefined);
   }
 
   answer(request: RequestId, answer: Uint8Array | RequestError): void {
-    const done = this.#open.get(request);
+    const done = this.#pending.get(request);
     if (done === undefined) return;
-    this.#open.delete(request);
+    this.#pending.delete(request);
     done(typeof answer === 'string' ? { ok: false, error: answer } : { ok: true, result: answer });
   }
 
   /** Fails all pending and future requests with `stopped`. */
   close(): void {
     this.#closed = true;
-    for (const done of [...this.#open.values()]) done({ ok: false, error: 'stopped' });
-    this.#open.clear();
+    for (const done of [...this.#pending.values()]) done({ ok: false, error: 'stopped' });
+    this.#pending.clear();
   }
 }
 
-function refuse(done: (answer: RequestAnswer) => void, error: RequestError): null {
+function refuse(done: (answer: RequestResult) => void, error: RequestError): null {
   done({ ok: false, error });
   return null;
 }

@@ -1,29 +1,29 @@
 import { type NodeId, unreachable } from '../core/index.js';
 import { formatNodes } from './format.js';
-import { type Filter, type NodeView, type Stage, StageError } from './stage.js';
-import type { Nodes, RoleWord, Selection, Target } from './steps.js';
+import { type MessageFilter, type NodeView, type ScenarioDriver, DriverError } from './stage.js';
+import type { NodeSelector, RoleKeyword, MessageSelector, NodeRef } from './steps.js';
 
 /** Thrown when a valid node selector, such as `leader`, currently matches no node. */
-export class NobodyError extends StageError {}
+export class NoMatchingNodeError extends DriverError {}
 
 /** Resolves the node numbers, roles and names in a scenario step to node ids, at the time the step runs. */
-export class Cast {
+export class NodeResolver {
   readonly ids: readonly NodeId[];
-  readonly #stage: Stage;
+  readonly #driver: ScenarioDriver;
   readonly #names = new Map<string, NodeId>();
   /** The sides of the most recent partition. */
   #sides: readonly (readonly NodeId[])[] = [];
 
-  constructor(ids: readonly NodeId[], stage: Stage) {
+  constructor(ids: readonly NodeId[], driver: ScenarioDriver) {
     this.ids = ids;
-    this.#stage = stage;
+    this.#driver = driver;
   }
 
   name(name: string, node: NodeId): void {
     this.#names.set(name, node);
   }
 
-  divide(sides: readonly (readonly NodeId[])[]): void {
+  setPartition(sides: readonly (readonly NodeId[])[]): void {
     this.#sides = sides;
   }
 
@@ -31,32 +31,32 @@ export class Cast {
    * Returns the selected nodes in numeric order, without duplicates. Throws a `DriverError` if a selector
    * currently matches no node.
    */
-  resolve({ of, but }: Nodes): readonly NodeId[] {
+  resolve({ of, but }: NodeSelector): readonly NodeId[] {
     const chosen = new Set(of.flatMap((target) => this.#resolveTarget(target)));
     for (const target of but) for (const id of this.#resolveTarget(target)) chosen.delete(id);
     const ids = this.ids.filter((id) => chosen.has(id));
-    if (ids.length === 0) throw new NobodyError(`${formatNodes({ of, but })} matches no node now`);
+    if (ids.length === 0) throw new NoMatchingNodeError(`${formatNodes({ of, but })} matches no node now`);
     return ids;
   }
 
-  resolveOne(nodes: Nodes): NodeId {
+  resolveOne(nodes: NodeSelector): NodeId {
     const [id, ...others] = this.resolve(nodes);
     if (id !== undefined && others.length === 0) return id;
-    throw new StageError(`${formatNodes(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
+    throw new DriverError(`${formatNodes(nodes)} is ${[id, ...others].join(', ')}: name one of them`);
   }
 
   /**
    * Returns the given nodes, or all running nodes. Throws if there are none, because any condition would hold
    * vacuously.
    */
-  resolveOrUp(nodes: Nodes | null): readonly NodeId[] {
+  resolveOrUp(nodes: NodeSelector | null): readonly NodeId[] {
     if (nodes !== null) return this.resolve(nodes);
-    const up = this.ids.filter((id) => this.#stage.look(id).up);
-    if (up.length === 0) throw new NobodyError('no node is up');
+    const up = this.ids.filter((id) => this.#driver.inspect(id).up);
+    if (up.length === 0) throw new NoMatchingNodeError('no node is up');
     return up;
   }
 
-  filter({ kinds, from, to }: Selection): Filter {
+  filter({ kinds, from, to }: MessageSelector): MessageFilter {
     return {
       kinds,
       from: from === null ? null : this.resolve(from),
@@ -66,23 +66,23 @@ export class Cast {
 
   /** Returns the nodes that consider themselves leader, highest epoch first. */
   leaders(): readonly NodeId[] {
-    const reign = (id: NodeId): number => this.#stage.look(id).observation?.reign ?? 0;
+    const epoch = (id: NodeId): number => this.#driver.inspect(id).observation?.epoch ?? 0;
     return this.ids
-      .filter((id) => leads(id, this.#stage.look(id)))
-      .sort((a, b) => reign(b) - reign(a) || this.ids.indexOf(a) - this.ids.indexOf(b));
+      .filter((id) => isLeader(id, this.#driver.inspect(id)))
+      .sort((a, b) => epoch(b) - epoch(a) || this.ids.indexOf(a) - this.ids.indexOf(b));
   }
 
-  #resolveTarget(target: Target): readonly NodeId[] {
+  #resolveTarget(target: NodeRef): readonly NodeId[] {
     switch (target.kind) {
       case 'node': {
         const id = this.ids[target.number - 1];
         if (id !== undefined) return [id];
-        throw new StageError(`there is no node ${target.number}: the cluster has ${this.ids.length}`);
+        throw new DriverError(`there is no node ${target.number}: the cluster has ${this.ids.length}`);
       }
       case 'name': {
         const id = this.#names.get(target.name);
         if (id !== undefined) return [id];
-        throw new StageError(`no node is called ${target.name}: write call leader as ${target.name} first`);
+        throw new DriverError(`no node is called ${target.name}: write call leader as ${target.name} first`);
       }
       case 'role':
         return this.#resolveRole(target.role);
@@ -91,8 +91,8 @@ export class Cast {
     }
   }
 
-  #resolveRole(role: RoleWord): readonly NodeId[] {
-    const isUp = (id: NodeId): boolean => this.#stage.look(id).up;
+  #resolveRole(role: RoleKeyword): readonly NodeId[] {
+    const isUp = (id: NodeId): boolean => this.#driver.inspect(id).up;
     switch (role) {
       case 'all':
         return this.ids;
@@ -118,22 +118,22 @@ export class Cast {
   #leader(): NodeId {
     const [leader] = this.leaders();
     if (leader !== undefined) return leader;
-    throw new NobodyError('there is no leader now: write run until leader first');
+    throw new NoMatchingNodeError('there is no leader now: write run until leader first');
   }
 
   #followers(): readonly NodeId[] {
     const leader = this.#leader();
-    return this.ids.filter((id) => id !== leader && this.#stage.look(id).up);
+    return this.ids.filter((id) => id !== leader && this.#driver.inspect(id).up);
   }
 
   #side(fits: (side: readonly NodeId[]) => boolean): readonly NodeId[] {
     const side = this.#sides.find(fits);
     if (side !== undefined) return side;
-    throw new NobodyError('the cluster has no such side now: write partition or isolate first');
+    throw new NoMatchingNodeError('the cluster has no such side now: write partition or isolate first');
   }
 }
 
 /** Returns whether the node considers itself the leader. */
-export function leads(id: NodeId, { observation }: NodeView): boolean {
+export function isLeader(id: NodeId, { observation }: NodeView): boolean {
   return observation !== null && observation.leader === id;
 }

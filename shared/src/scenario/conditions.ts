@@ -1,61 +1,61 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import { type Cast, NobodyError } from './cast.js';
-import { type NodeView, type Stage, type StageAnswer, StageError } from './stage.js';
+import { type NodeResolver, NoMatchingNodeError } from './cast.js';
+import { type NodeView, type ScenarioDriver, type DriverAnswer, DriverError } from './stage.js';
 import type { Condition, ExpectedAnswer } from './steps.js';
 
 /** The state against which conditions are evaluated. A request's answer is null until it arrives. */
-export type Scene = {
-  readonly stage: Stage;
-  readonly cast: Cast;
-  readonly answers: ReadonlyMap<string, StageAnswer | null>;
+export type ConditionContext = {
+  readonly driver: ScenarioDriver;
+  readonly resolver: NodeResolver;
+  readonly answers: ReadonlyMap<string, DriverAnswer | null>;
 };
 
 /** Whether a condition holds, and a description of the actual state for failure messages. */
-export type Verdict = { readonly holds: boolean; readonly found: string };
+export type ConditionResult = { readonly holds: boolean; readonly found: string };
 
 /**
  * Evaluates a condition against the current cluster. Throws a `DriverError` if the condition is invalid for
  * this cluster.
  */
-export function judge(condition: Condition, scene: Scene): Verdict {
+export function evaluateCondition(condition: Condition, context: ConditionContext): ConditionResult {
   try {
-    return ask(condition, scene);
+    return evaluate(condition, context);
   } catch (error) {
     // A role such as `leader` may temporarily match no node. The condition is then false.
-    if (error instanceof NobodyError) return { holds: false, found: error.message };
+    if (error instanceof NoMatchingNodeError) return { holds: false, found: error.message };
     throw error;
   }
 }
 
-function ask(condition: Condition, scene: Scene): Verdict {
+function evaluate(condition: Condition, context: ConditionContext): ConditionResult {
   switch (condition.type) {
     case 'not': {
-      const { holds, found } = judge(condition.condition, scene);
+      const { holds, found } = evaluateCondition(condition.condition, context);
       return { holds: !holds, found };
     }
     case 'leads':
-      return judgeLeads(
-        condition.among === null ? scene.cast.ids : scene.cast.resolve(condition.among),
-        scene,
+      return evaluateLeads(
+        condition.among === null ? context.resolver.ids : context.resolver.resolve(condition.among),
+        context,
       );
     case 'is': {
-      const nodes = scene.cast.resolve(condition.nodes);
-      return every(nodes, scene, (view, id) => ({
+      const nodes = context.resolver.resolve(condition.nodes);
+      return every(nodes, context, (view, id) => ({
         holds: isIn(condition.role, view),
         found: `${id} is ${roleOf(view)}`,
       }));
     }
     case 'follows': {
-      const leader = scene.cast.resolveOne(condition.leader);
-      return every(scene.cast.resolve(condition.nodes), scene, ({ observation }, id) => ({
+      const leader = context.resolver.resolveOne(condition.leader);
+      return every(context.resolver.resolve(condition.nodes), context, ({ observation }, id) => ({
         holds: observation !== null && observation.leader === leader,
         found: `${id} follows ${observation?.leader ?? 'no leader'}`,
       }));
     }
     case 'has': {
       const { field, value } = condition;
-      return every(scene.cast.resolve(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolve(condition.nodes), context, (view, id) => {
         const actual = view.observation === null ? undefined : fieldOf(view.observation, field);
         const found =
           actual === undefined ? `${id} is ${roleOf(view)}` : `${id} has ${field} ${actual ?? 'none'}`;
@@ -64,7 +64,7 @@ function ask(condition: Condition, scene: Scene): Verdict {
     }
     case 'holds': {
       const { path, value, version } = condition;
-      return every(scene.cast.resolveOrUp(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolveOrUp(condition.nodes), context, (view, id) => {
         const held = view.value(path);
         const isValue = held !== null && held.version > 0 && isSame(held.value, value);
         const holds = isValue && (version === null || held.version === version);
@@ -73,17 +73,17 @@ function ask(condition: Condition, scene: Scene): Verdict {
     }
     case 'lacks': {
       const { path } = condition;
-      return every(scene.cast.resolveOrUp(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolveOrUp(condition.nodes), context, (view, id) => {
         const held = view.value(path);
         return { holds: held?.version === 0, found: `${id} ${describeHeld(path, held)}` };
       });
     }
     case 'same':
-      return judgeSame(condition.what, scene.cast.resolveOrUp(condition.nodes), scene);
+      return evaluateSame(condition.what, context.resolver.resolveOrUp(condition.nodes), context);
     case 'answered':
-      return judgeAnswered(condition.request, condition.expected, scene);
+      return evaluateAnswered(condition.request, condition.expected, context);
     case 'refused': {
-      const answer = answerTo(condition.request, scene);
+      const answer = answerTo(condition.request, context);
       return { holds: answer?.ok === false, found: describeAnswerTo(condition.request, answer) };
     }
     default:
@@ -92,7 +92,7 @@ function ask(condition: Condition, scene: Scene): Verdict {
 }
 
 /** Describes a request's answer for the transcript. */
-export function describeAnswer(answer: StageAnswer): string {
+export function describeAnswer(answer: DriverAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
   if (result === null) return 'taken on';
@@ -119,17 +119,17 @@ export function describeAnswer(answer: StageAnswer): string {
 
 function every(
   nodes: readonly NodeId[],
-  { stage }: Scene,
-  askOne: (view: NodeView, id: NodeId) => Verdict,
-): Verdict {
-  const verdicts = nodes.map((id) => askOne(stage.look(id), id));
-  const failed = verdicts.filter(({ holds }) => !holds);
-  const told = failed.length === 0 ? verdicts : failed;
-  return { holds: failed.length === 0, found: told.map(({ found }) => found).join(', ') };
+  { driver }: ConditionContext,
+  evaluateOne: (view: NodeView, id: NodeId) => ConditionResult,
+): ConditionResult {
+  const results = nodes.map((id) => evaluateOne(driver.inspect(id), id));
+  const failed = results.filter(({ holds }) => !holds);
+  const reported = failed.length === 0 ? results : failed;
+  return { holds: failed.length === 0, found: reported.map(({ found }) => found).join(', ') };
 }
 
-function judgeLeads(among: readonly NodeId[], { cast }: Scene): Verdict {
-  const leaders = cast.leaders().filter((id) => among.includes(id));
+function evaluateLeads(among: readonly NodeId[], { resolver }: ConditionContext): ConditionResult {
+  const leaders = resolver.leaders().filter((id) => among.includes(id));
   return {
     holds: leaders.length > 0,
     found: `${leaders.length === 0 ? 'no node' : leaders.join(', ')} leads`,
@@ -145,7 +145,7 @@ function isIn(role: string, view: NodeView): boolean {
   return role === 'up' ? view.up : roleOf(view) === role;
 }
 
-const fields = ['reign', 'leader', 'firstIndex', 'lastIndex', 'commitIndex', 'appliedIndex'] as const;
+const fields = ['epoch', 'leader', 'firstIndex', 'lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
 function fieldOf(observation: Observation, field: string): string | number | boolean | null {
   const known = fields.find((name) => name === field);
@@ -153,7 +153,7 @@ function fieldOf(observation: Observation, field: string): string | number | boo
   const value = observation.detail[field];
   if (value !== undefined) return value;
   const names = [...fields, ...Object.keys(observation.detail)].join(', ');
-  throw new StageError(`nodes of this protocol have no ${field}: write ${names}`);
+  throw new DriverError(`nodes of this protocol have no ${field}: write ${names}`);
 }
 
 function describeHeld(path: string, held: ReturnType<NodeView['value']>): string {
@@ -167,42 +167,42 @@ function isSame(a: Json, b: Json): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function judgeSame(what: 'log' | 'store', nodes: readonly NodeId[], { stage }: Scene): Verdict {
-  const views = nodes.map((id) => ({ id, ...stage.look(id) }));
+function evaluateSame(what: 'log' | 'store', nodes: readonly NodeId[], { driver }: ConditionContext): ConditionResult {
+  const views = nodes.map((id) => ({ id, ...driver.inspect(id) }));
   // Each node compacts its log independently, so compare only the range that all of them still have.
   const fromIndex = Math.max(1, ...views.map(({ observation }) => observation?.firstIndex ?? 1));
-  const told = views.map(({ id, observation, digest }) => {
-    if (observation === null) return { id, tells: 'nothing: it is not running' };
-    return { id, tells: what === 'store' ? (digest ?? 'nothing') : tellLog(observation, fromIndex) };
+  const summaries = views.map(({ id, observation, digest }) => {
+    if (observation === null) return { id, summary: 'nothing: it is not running' };
+    return { id, summary: what === 'store' ? (digest ?? 'nothing') : describeLog(observation, fromIndex) };
   });
-  const holds = told.every(({ tells }) => tells === told[0]?.tells);
-  return { holds, found: told.map(({ id, tells }) => `${id} holds ${tells}`).join('; ') };
+  const holds = summaries.every(({ summary }) => summary === summaries[0]?.summary);
+  return { holds, found: summaries.map(({ id, summary }) => `${id} holds ${summary}`).join('; ') };
 }
 
 /**
  * Describes a log by the epoch of each index range. By the Log Matching property, equal descriptions mean
  * equal logs.
  */
-function tellLog({ lastIndex, logReigns }: Observation, fromIndex: number): string {
-  const runs = logReigns.flatMap(([first, reign], at) => {
-    const last = (logReigns[at + 1]?.[0] ?? lastIndex + 1) - 1;
-    return last < fromIndex ? [] : [`${Math.max(first, fromIndex)} to ${last} of reign ${reign}`];
+function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): string {
+  const runs = logEpochs.flatMap(([first, epoch], at) => {
+    const last = (logEpochs[at + 1]?.[0] ?? lastIndex + 1) - 1;
+    return last < fromIndex ? [] : [`${Math.max(first, fromIndex)} to ${last} of epoch ${epoch}`];
   });
   return runs.length === 0 ? `no entries beyond ${lastIndex}` : `entries ${runs.join(', ')}`;
 }
 
-function answerTo(request: string, { answers }: Scene): StageAnswer | null {
+function answerTo(request: string, { answers }: ConditionContext): DriverAnswer | null {
   const answer = answers.get(request);
   if (answer !== undefined) return answer;
-  throw new StageError(`no request is called ${request}: write as ${request} after one`);
+  throw new DriverError(`no request is called ${request}: write as ${request} after one`);
 }
 
-function describeAnswerTo(request: string, answer: StageAnswer | null): string {
+function describeAnswerTo(request: string, answer: DriverAnswer | null): string {
   return answer === null ? `${request} is not answered` : `${request} is answered: ${describeAnswer(answer)}`;
 }
 
-function judgeAnswered(request: string, expected: ExpectedAnswer | null, scene: Scene): Verdict {
-  const answer = answerTo(request, scene);
+function evaluateAnswered(request: string, expected: ExpectedAnswer | null, context: ConditionContext): ConditionResult {
+  const answer = answerTo(request, context);
   const found = describeAnswerTo(request, answer);
   if (answer === null || !answer.ok) return { holds: false, found };
   const { result } = answer;

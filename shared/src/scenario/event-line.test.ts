@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import type { TraceBody, TraceEvent } from '../trace/index.js';
-import { eventLine } from './event-line.js';
+import { toEventLine } from './event-line.js';
 
-const info = { kind: 'AppendEntries', reign: 2, entries: 0, summary: {} };
+const info = { kind: 'AppendEntries', epoch: 2, entries: 0, summary: {} };
 const none: ReadonlySet<string> = new Set();
 
 function lineOf(body: TraceBody, kinds: ReadonlySet<string> = none): string | null {
   const event: TraceEvent = {
     ...body,
     node: 'n1',
-    life: 1,
+    incarnation: 1,
     seq: 1,
     count: 1,
     run: 'run',
@@ -18,13 +18,13 @@ function lineOf(body: TraceBody, kinds: ReadonlySet<string> = none): string | nu
     atMs: 0,
     wallMs: 0,
   };
-  return eventLine(event, kinds)?.text ?? null;
+  return toEventLine(event, kinds)?.text ?? null;
 }
 
 describe('transcript lines for trace events', () => {
   test.each<[string, TraceBody]>([
-    ['is follower of n2, reign 3', { type: 'role', role: 'follower', reign: 3, leader: 'n2' }],
-    ['is leader, reign 3', { type: 'role', role: 'leader', reign: 3, leader: 'n1' }],
+    ['is follower of n2, epoch 3', { type: 'role', role: 'follower', epoch: 3, leader: 'n2' }],
+    ['is leader, epoch 3', { type: 'role', role: 'leader', epoch: 3, leader: 'n1' }],
     ['applies 4', { type: 'applied', first: 4, last: 4, digest: '' }],
     ['applies 4 to 6', { type: 'applied', first: 4, last: 6, digest: '' }],
     ['starts again with what its disk holds', { type: 'started', recovered: true }],
@@ -46,7 +46,7 @@ describe('transcript lines for trace events', () => {
   test('shows a sent message only if its kind was requested', () => {
     const sent: TraceBody = { type: 'sent', message: '', to: 'n2', info: { ...info, entries: 2 }, bytes: 9 };
     expect(lineOf(sent)).toBeNull();
-    expect(lineOf(sent, new Set(['AppendEntries']))).toBe('AppendEntries, reign 2, 2 entries');
+    expect(lineOf(sent, new Set(['AppendEntries']))).toBe('AppendEntries, epoch 2, 2 entries');
   });
 
   test.each<TraceBody>([

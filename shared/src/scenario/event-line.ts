@@ -11,14 +11,14 @@ export type EventLine = { readonly text: string; readonly to: string | null };
  * Returns the transcript line for a server's trace event, or null if it is omitted. Sent messages are
  * included only if their kind is in `kinds`.
  */
-export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
+export function toEventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
   switch (event.type) {
     case 'started':
       return event.recovered ? line('starts again with what its disk holds') : null;
     case 'crashed':
       return line(`crashes: ${event.why}`);
     case 'role':
-      return line(`is ${event.role}${ledBy(event)}, reign ${event.reign}`);
+      return line(`is ${event.role}${ledBy(event)}, epoch ${event.epoch}`);
     case 'applied':
       return line(
         event.first === event.last ? `applies ${event.last}` : `applies ${event.first} to ${event.last}`,
@@ -45,11 +45,11 @@ export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventL
 }
 
 /** Formats a message for the transcript: its kind, answer, epoch and number of entries. */
-export function formatMessage({ kind, reign, entries, answer }: MessageInfo): string {
+export function formatMessage({ kind, epoch, entries, answer }: MessageInfo): string {
   const parts = [
     kind,
     ...(answer === undefined ? [] : [answer]),
-    ...(reign === 0 ? [] : [`reign ${reign}`]),
+    ...(epoch === 0 ? [] : [`epoch ${epoch}`]),
     ...(entries === 0 ? [] : [`${entries} ${entries === 1 ? 'entry' : 'entries'}`]),
   ];
   return parts.join(', ');
@@ -57,9 +57,9 @@ export function formatMessage({ kind, reign, entries, answer }: MessageInfo): st
 
 /** Formats a delivery, for example `delivers "hello" (1/1 of n1)`. */
 function deliveryText(event: Extract<TraceEvent, { type: 'delivery' }>): string {
-  const { origin, incarnation, sequence, preview, isRecovered } = event;
+  const { origin, originIncarnation, sequence, preview, isRecovered } = event;
   const when = isRecovered ? 'had delivered' : 'delivers';
-  return `${when} ${JSON.stringify(preview)} (${incarnation}/${sequence} of ${origin})`;
+  return `${when} ${JSON.stringify(preview)} (${originIncarnation}/${sequence} of ${origin})`;
 }
 
 function ledBy({ node, leader }: { readonly node: string; readonly leader: string | null }): string {

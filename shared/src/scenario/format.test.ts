@@ -5,21 +5,21 @@ import { parseStep } from './parse-step.js';
 import {
   type Condition,
   type ExpectedAnswer,
-  type Nodes,
+  type NodeSelector,
   type PlainStep,
-  roleWords,
-  type Selection,
+  roleKeywords,
+  type MessageSelector,
   type Step,
-  type Target,
+  type NodeRef,
 } from './steps.js';
 
 const name = fc.constantFrom('old', 'new-one', 'boss');
-const target: fc.Arbitrary<Target> = fc.oneof(
+const target: fc.Arbitrary<NodeRef> = fc.oneof(
   fc.record({ kind: fc.constant('node' as const), number: fc.integer({ min: 1, max: 9 }) }),
-  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...roleWords) }),
+  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...roleKeywords) }),
   fc.record({ kind: fc.constant('name' as const), name }),
 );
-const nodes: fc.Arbitrary<Nodes> = fc.record({
+const nodes: fc.Arbitrary<NodeSelector> = fc.record({
   of: fc
     .tuple(target, fc.array(target, { maxLength: 2 }))
     .map(([first, others]) => [first, ...others] as const),
@@ -27,7 +27,7 @@ const nodes: fc.Arbitrary<Nodes> = fc.record({
 });
 const somewhere = fc.option(nodes);
 const kinds = fc.array(fc.constantFrom('AppendEntries', 'RequestVote', 'NEW-LEADER'), { maxLength: 2 });
-const selection: fc.Arbitrary<Selection> = fc.record({
+const selection: fc.Arbitrary<MessageSelector> = fc.record({
   kinds,
   from: somewhere,
   to: somewhere,
@@ -48,7 +48,7 @@ const plainCondition: fc.Arbitrary<Condition> = fc.oneof(
   fc.record({
     type: type('has'),
     nodes,
-    field: fc.constantFrom('reign', 'votedFor'),
+    field: fc.constantFrom('epoch', 'votedFor'),
     value: fc.constantFrom(3, -1, 'n2', true, false, null),
   }),
   fc.record({ type: type('holds'), path, value: json, version: fc.option(count), nodes: somewhere }),

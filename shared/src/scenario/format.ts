@@ -1,12 +1,12 @@
 import { unreachable } from '../core/index.js';
-import type { Json, PlainCommand } from '../store/index.js';
+import type { Json, BasicCommand } from '../store/index.js';
 import {
   type Condition,
-  type Nodes,
-  type Selection,
+  type NodeSelector,
+  type MessageSelector,
   type Step,
-  type Target,
-  withinMsDefault,
+  type NodeRef,
+  defaultWithinMs,
 } from './steps.js';
 
 /** Formats a step as a scenario command. The inverse of `parseStep`. */
@@ -24,7 +24,7 @@ export function formatStep(step: Step): string {
       return `run ${formatMs(step.forMs)}${condition}`;
     }
     case 'runUntil': {
-      const within = step.withinMs === withinMsDefault ? '' : ` within ${formatMs(step.withinMs)}`;
+      const within = step.withinMs === defaultWithinMs ? '' : ` within ${formatMs(step.withinMs)}`;
       return `run until ${formatCondition(step.condition)}${within}`;
     }
     case 'settle':
@@ -66,7 +66,7 @@ export function formatStep(step: Step): string {
     case 'broadcast':
     case 'propose': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatGiven(step.type, step.value)} at ${formatNodes(step.at)}${name}`;
+      return `${formatValueCommand(step.type, step.value)} at ${formatNodes(step.at)}${name}`;
     }
     case 'quietly':
       return `quietly ${formatStep(step.step)}`;
@@ -78,7 +78,7 @@ export function formatStep(step: Step): string {
 }
 
 /** Formats a store command in scenario syntax. */
-export function formatCommand(command: PlainCommand): string {
+export function formatCommand(command: BasicCommand): string {
   switch (command.op) {
     case 'put':
       return `put ${command.path} ${JSON.stringify(command.value)}${formatIfVersion(command)}`;
@@ -96,7 +96,7 @@ export function formatCommand(command: PlainCommand): string {
 }
 
 /** Formats a `broadcast` or `propose` command in scenario syntax. */
-export function formatGiven(what: 'broadcast' | 'propose', value: Json): string {
+export function formatValueCommand(what: 'broadcast' | 'propose', value: Json): string {
   return `${what} ${JSON.stringify(value)}`;
 }
 
@@ -104,12 +104,12 @@ function formatIfVersion({ ifVersion }: { readonly ifVersion?: number }): string
   return ifVersion === undefined ? '' : ` if version ${ifVersion}`;
 }
 
-export function formatNodes({ of, but }: Nodes): string {
-  const list = (targets: readonly Target[]): string => targets.map(formatTarget).join(' ');
+export function formatNodes({ of, but }: NodeSelector): string {
+  const list = (targets: readonly NodeRef[]): string => targets.map(formatTarget).join(' ');
   return but.length === 0 ? list(of) : `${list(of)} but ${list(but)}`;
 }
 
-export function formatSelection({ kinds, from, to }: Selection): string {
+export function formatSelection({ kinds, from, to }: MessageSelector): string {
   const words = [
     ...(kinds.length === 0 ? ['messages'] : kinds),
     ...(from === null ? [] : ['from', formatNodes(from)]),
@@ -119,7 +119,7 @@ export function formatSelection({ kinds, from, to }: Selection): string {
 }
 
 export function formatCondition(condition: Condition): string {
-  const at = (nodes: Nodes | null): string => (nodes === null ? '' : ` at ${formatNodes(nodes)}`);
+  const at = (nodes: NodeSelector | null): string => (nodes === null ? '' : ` at ${formatNodes(nodes)}`);
   switch (condition.type) {
     case 'not':
       return `not ${formatCondition(condition.condition)}`;
@@ -157,7 +157,7 @@ function formatMs(ms: number): string {
   return `${ms}ms`;
 }
 
-function formatTarget(target: Target): string {
+function formatTarget(target: NodeRef): string {
   switch (target.kind) {
     case 'node':
       return String(target.number);

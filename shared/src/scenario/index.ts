@@ -1,6 +1,6 @@
 export { formatStep } from './format.js';
 export { parseStep } from './parse-step.js';
-export { type Played, Player, play, type Taken } from './play.js';
+export { type ScenarioResult, ScenarioRunner, runScenario, type StepResult } from './play.js';
 export {
   describeDifference,
   formatScript,
@@ -9,18 +9,18 @@ export {
   type ScriptStep,
 } from './script.js';
 export {
-  type Action,
-  type Choice,
+  type DriverAction,
+  type ChosenValue,
   type ClusterSpec,
-  type Fall,
-  type Filter,
+  type ScenarioViolation,
+  type MessageFilter,
   type HeldMessage,
   type Link,
   type NodeView,
-  type Seen,
-  type Stage,
-  type StageAnswer,
-  StageError,
+  type TimedEvent,
+  type ScenarioDriver,
+  type DriverAnswer,
+  DriverError,
 } from './stage.js';
 export * from './steps.js';
 export { ScenarioError } from './words.js';

@@ -1,20 +1,20 @@
 import type { Json } from '../store/index.js';
-import { isTypedPath } from '../store/index.js';
+import { isUserPath } from '../store/index.js';
 import {
   type Condition,
-  durationMsMax,
+  maxDurationMs,
   type ExpectedAnswer,
-  type Nodes,
-  nodesMax,
-  roleWords,
-  type Selection,
-  type Target,
+  type NodeSelector,
+  maxScenarioNodes,
+  roleKeywords,
+  type MessageSelector,
+  type NodeRef,
 } from './steps.js';
 import type { Word, WordReader } from './words.js';
 
 const nameShape = /^[a-z][a-z-]{1,19}$/;
 /** Keywords that can follow a node list or start a condition. They would be ambiguous as names. */
-const grammarWords = [
+const keywords = [
   'among',
   'answered',
   'are',
@@ -39,8 +39,8 @@ const grammarWords = [
   'while',
   'within',
 ];
-const reservedNames: ReadonlySet<string> = new Set([...roleWords, ...grammarWords]);
-const nodesHelp = `write nodes: numbers from 1 to ${nodesMax}, ${roleWords.join(', ')}, or names given by call`;
+const reservedNames: ReadonlySet<string> = new Set([...roleKeywords, ...keywords]);
+const nodesHelp = `write nodes: numbers from 1 to ${maxScenarioNodes}, ${roleKeywords.join(', ')}, or names given by call`;
 
 /** Parses a name for a node or a request. */
 export function takeName(words: WordReader): string {
@@ -53,7 +53,7 @@ export function takeName(words: WordReader): string {
   return word.text;
 }
 
-export function takeWhole(words: WordReader, what: string, min: number, max: number): number {
+export function takeInteger(words: WordReader, what: string, min: number, max: number): number {
   const word = words.take(what);
   const value = Number(word.text);
   if (!/^\d+$/.test(word.text) || value < min || value > max) {
@@ -67,7 +67,7 @@ export function takeDuration(words: WordReader): number {
   const word = words.take('a time such as 200ms or 1.5s');
   const [, amount, unit] = /^(\d+(?:\.\d+)?)(ms|s)$/.exec(word.text) ?? [];
   const ms = Number(amount) * (unit === 's' ? 1_000 : 1);
-  if (!(ms > 0 && ms <= durationMsMax)) {
+  if (!(ms > 0 && ms <= maxDurationMs)) {
     words.fail(`write a time such as 200ms or 1.5s, up to an hour, instead of ${word.text}`, word);
   }
   return ms;
@@ -85,28 +85,28 @@ export function takeJson(words: WordReader, what: string): Json {
 
 export function takePath(words: WordReader): string {
   const word = words.take('a path such as /x');
-  if (!isTypedPath(word.text))
+  if (!isUserPath(word.text))
     words.fail(`write a path such as /x or /class/a instead of ${word.text}`, word);
   return word.text;
 }
 
-export function takePathOrTop(words: WordReader): string {
+export function takePathOrRoot(words: WordReader): string {
   return words.takeIf('/') ? '/' : takePath(words);
 }
 
-function readTarget(text: string): Target | null {
+function readTarget(text: string): NodeRef | null {
   const [, digit] = /^n?([1-9])$/.exec(text) ?? [];
   if (digit !== undefined) return { kind: 'node', number: Number(digit) };
-  const role = roleWords.find((word) => word === text);
+  const role = roleKeywords.find((word) => word === text);
   if (role !== undefined) return { kind: 'role', role };
   return nameShape.test(text) && !reservedNames.has(text) ? { kind: 'name', name: text } : null;
 }
 
-function takeTargets(words: WordReader): [Target, ...Target[]] {
+function takeTargets(words: WordReader): [NodeRef, ...NodeRef[]] {
   const word = words.take('nodes');
   const first = readTarget(word.text);
   if (first === null) return words.fail(`${nodesHelp}, instead of ${word.text}`, word);
-  const targets: [Target, ...Target[]] = [first];
+  const targets: [NodeRef, ...NodeRef[]] = [first];
   for (;;) {
     const next = readTarget(words.peek());
     if (next === null) return targets;
@@ -116,13 +116,13 @@ function takeTargets(words: WordReader): [Target, ...Target[]] {
 }
 
 /** Parses a node selector such as `leader`, `1 2 3` or `all but leader 3`. */
-export function takeNodes(words: WordReader): Nodes {
+export function takeNodes(words: WordReader): NodeSelector {
   const of = takeTargets(words);
   return { of, but: words.takeIf('but') ? takeTargets(words) : [] };
 }
 
 /** Parses a message selector such as `messages` or `AppendEntries from leader to 3`. */
-export function takeSelection(words: WordReader): Selection {
+export function takeSelection(words: WordReader): MessageSelector {
   const kinds = words.takeIf('messages') ? [] : takeKinds(words);
   const from = words.takeIf('from') ? takeNodes(words) : null;
   const to = words.takeIf('to') ? takeNodes(words) : null;
@@ -147,7 +147,7 @@ export function takeCondition(words: WordReader): Condition {
   if (words.peek().startsWith('/')) return takeStoreCondition(words);
   if (words.takeIf('same')) {
     const what = words.takeWord('log', 'store') === 'log' ? 'log' : 'store';
-    return { type: 'same', what, nodes: takePlace(words) };
+    return { type: 'same', what, nodes: takeAtClause(words) };
   }
   if (words.peek() === 'leader' && ['', 'among', 'within'].includes(words.peek(1))) {
     words.take('leader');
@@ -157,7 +157,7 @@ export function takeCondition(words: WordReader): Condition {
   return takeNodesCondition(words);
 }
 
-function takePlace(words: WordReader): Nodes | null {
+function takeAtClause(words: WordReader): NodeSelector | null {
   return words.takeIf('at') ? takeNodes(words) : null;
 }
 
@@ -165,15 +165,15 @@ function takeStoreCondition(words: WordReader): Condition {
   const path = takePath(words);
   if (words.takeWord('=', 'is') === 'is') {
     words.takeWord('absent');
-    return { type: 'lacks', path, nodes: takePlace(words) };
+    return { type: 'lacks', path, nodes: takeAtClause(words) };
   }
   const value = takeJson(words, 'the value');
   const version = words.takeIf('version') ? takeVersion(words) : null;
-  return { type: 'holds', path, value, version, nodes: takePlace(words) };
+  return { type: 'holds', path, value, version, nodes: takeAtClause(words) };
 }
 
 function takeVersion(words: WordReader): number {
-  return takeWhole(words, 'a version', 0, Number.MAX_SAFE_INTEGER);
+  return takeInteger(words, 'a version', 0, Number.MAX_SAFE_INTEGER);
 }
 
 function takeAnswerCondition(words: WordReader): Condition {
@@ -195,9 +195,9 @@ function takeNodesCondition(words: WordReader): Condition {
   if (verb === 'is' || verb === 'are') {
     return { type: 'is', nodes, role: takeLowerWord(words, 'a role such as leader, or up, or down').text };
   }
-  const field = words.take('a field such as reign');
+  const field = words.take('a field such as epoch');
   if (!/^[a-z][A-Za-z]*$/.test(field.text)) {
-    words.fail(`write a field such as reign or lastIndex instead of ${field.text}`, field);
+    words.fail(`write a field such as epoch or lastIndex instead of ${field.text}`, field);
   }
   return { type: 'has', nodes, field: field.text, value: takeFieldValue(words) };
 }

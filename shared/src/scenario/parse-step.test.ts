@@ -75,7 +75,7 @@ describe('parseStep', () => {
     ['old follows leader', { type: 'follows', nodes: nodes('old'), leader: nodes('leader') }],
     ['1 has votedFor n3', { type: 'has', nodes: nodes(1), field: 'votedFor', value: 'n3' }],
     ['1 has leader none', { type: 'has', nodes: nodes(1), field: 'leader', value: null }],
-    ['all have reign 2', { type: 'has', nodes: nodes('all'), field: 'reign', value: 2 }],
+    ['all have epoch 2', { type: 'has', nodes: nodes('all'), field: 'epoch', value: 2 }],
     ['/x = "a b"', { type: 'holds', path: '/x', value: 'a b', version: null, nodes: null }],
     ['/x = 1 version 2 at 3', { type: 'holds', path: '/x', value: 1, version: 2, nodes: nodes(3) }],
     ['/x is absent at up', { type: 'lacks', path: '/x', nodes: nodes('up') }],

@@ -1,4 +1,4 @@
-import { CommandError, type PlainCommand, parseCommand } from '../store/index.js';
+import { CommandError, type BasicCommand, parseCommand } from '../store/index.js';
 import {
   takeCondition,
   takeDuration,
@@ -7,11 +7,11 @@ import {
   takeName,
   takeNodes,
   takePath,
-  takePathOrTop,
+  takePathOrRoot,
   takeSelection,
-  takeWhole,
+  takeInteger,
 } from './parse-parts.js';
-import { type Nodes, nodesMax, type PlainStep, type Step, withinMsDefault } from './steps.js';
+import { type NodeSelector, maxScenarioNodes, type PlainStep, type Step, defaultWithinMs } from './steps.js';
 import { WordReader } from './words.js';
 
 type Reader = (words: WordReader) => PlainStep;
@@ -41,10 +41,10 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   ['get', takeRequest((words) => ({ op: 'get', path: takePath(words) }))],
   ['delete', takeRequest((words) => ({ op: 'delete', path: takePath(words), ...takeIfVersion(words) }))],
   ['cas', takeRequest(takeCas)],
-  ['list', takeRequest((words) => ({ op: 'list', path: takePathOrTop(words) }))],
-  ['sync', takeRequest((words) => ({ op: 'sync', path: takePathOrTop(words) }))],
-  ['broadcast', takeGiven('broadcast')],
-  ['propose', takeGiven('propose')],
+  ['list', takeRequest((words) => ({ op: 'list', path: takePathOrRoot(words) }))],
+  ['sync', takeRequest((words) => ({ op: 'sync', path: takePathOrRoot(words) }))],
+  ['broadcast', takeValueCommand('broadcast')],
+  ['propose', takeValueCommand('propose')],
   ['show', (words) => ({ type: 'show', kinds: words.takeIf('nothing') ? [] : takeKinds(words) })],
 ]);
 
@@ -64,9 +64,9 @@ export function parseStep(source: string, line = 1): Step {
 }
 
 function takeCluster(words: WordReader): PlainStep {
-  const nodes = takeWhole(words, 'the number of nodes', 1, nodesMax);
+  const nodes = takeInteger(words, 'the number of nodes', 1, maxScenarioNodes);
   const { text: protocol } = words.take('a protocol such as raft');
-  const seed = words.takeIf('seed') ? takeWhole(words, 'a seed', 0, 0xffffffff) : 1;
+  const seed = words.takeIf('seed') ? takeInteger(words, 'a seed', 0, 0xffffffff) : 1;
   return { type: 'cluster', nodes, protocol, seed, options: words.done ? {} : takeJson(words, 'options') };
 }
 
@@ -82,7 +82,7 @@ function takeRun(words: WordReader): PlainStep {
     return {
       type: 'runUntil',
       condition,
-      withinMs: words.takeIf('within') ? takeDuration(words) : withinMsDefault,
+      withinMs: words.takeIf('within') ? takeDuration(words) : defaultWithinMs,
     };
   }
   const forMs = takeDuration(words);
@@ -93,7 +93,7 @@ function takeCrash(words: WordReader): PlainStep {
   const nodes = takeNodes(words);
   let survivingWrites = 0;
   if (words.takeIf('keeping')) {
-    survivingWrites = takeWhole(words, 'the number of pending writes that survive', 1, 1_000);
+    survivingWrites = takeInteger(words, 'the number of pending writes that survive', 1, 1_000);
     words.takeWord('writes', 'write');
   }
   return { type: 'crash', nodes, survivingWrites };
@@ -106,7 +106,7 @@ function takeCut(words: WordReader): PlainStep {
 }
 
 function takePartition(words: WordReader): PlainStep {
-  const sides: [Nodes, ...Nodes[]] = [takeNodes(words)];
+  const sides: [NodeSelector, ...NodeSelector[]] = [takeNodes(words)];
   while (words.takeIf('|')) sides.push(takeNodes(words));
   return { type: 'partition', sides };
 }
@@ -127,7 +127,7 @@ function takeSlow(words: WordReader): PlainStep {
   const nodes = takeNodes(words);
   words.takeWord('to');
   if (isDisk) return { type: 'slowDisk', nodes, writeMs: takeDuration(words) };
-  const percent = takeWhole(words, 'the clock speed', 1, 100);
+  const percent = takeInteger(words, 'the clock speed', 1, 100);
   words.takeWord('percent');
   return { type: 'slowClock', nodes, percent };
 }
@@ -138,7 +138,7 @@ function takeFailWrite(words: WordReader): PlainStep {
   return { type: 'failWrite', nodes: takeNodes(words) };
 }
 
-function takePut(words: WordReader): PlainCommand {
+function takePut(words: WordReader): BasicCommand {
   const path = takePath(words);
   return { op: 'put', path, value: takeJson(words, 'the value'), ...takeIfVersion(words) };
 }
@@ -146,10 +146,10 @@ function takePut(words: WordReader): PlainCommand {
 function takeIfVersion(words: WordReader): { readonly ifVersion?: number } {
   if (!words.takeIf('if')) return {};
   words.takeWord('version');
-  return { ifVersion: takeWhole(words, 'a version', 0, Number.MAX_SAFE_INTEGER) };
+  return { ifVersion: takeInteger(words, 'a version', 0, Number.MAX_SAFE_INTEGER) };
 }
 
-function takeCas(words: WordReader): PlainCommand {
+function takeCas(words: WordReader): BasicCommand {
   const path = takePath(words);
   words.takeWord('from');
   const from = takeJson(words, 'the value it must have');
@@ -157,9 +157,9 @@ function takeCas(words: WordReader): PlainCommand {
   return { op: 'cas', path, from, to: takeJson(words, 'the new value') };
 }
 
-function takeRequest(takeCommand: (words: WordReader) => PlainCommand): Reader {
+function takeRequest(takeCommand: (words: WordReader) => BasicCommand): Reader {
   return (words) => {
-    const command = checked(words, takeCommand(words));
+    const command = validateCommand(words, takeCommand(words));
     words.takeWord('at');
     return {
       type: 'request',
@@ -170,7 +170,7 @@ function takeRequest(takeCommand: (words: WordReader) => PlainCommand): Reader {
   };
 }
 
-function takeGiven(type: 'broadcast' | 'propose'): Reader {
+function takeValueCommand(type: 'broadcast' | 'propose'): Reader {
   return (words) => {
     const value = takeJson(words, `the value to ${type}`);
     words.takeWord('at');
@@ -179,7 +179,7 @@ function takeGiven(type: 'broadcast' | 'propose'): Reader {
 }
 
 /** Applies the store's own validation, such as the value size limit. */
-function checked(words: WordReader, command: PlainCommand): PlainCommand {
+function validateCommand(words: WordReader, command: BasicCommand): BasicCommand {
   try {
     return parseCommand(command);
   } catch (error) {

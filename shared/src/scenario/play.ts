@@ -1,20 +1,20 @@
 import { type NodeId, serverInstance, unreachable } from '../core/index.js';
-import { Cast } from './cast.js';
-import { describeAnswer, judge, type Scene, type Verdict } from './conditions.js';
-import { eventLine, formatMessage } from './event-line.js';
-import { formatCommand, formatCondition, formatGiven } from './format.js';
-import { type Link, type Stage, type StageAnswer, StageError } from './stage.js';
-import { type Condition, type Nodes, type PlainStep, plain, type Step } from './steps.js';
+import { NodeResolver } from './cast.js';
+import { describeAnswer, evaluateCondition, type ConditionContext, type ConditionResult } from './conditions.js';
+import { toEventLine, formatMessage } from './event-line.js';
+import { formatCommand, formatCondition, formatValueCommand } from './format.js';
+import { type Link, type ScenarioDriver, type DriverAnswer, DriverError } from './stage.js';
+import { type Condition, type NodeSelector, type PlainStep, unwrapStep, type Step } from './steps.js';
 import { StepTranscript } from './transcript.js';
 
 /** Maximum time that `settle` waits. Far longer than any message is in transit. */
-const settleMsMax = 60_000;
+const maxSettleMs = 60_000;
 
 /**
  * The result of a scenario: the transcript of each step that ran, and the failure that ended it early, if
  * any.
  */
-export type Played = {
+export type ScenarioResult = {
   readonly transcripts: readonly (readonly string[])[];
   readonly failure: { readonly step: number; readonly why: string } | null;
 };
@@ -23,61 +23,61 @@ export type Played = {
  * Runs steps until the end or the first failure: an unmet expectation, a violated invariant, or a step that
  * cannot be performed.
  */
-export async function play(steps: readonly Step[], stage: Stage): Promise<Played> {
-  const player = new Player(stage);
+export async function runScenario(steps: readonly Step[], driver: ScenarioDriver): Promise<ScenarioResult> {
+  const runner = new ScenarioRunner(driver);
   const transcripts: (readonly string[])[] = [];
   for (const [at, step] of steps.entries()) {
-    const { lines, why } = await player.take(step, at);
+    const { lines, why } = await runner.runStep(step, at);
     transcripts.push(lines);
     if (why !== null) return { transcripts, failure: { step: at, why } };
   }
-  return { transcripts, failure: player.unheardOf() };
+  return { transcripts, failure: runner.checkUnusedKinds() };
 }
 
-type Told = { readonly atMs: number; readonly node: NodeId; readonly text: string };
+type PendingLine = { readonly atMs: number; readonly node: NodeId; readonly text: string };
 
 /** A step's transcript, and the reason why it failed or null. */
-export type Taken = { readonly lines: readonly string[]; readonly why: string | null };
+export type StepResult = { readonly lines: readonly string[]; readonly why: string | null };
 
 /** Runs a scenario one step at a time, so that a lesson can wait between steps. */
-export class Player {
-  readonly #stage: Stage;
-  readonly #answers = new Map<string, StageAnswer | null>();
+export class ScenarioRunner {
+  readonly #driver: ScenarioDriver;
+  readonly #answers = new Map<string, DriverAnswer | null>();
   readonly #cuts = new Map<string, Link>();
   /** The message kinds that steps have named, each with the first step that did. */
   readonly #kindsNamed = new Map<string, number>();
-  #cast: Cast | null = null;
+  #resolver: NodeResolver | null = null;
   #kindsShown: ReadonlySet<string> = new Set();
   #lostToCuts = 0;
   /**
    * Answers waiting to be written. They follow node events with the same timestamp, which caused them but are
    * traced slightly later.
    */
-  #toTell: Told[] = [];
+  #pendingAnswers: PendingLine[] = [];
   #transcript = new StepTranscript();
 
-  constructor(stage: Stage) {
-    this.#stage = stage;
+  constructor(driver: ScenarioDriver) {
+    this.#driver = driver;
   }
 
   /** Runs a step, whose zero-based number is `at`. Nothing more happens after an invariant is violated. */
-  async take(given: Step, at: number): Promise<Taken> {
-    const step = plain(given);
+  async runStep(given: Step, at: number): Promise<StepResult> {
+    const step = unwrapStep(given);
     this.#transcript = new StepTranscript();
     let why: string | null = null;
     try {
       this.#noteKinds(step, at);
-      why = await this.#take(step);
+      why = await this.#executeStep(step);
       // Events that the step triggers at this same instant belong to its transcript.
-      if (this.#cast !== null) await this.#stage.run(this.#stage.nowMs, () => false);
+      if (this.#resolver !== null) await this.#driver.run(this.#driver.nowMs, () => false);
     } catch (error) {
-      if (!(error instanceof StageError)) throw error;
+      if (!(error instanceof DriverError)) throw error;
       why = error.message;
     }
-    this.#tellSeen();
-    this.#tellAnswers(Number.POSITIVE_INFINITY);
-    const { fall } = this.#stage;
-    if (fall !== null) why = `${fall.rule} violated at ${fall.node}: ${fall.sentence} Details: ${fall.why}`;
+    this.#recordEvents();
+    this.#recordAnswers(Number.POSITIVE_INFINITY);
+    const { violation } = this.#driver;
+    if (violation !== null) why = `${violation.rule} violated at ${violation.node}: ${violation.sentence} Details: ${violation.why}`;
     return { lines: given.type === 'quietly' ? [] : this.#transcript.lines(), why };
   }
 
@@ -85,8 +85,8 @@ export class Player {
    * Returns a failure if a step named a message kind that was never sent, because a fault that affects
    * nothing tests nothing.
    */
-  unheardOf(): Played['failure'] {
-    const kinds = this.#stage.kindsSent();
+  checkUnusedKinds(): ScenarioResult['failure'] {
+    const kinds = this.#driver.kindsSent();
     for (const [kind, step] of this.#kindsNamed) {
       if (kinds.has(kind)) continue;
       const sent = [...kinds].sort().join(', ');
@@ -95,28 +95,28 @@ export class Player {
     return null;
   }
 
-  get #scene(): Scene {
-    return { stage: this.#stage, cast: this.#running(), answers: this.#answers };
+  get #conditionContext(): ConditionContext {
+    return { driver: this.#driver, resolver: this.#requireCluster(), answers: this.#answers };
   }
 
-  #running(): Cast {
-    if (this.#cast === null)
-      throw new StageError('there is no cluster yet: begin with a line such as cluster 3 raft');
-    return this.#cast;
+  #requireCluster(): NodeResolver {
+    if (this.#resolver === null)
+      throw new DriverError('there is no cluster yet: begin with a line such as cluster 3 raft');
+    return this.#resolver;
   }
 
   /** Executes a step. Resolves to the reason if it failed, or null. */
-  async #take(step: PlainStep): Promise<string | null> {
-    if (step.type !== 'cluster') this.#running();
+  async #executeStep(step: PlainStep): Promise<string | null> {
+    if (step.type !== 'cluster') this.#requireCluster();
     switch (step.type) {
       case 'cluster': {
-        if (this.#cast !== null) throw new StageError('there is a cluster already: one for each scenario');
-        this.#cast = new Cast(await this.#stage.open(step), this.#stage);
+        if (this.#resolver !== null) throw new DriverError('there is a cluster already: one for each scenario');
+        this.#resolver = new NodeResolver(await this.#driver.open(step), this.#driver);
         return null;
       }
       case 'call': {
-        const cast = this.#running();
-        cast.name(step.name, cast.resolveOne(step.node));
+        const resolver = this.#requireCluster();
+        resolver.name(step.name, resolver.resolveOne(step.node));
         return null;
       }
       case 'run':
@@ -124,24 +124,24 @@ export class Player {
       case 'runUntil':
         return this.#runUntil(step.condition, step.withinMs);
       case 'settle':
-        return (await this.#stage.settle(this.#stage.nowMs + settleMsMax)) || this.#stage.fall !== null
+        return (await this.#driver.settle(this.#driver.nowMs + maxSettleMs)) || this.#driver.violation !== null
           ? null
-          : `messages or writes were still pending after ${settleMsMax}ms: hold some, or run for a fixed time instead`;
+          : `messages or writes were still pending after ${maxSettleMs}ms: hold some, or run for a fixed time instead`;
       case 'expect': {
-        const { holds, found } = judge(step.condition, this.#scene);
+        const { holds, found } = evaluateCondition(step.condition, this.#conditionContext);
         return holds ? null : `expected ${formatCondition(step.condition)}, but ${found}`;
       }
       case 'request': {
         const { command, at, name } = step;
-        const node = this.#running().resolveOne(at);
-        this.#ask(node, name, formatCommand(command), (done) => this.#stage.request(node, command, done));
+        const node = this.#requireCluster().resolveOne(at);
+        this.#submit(node, name, formatCommand(command), (done) => this.#driver.request(node, command, done));
         return null;
       }
       case 'broadcast':
       case 'propose': {
         const { type, value, at, name } = step;
-        const node = this.#running().resolveOne(at);
-        this.#ask(node, name, formatGiven(type, value), (done) => this.#stage.give(node, type, value, done));
+        const node = this.#requireCluster().resolveOne(at);
+        this.#submit(node, name, formatValueCommand(type, value), (done) => this.#driver.submitValue(node, type, value, done));
         return null;
       }
       case 'show':
@@ -153,40 +153,40 @@ export class Player {
     }
   }
 
-  async #act(step: Acting): Promise<void> {
-    const cast = this.#running();
+  async #act(step: ActionStep): Promise<void> {
+    const resolver = this.#requireCluster();
     switch (step.type) {
       case 'crash':
         return this.#each(step.nodes, (node) =>
-          this.#stage.act({ type: 'crash', node, survivingWrites: step.survivingWrites }),
+          this.#driver.act({ type: 'crash', node, survivingWrites: step.survivingWrites }),
         );
       case 'restart':
       case 'failWrite':
-        return this.#each(step.nodes, (node) => this.#stage.act({ type: step.type, node }));
+        return this.#each(step.nodes, (node) => this.#driver.act({ type: step.type, node }));
       case 'slowClock':
         return this.#each(step.nodes, (node) =>
-          this.#stage.act({ type: 'slowClock', node, percent: step.percent }),
+          this.#driver.act({ type: 'slowClock', node, percent: step.percent }),
         );
       case 'slowDisk':
         return this.#each(step.nodes, (node) =>
-          this.#stage.act({ type: 'slowDisk', node, writeMs: step.writeMs }),
+          this.#driver.act({ type: 'slowDisk', node, writeMs: step.writeMs }),
         );
       case 'fire':
-        return this.#each(step.nodes, (node) => this.#stage.act({ type: 'fire', node, timer: step.timer }));
+        return this.#each(step.nodes, (node) => this.#driver.act({ type: 'fire', node, timer: step.timer }));
       case 'hold':
       case 'release':
-        await this.#stage.act({ type: step.type, filter: cast.filter(step.messages) });
+        await this.#driver.act({ type: step.type, filter: resolver.filter(step.messages) });
         return;
       case 'deliver':
       case 'copy':
       case 'drop':
         return this.#handle(step);
       case 'cut':
-        return this.#cut(pairs(cast.resolve(step.from), cast.resolve(step.to), step.bothWays));
+        return this.#cut(pairs(resolver.resolve(step.from), resolver.resolve(step.to), step.bothWays));
       case 'isolate':
-        return this.#divide(cast.resolve(step.nodes).map((node) => [node]));
+        return this.#partition(resolver.resolve(step.nodes).map((node) => [node]));
       case 'partition':
-        return this.#divide(step.sides.map((side) => cast.resolve(side)));
+        return this.#partition(step.sides.map((side) => resolver.resolve(side)));
       case 'heal':
         return this.#heal();
       default:
@@ -199,80 +199,80 @@ export class Player {
     first,
     messages,
   }: Extract<PlainStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
-    const filter = this.#running().filter(messages);
+    const filter = this.#requireCluster().filter(messages);
     const done = { deliver: 'delivered', copy: 'copied', drop: 'dropped' }[type];
-    for (const { from, to, info } of await this.#stage.act({ type, first, filter })) {
-      this.#transcript.add(this.#stage.nowMs, from, `${formatMessage(info)}, ${done}`, to);
+    for (const { from, to, info } of await this.#driver.act({ type, first, filter })) {
+      this.#transcript.add(this.#driver.nowMs, from, `${formatMessage(info)}, ${done}`, to);
     }
   }
 
   /** Applies an action to each node in numeric order, one after another. */
-  async #each(nodes: Nodes, act: (node: NodeId) => Promise<unknown>): Promise<void> {
-    for (const node of this.#running().resolve(nodes)) await act(node);
+  async #each(nodes: NodeSelector, act: (node: NodeId) => Promise<unknown>): Promise<void> {
+    for (const node of this.#requireCluster().resolve(nodes)) await act(node);
   }
 
   async #run(forMs: number, condition: Condition | null): Promise<string | null> {
-    const untilMs = this.#stage.nowMs + forMs;
+    const untilMs = this.#driver.nowMs + forMs;
     if (condition === null) {
-      await this.#pass(untilMs, () => false);
+      await this.#advance(untilMs, () => false);
       return null;
     }
-    const watch = (): Verdict => judge(condition, this.#scene);
-    const ended = await this.#pass(untilMs, () => !watch().holds);
+    const watch = (): ConditionResult => evaluateCondition(condition, this.#conditionContext);
+    const ended = await this.#advance(untilMs, () => !watch().holds);
     const { holds, found } = watch();
     if (!ended && holds) return null;
-    return `expected ${formatCondition(condition)} throughout, but at ${Math.round(this.#stage.nowMs)}ms ${found}`;
+    return `expected ${formatCondition(condition)} throughout, but at ${Math.round(this.#driver.nowMs)}ms ${found}`;
   }
 
   async #runUntil(condition: Condition, withinMs: number): Promise<string | null> {
-    const untilMs = this.#stage.nowMs + withinMs;
-    const came = await this.#pass(untilMs, () => judge(condition, this.#scene).holds);
-    const { holds, found } = judge(condition, this.#scene);
+    const untilMs = this.#driver.nowMs + withinMs;
+    const came = await this.#advance(untilMs, () => evaluateCondition(condition, this.#conditionContext).holds);
+    const { holds, found } = evaluateCondition(condition, this.#conditionContext);
     return came || holds ? null : `waited ${withinMs}ms for ${formatCondition(condition)}, but ${found}`;
   }
 
   /** Advances time and records events as they occur, so that a long run does not buffer them all. */
-  #pass(untilMs: number, done: () => boolean): Promise<boolean> {
-    return this.#stage.run(untilMs, () => {
-      this.#tellSeen();
+  #advance(untilMs: number, done: () => boolean): Promise<boolean> {
+    return this.#driver.run(untilMs, () => {
+      this.#recordEvents();
       return done();
     });
   }
 
-  #ask(
+  #submit(
     node: NodeId,
     name: string | null,
     written: string,
-    ask: (done: (answer: StageAnswer) => void) => void,
+    ask: (done: (answer: DriverAnswer) => void) => void,
   ): void {
     if (name !== null && this.#answers.has(name)) {
-      throw new StageError(`a request is called ${name} already: choose another name`);
+      throw new DriverError(`a request is called ${name} already: choose another name`);
     }
     if (name !== null) this.#answers.set(name, null);
     ask((answer) => {
       if (name !== null) this.#answers.set(name, answer);
       const text = `${name ?? written} is answered: ${describeAnswer(answer)}`;
-      this.#toTell.push({ atMs: this.#stage.nowMs, node, text });
+      this.#pendingAnswers.push({ atMs: this.#driver.nowMs, node, text });
     });
   }
 
   async #cut(links: readonly Link[]): Promise<void> {
     for (const link of links) this.#cuts.set(`${link.from} ${link.to}`, link);
-    await this.#stage.act({ type: 'setCuts', cuts: [...this.#cuts.values()] });
+    await this.#driver.act({ type: 'setCuts', cuts: [...this.#cuts.values()] });
   }
 
   /** Partitions the cluster. Nodes that are not listed form one more side. */
-  async #divide(given: readonly (readonly NodeId[])[]): Promise<void> {
-    const cast = this.#running();
-    const rest = cast.ids.filter((id) => !given.some((side) => side.includes(id)));
+  async #partition(given: readonly (readonly NodeId[])[]): Promise<void> {
+    const resolver = this.#requireCluster();
+    const rest = resolver.ids.filter((id) => !given.some((side) => side.includes(id)));
     const sides = rest.length === 0 ? given : [...given, rest];
-    const twice = cast.ids.find((id) => sides.filter((side) => side.includes(id)).length > 1);
-    if (twice !== undefined) throw new StageError(`${twice} is on two sides: name it once`);
-    cast.divide(sides);
+    const twice = resolver.ids.find((id) => sides.filter((side) => side.includes(id)).length > 1);
+    if (twice !== undefined) throw new DriverError(`${twice} is on two sides: name it once`);
+    resolver.setPartition(sides);
     const links = sides.flatMap((side) =>
       pairs(
         side,
-        cast.ids.filter((id) => !side.includes(id)),
+        resolver.ids.filter((id) => !side.includes(id)),
         false,
       ),
     );
@@ -280,13 +280,13 @@ export class Player {
   }
 
   async #heal(): Promise<void> {
-    const cast = this.#running();
+    const resolver = this.#requireCluster();
     this.#cuts.clear();
-    await this.#stage.act({ type: 'setCuts', cuts: [] });
-    cast.divide([]);
-    this.#tellSeen();
+    await this.#driver.act({ type: 'setCuts', cuts: [] });
+    resolver.setPartition([]);
+    this.#recordEvents();
     const count = `${this.#lostToCuts} ${this.#lostToCuts === 1 ? 'message' : 'messages'}`;
-    if (this.#lostToCuts > 0) this.#transcript.add(this.#stage.nowMs, 'cuts', `took ${count}`);
+    if (this.#lostToCuts > 0) this.#transcript.add(this.#driver.nowMs, 'cuts', `took ${count}`);
     this.#lostToCuts = 0;
   }
 
@@ -296,29 +296,29 @@ export class Player {
   }
 
   /** Adds the trace events emitted since the last call to the transcript. */
-  #tellSeen(): void {
-    for (const { atMs, event } of this.#stage.takeSeen()) {
-      this.#tellAnswers(atMs);
+  #recordEvents(): void {
+    for (const { atMs, event } of this.#driver.takeEvents()) {
+      this.#recordAnswers(atMs);
       if (event.type === 'lost' && event.reason === 'cut') this.#lostToCuts += 1;
       const isServer = event.instance === serverInstance || event.type === 'crashed' || event.type === 'sent';
-      const line = isServer ? eventLine(event, this.#kindsShown) : null;
+      const line = isServer ? toEventLine(event, this.#kindsShown) : null;
       if (line !== null) this.#transcript.add(atMs, event.node, line.text, line.to);
     }
   }
 
   /** Adds the answers that arrived before `beforeMs` to the transcript. */
-  #tellAnswers(beforeMs: number): void {
+  #recordAnswers(beforeMs: number): void {
     for (;;) {
-      const [next] = this.#toTell;
+      const [next] = this.#pendingAnswers;
       if (next === undefined || next.atMs >= beforeMs) return;
-      this.#toTell.shift();
+      this.#pendingAnswers.shift();
       this.#transcript.add(next.atMs, next.node, next.text);
     }
   }
 }
 
 /** The steps that change the cluster and have no result to check. */
-type Acting = Exclude<
+type ActionStep = Exclude<
   PlainStep,
   {
     type:

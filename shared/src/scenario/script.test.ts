@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { describeDifference, formatScript, parseScript, rewriteScript, scriptLinesMax } from './script.js';
+import { describeDifference, formatScript, parseScript, rewriteScript, maxScriptLines } from './script.js';
 import { nodes } from './steps.js';
 import { ScenarioError } from './words.js';
 
 const source = `# A story.
 cluster 3 raft
-| 0ms n1 n2 n3: is follower, reign 0
+| 0ms n1 n2 n3: is follower, epoch 0
 
 crash leader   # poor thing
 | old line
@@ -13,15 +13,15 @@ crash leader   # poor thing
 heal
 `;
 
-const played = {
-  transcripts: [['0ms n1 n2 n3: is follower, reign 0'], ['1ms n2: is follower, reign 1', '2ms n3: new'], []],
+const result = {
+  transcripts: [['0ms n1 n2 n3: is follower, epoch 0'], ['1ms n2: is follower, epoch 1', '2ms n3: new'], []],
   failure: null,
 };
 
 describe('scenario files', () => {
   test('parses each command with the transcript below it', () => {
     expect(parseScript(source)).toEqual([
-      expect.objectContaining({ line: 2, expected: ['0ms n1 n2 n3: is follower, reign 0'] }),
+      expect.objectContaining({ line: 2, expected: ['0ms n1 n2 n3: is follower, epoch 0'] }),
       expect.objectContaining({
         line: 5,
         step: expect.objectContaining({ type: 'crash' }),
@@ -32,12 +32,12 @@ describe('scenario files', () => {
   });
 
   test('rewrites transcripts and preserves comments, blank lines and commands', () => {
-    expect(rewriteScript(source, played)).toBe(`# A story.
+    expect(rewriteScript(source, result)).toBe(`# A story.
 cluster 3 raft
-| 0ms n1 n2 n3: is follower, reign 0
+| 0ms n1 n2 n3: is follower, epoch 0
 
 crash leader   # poor thing
-| 1ms n2: is follower, reign 1
+| 1ms n2: is follower, epoch 1
 | 2ms n3: new
 # The end.
 heal
@@ -45,9 +45,9 @@ heal
   });
 
   test('matches the run after being rewritten', () => {
-    const rewritten = rewriteScript(source, played);
-    expect(rewriteScript(rewritten, played)).toBe(rewritten);
-    expect(describeDifference(parseScript(rewritten), played)).toBeNull();
+    const rewritten = rewriteScript(source, result);
+    expect(rewriteScript(rewritten, result)).toBe(rewritten);
+    expect(describeDifference(parseScript(rewritten), result)).toBeNull();
   });
 
   test('formats steps as a file that parses back to them', () => {
@@ -64,7 +64,7 @@ heal
     ['an unknown command', 'cluster 3 raft\n\nexplode', 3, 'there is no command explode'],
     ['a first command other than cluster', '# Hm.\nheal', 2, 'begin with a cluster'],
     ['no commands', '', 1, 'begin with a cluster'],
-    ['too many lines', '\n'.repeat(scriptLinesMax), scriptLinesMax + 1, 'split it into two'],
+    ['too many lines', '\n'.repeat(maxScriptLines), maxScriptLines + 1, 'split it into two'],
   ])('rejects a file with %s and reports the line', (_what, text, line, why) => {
     let error: unknown;
     try {

@@ -1,24 +1,24 @@
 import { formatStep } from './format.js';
 import { parseStep } from './parse-step.js';
-import type { Played } from './play.js';
-import { plain, type Step } from './steps.js';
+import type { ScenarioResult } from './play.js';
+import { unwrapStep, type Step } from './steps.js';
 import { ScenarioError, splitWords } from './words.js';
 
 /** A command in a scenario file, with the expected transcript written below it. */
 export type ScriptStep = { readonly line: number; readonly step: Step; readonly expected: readonly string[] };
 
 /** Maximum number of lines in a scenario file. */
-export const scriptLinesMax = 2_000;
+export const maxScriptLines = 2_000;
 const mark = '|';
 
 /** Parses a scenario file. Throws a `ScenarioError` if it is invalid. */
 export function parseScript(source: string): readonly ScriptStep[] {
   const lines = source.split('\n');
-  if (lines.length > scriptLinesMax) {
+  if (lines.length > maxScriptLines) {
     throw new ScenarioError(
-      scriptLinesMax + 1,
+      maxScriptLines + 1,
       1,
-      `a scenario has at most ${scriptLinesMax} lines: split it into two`,
+      `a scenario has at most ${maxScriptLines} lines: split it into two`,
     );
   }
   const steps: { line: number; step: Step; expected: string[] }[] = [];
@@ -38,7 +38,7 @@ export function parseScript(source: string): readonly ScriptStep[] {
       steps.push({ line, step: parseStep(text, line), expected: [] });
     }
   }
-  if (steps[0] === undefined || plain(steps[0].step).type !== 'cluster') {
+  if (steps[0] === undefined || unwrapStep(steps[0].step).type !== 'cluster') {
     throw new ScenarioError(steps[0]?.line ?? 1, 1, 'begin with a cluster: a line such as cluster 3 raft');
   }
   return steps;
@@ -47,7 +47,7 @@ export function parseScript(source: string): readonly ScriptStep[] {
 /**
  * Returns the scenario file with its transcripts replaced by those of this run. Everything else is unchanged.
  */
-export function rewriteScript(source: string, { transcripts }: Played): string {
+export function rewriteScript(source: string, { transcripts }: ScenarioResult): string {
   const linesOf = new Map(parseScript(source).map(({ line }, at) => [line, transcripts[at] ?? []]));
   const lines = source.split('\n').flatMap((text, at) => {
     if (text.startsWith(mark)) return [];
@@ -67,7 +67,7 @@ export function formatScript(steps: readonly Step[]): string {
  */
 export function describeDifference(
   script: readonly ScriptStep[],
-  { transcripts, failure }: Played,
+  { transcripts, failure }: ScenarioResult,
 ): string | null {
   const parts = script.slice(0, transcripts.length).flatMap(({ line, step, expected }, at) => {
     const actual = transcripts[at] ?? [];
@@ -89,8 +89,8 @@ function compareLines(expected: readonly string[], actual: readonly string[]): r
   let begin = 0;
   while (begin < Math.min(expected.length, actual.length) && expected[begin] === actual[begin]) begin += 1;
   let same = 0;
-  const samesMax = Math.min(expected.length, actual.length) - begin;
-  while (same < samesMax && expected.at(-1 - same) === actual.at(-1 - same)) same += 1;
+  const maxCommonSuffix = Math.min(expected.length, actual.length) - begin;
+  while (same < maxCommonSuffix && expected.at(-1 - same) === actual.at(-1 - same)) same += 1;
   return [
     ...actual.slice(0, begin).map((line) => `  | ${line}`),
     ...expected.slice(begin, expected.length - same).map((line) => `- | ${line}`),

@@ -1,9 +1,9 @@
 import type { MessageInfo, NodeId, Observation, RequestError, Violation } from '../core/index.js';
-import type { CommandResult, Json, PlainCommand } from '../store/index.js';
+import type { CommandResult, Json, BasicCommand } from '../store/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /** Thrown when a scenario step cannot be performed. The message says why and what to do instead. */
-export class StageError extends Error {
+export class DriverError extends Error {
   override readonly name = 'DriverError';
 }
 
@@ -17,20 +17,20 @@ export type ClusterSpec = {
 export type Link = { readonly from: NodeId; readonly to: NodeId };
 
 /** A message selector with its nodes resolved to ids. Null matches any node. */
-export type Filter = {
+export type MessageFilter = {
   readonly kinds: readonly string[];
   readonly from: readonly NodeId[] | null;
   readonly to: readonly NodeId[] | null;
 };
 
 /** The action that a step performs on the cluster, with roles and names resolved to node ids. */
-export type Action =
+export type DriverAction =
   | { readonly type: 'crash'; readonly node: NodeId; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly node: NodeId }
   /** Replaces the set of cut links. */
   | { readonly type: 'setCuts'; readonly cuts: readonly Link[] }
-  | { readonly type: 'hold' | 'release'; readonly filter: Filter }
-  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly filter: Filter }
+  | { readonly type: 'hold' | 'release'; readonly filter: MessageFilter }
+  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly filter: MessageFilter }
   | { readonly type: 'fire'; readonly node: NodeId; readonly timer: string }
   | { readonly type: 'slowDisk'; readonly node: NodeId; readonly writeMs: number }
   /** Runs the node's clock at this percentage of normal speed. 100 ends the fault. */
@@ -54,37 +54,37 @@ export type NodeView = {
 };
 
 /** The value that was chosen, and the node that proposed it. */
-export type Choice = { readonly ok: true; readonly op: 'propose'; readonly value: Json; readonly by: NodeId };
+export type ChosenValue = { readonly ok: true; readonly op: 'propose'; readonly value: Json; readonly by: NodeId };
 
 /** The answer to a scenario's request. An accepted broadcast has a null result. */
-export type StageAnswer =
-  | { readonly ok: true; readonly result: CommandResult | Choice | null }
+export type DriverAnswer =
+  | { readonly ok: true; readonly result: CommandResult | ChosenValue | null }
   | { readonly ok: false; readonly error: RequestError };
 
 /** A trace event with the driver's time, which continues across crashes. */
-export type Seen = { readonly atMs: number; readonly event: TraceEvent };
+export type TimedEvent = { readonly atMs: number; readonly event: TraceEvent };
 
 /** An invariant violation, with the statement of the invariant and the time. */
-export type Fall = Violation & { readonly sentence: string; readonly atMs: number };
+export type ScenarioViolation = Violation & { readonly sentence: string; readonly atMs: number };
 
 /**
  * The cluster on which a scenario runs: a simulation or a live room. A driver identifies nodes only by id and
  * knows nothing of the scenario language. Its methods reject with a `DriverError` if they cannot perform an
  * action.
  */
-export interface Stage {
+export interface ScenarioDriver {
   /** Time since the cluster was opened, in ms. */
   readonly nowMs: number;
   /** The first invariant violation, after which the cluster stops. */
-  readonly fall: Fall | null;
+  readonly violation: ScenarioViolation | null;
   /** Starts the cluster and resolves to its nodes in numeric order. May be called only once. */
   open(spec: ClusterSpec): Promise<readonly NodeId[]>;
   /** Performs an action. Resolves to the messages affected by a `deliver`, `copy` or `drop`, oldest first. */
-  act(action: Action): Promise<readonly HeldMessage[]>;
+  act(action: DriverAction): Promise<readonly HeldMessage[]>;
   /** Submits a command through a node's client and calls `done` once with the answer. */
-  request(node: NodeId, command: PlainCommand, done: (answer: StageAnswer) => void): void;
+  request(node: NodeId, command: BasicCommand, done: (answer: DriverAnswer) => void): void;
   /** Submits a value to broadcast or propose, and calls `done` once with the answer. */
-  give(node: NodeId, what: 'broadcast' | 'propose', value: Json, done: (answer: StageAnswer) => void): void;
+  submitValue(node: NodeId, what: 'broadcast' | 'propose', value: Json, done: (answer: DriverAnswer) => void): void;
   /**
    * Advances time until `untilMs`, a violation, or `done` returns true. `done` is checked after each event.
    * Resolves to whether it returned true.
@@ -95,9 +95,9 @@ export interface Stage {
    * settled.
    */
   settle(untilMs: number): Promise<boolean>;
-  look(node: NodeId): NodeView;
+  inspect(node: NodeId): NodeView;
   /** Returns the kinds of all messages sent so far, as the protocol names them. */
   kindsSent(): ReadonlySet<string>;
   /** Returns the trace events emitted since the last call. */
-  takeSeen(): readonly Seen[];
+  takeEvents(): readonly TimedEvent[];
 }

@@ -1,12 +1,12 @@
-import type { Json, PlainCommand } from '../store/index.js';
+import type { Json, BasicCommand } from '../store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
 /** Maximum number of nodes in a scenario. They are written `1` to `9`, or `n1` to `n9`. */
-export const nodesMax = 9;
+export const maxScenarioNodes = 9;
 
 /** Keywords that select nodes by their role or state at the time a step runs. */
-export const roleWords = [
+export const roleKeywords = [
   'leader',
   'follower',
   'followers',
@@ -16,39 +16,39 @@ export const roleWords = [
   'majority',
   'minority',
 ] as const;
-export type RoleWord = (typeof roleWords)[number];
+export type RoleKeyword = (typeof roleKeywords)[number];
 
-export type Target =
+export type NodeRef =
   | { readonly kind: 'node'; readonly number: number }
-  | { readonly kind: 'role'; readonly role: RoleWord }
+  | { readonly kind: 'role'; readonly role: RoleKeyword }
   /** A name assigned by an earlier `call`. */
   | { readonly kind: 'name'; readonly name: string };
 
 /** Selects the nodes in `of`, except those in `but`. */
-export type Nodes = { readonly of: NonEmpty<Target>; readonly but: readonly Target[] };
+export type NodeSelector = { readonly of: NonEmpty<NodeRef>; readonly but: readonly NodeRef[] };
 
 /**
  * Selects messages by kind, sender and receiver. Empty `kinds` matches any kind, and null matches any node.
  */
-export type Selection = {
+export type MessageSelector = {
   readonly kinds: readonly string[];
-  readonly from: Nodes | null;
-  readonly to: Nodes | null;
+  readonly from: NodeSelector | null;
+  readonly to: NodeSelector | null;
 };
 
 /** A condition on the cluster's state that can be evaluated at any time. */
 export type Condition =
   | { readonly type: 'not'; readonly condition: Condition }
   /** One of the nodes in `among` is the leader. */
-  | { readonly type: 'leads'; readonly among: Nodes | null }
+  | { readonly type: 'leads'; readonly among: NodeSelector | null }
   /** Each node has this protocol-specific role, or is `up` or `down`. */
-  | { readonly type: 'is'; readonly nodes: Nodes; readonly role: string }
+  | { readonly type: 'is'; readonly nodes: NodeSelector; readonly role: string }
   /** Each node regards `leader` as the leader. */
-  | { readonly type: 'follows'; readonly nodes: Nodes; readonly leader: Nodes }
+  | { readonly type: 'follows'; readonly nodes: NodeSelector; readonly leader: NodeSelector }
   /** Each node has this value in a field of its observation or of the observation's `detail`. */
   | {
       readonly type: 'has';
-      readonly nodes: Nodes;
+      readonly nodes: NodeSelector;
       readonly field: string;
       readonly value: string | number | boolean | null;
     }
@@ -58,10 +58,10 @@ export type Condition =
       readonly path: string;
       readonly value: Json;
       readonly version: number | null;
-      readonly nodes: Nodes | null;
+      readonly nodes: NodeSelector | null;
     }
-  | { readonly type: 'lacks'; readonly path: string; readonly nodes: Nodes | null }
-  | { readonly type: 'same'; readonly what: 'log' | 'store'; readonly nodes: Nodes | null }
+  | { readonly type: 'lacks'; readonly path: string; readonly nodes: NodeSelector | null }
+  | { readonly type: 'same'; readonly what: 'log' | 'store'; readonly nodes: NodeSelector | null }
   /** The named request has been answered. If `expected` is null, any result matches. */
   | { readonly type: 'answered'; readonly request: string; readonly expected: ExpectedAnswer | null }
   | { readonly type: 'refused'; readonly request: string };
@@ -83,52 +83,52 @@ export type PlainStep =
       readonly options: Json;
     }
   /** Binds `name` to this node for the rest of the scenario, even if its role changes. */
-  | { readonly type: 'call'; readonly node: Nodes; readonly name: string }
+  | { readonly type: 'call'; readonly node: NodeSelector; readonly name: string }
   | { readonly type: 'run'; readonly forMs: number; readonly while: Condition | null }
   | { readonly type: 'runUntil'; readonly condition: Condition; readonly withinMs: number }
   /** Runs until no message or write is pending, ignoring held messages. */
   | { readonly type: 'settle' }
   | { readonly type: 'expect'; readonly condition: Condition }
   /** `survivingWrites` of the pending writes reach the disk without being acknowledged. */
-  | { readonly type: 'crash'; readonly nodes: Nodes; readonly survivingWrites: number }
-  | { readonly type: 'restart'; readonly nodes: Nodes }
-  | { readonly type: 'cut'; readonly from: Nodes; readonly to: Nodes; readonly bothWays: boolean }
+  | { readonly type: 'crash'; readonly nodes: NodeSelector; readonly survivingWrites: number }
+  | { readonly type: 'restart'; readonly nodes: NodeSelector }
+  | { readonly type: 'cut'; readonly from: NodeSelector; readonly to: NodeSelector; readonly bothWays: boolean }
   /** Cuts all links between the sides. Nodes that are not listed form one more side. */
-  | { readonly type: 'partition'; readonly sides: NonEmpty<Nodes> }
-  | { readonly type: 'isolate'; readonly nodes: Nodes }
+  | { readonly type: 'partition'; readonly sides: NonEmpty<NodeSelector> }
+  | { readonly type: 'isolate'; readonly nodes: NodeSelector }
   | { readonly type: 'heal' }
   /** Holds matching messages sent from now on until they are delivered, dropped or released. */
-  | { readonly type: 'hold'; readonly messages: Selection }
-  | { readonly type: 'release'; readonly messages: Selection }
+  | { readonly type: 'hold'; readonly messages: MessageSelector }
+  | { readonly type: 'release'; readonly messages: MessageSelector }
   /** `copy` delivers a duplicate and keeps the original held. `first` selects only the oldest message. */
-  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly messages: Selection }
-  | { readonly type: 'fire'; readonly timer: string; readonly nodes: Nodes }
-  | { readonly type: 'slowDisk'; readonly nodes: Nodes; readonly writeMs: number }
-  | { readonly type: 'slowClock'; readonly nodes: Nodes; readonly percent: number }
-  | { readonly type: 'failWrite'; readonly nodes: Nodes }
+  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly messages: MessageSelector }
+  | { readonly type: 'fire'; readonly timer: string; readonly nodes: NodeSelector }
+  | { readonly type: 'slowDisk'; readonly nodes: NodeSelector; readonly writeMs: number }
+  | { readonly type: 'slowClock'; readonly nodes: NodeSelector; readonly percent: number }
+  | { readonly type: 'failWrite'; readonly nodes: NodeSelector }
   | {
       readonly type: 'request';
-      readonly command: PlainCommand;
-      readonly at: Nodes;
+      readonly command: BasicCommand;
+      readonly at: NodeSelector;
       readonly name: string | null;
     }
   /** Gives a node a value to broadcast or propose. */
   | {
       readonly type: 'broadcast' | 'propose';
       readonly value: Json;
-      readonly at: Nodes;
+      readonly at: NodeSelector;
       readonly name: string | null;
     }
   /** From now on, the transcript shows sent messages of exactly these kinds. */
   | { readonly type: 'show'; readonly kinds: readonly string[] };
 
 /** The timeout of `run until` if no `within` is given. */
-export const withinMsDefault = 10_000;
+export const defaultWithinMs = 10_000;
 /** Maximum duration of a step: one hour of virtual time. */
-export const durationMsMax = 3_600_000;
+export const maxDurationMs = 3_600_000;
 
 /** Returns the step without its `quietly` wrapper. */
-export function plain(step: Step): PlainStep {
+export function unwrapStep(step: Step): PlainStep {
   return step.type === 'quietly' ? step.step : step;
 }
 
@@ -136,12 +136,12 @@ export function plain(step: Step): PlainStep {
  * Builds a node selector from numbers, roles or names, as in `nodes('leader', 3)`. Throws a `RangeError` for
  * an invalid number.
  */
-export function nodes(first: number | string, ...others: readonly (number | string)[]): Nodes {
+export function nodes(first: number | string, ...others: readonly (number | string)[]): NodeSelector {
   return { of: [target(first), ...others.map(target)], but: [] };
 }
 
 /** Builds a selector for the nodes of `of` that are not in `but`. */
-export function except(of: Nodes, but: Nodes): Nodes {
+export function except(of: NodeSelector, but: NodeSelector): NodeSelector {
   return { of: of.of, but: [...of.but, ...but.of] };
 }
 
@@ -151,16 +151,16 @@ export function except(of: Nodes, but: Nodes): Nodes {
  */
 export function messages(
   kinds: readonly string[] = [],
-  route: { readonly from?: Nodes; readonly to?: Nodes } = {},
-): Selection {
+  route: { readonly from?: NodeSelector; readonly to?: NodeSelector } = {},
+): MessageSelector {
   return { kinds, from: route.from ?? null, to: route.to ?? null };
 }
 
-function target(item: number | string): Target {
+function target(item: number | string): NodeRef {
   if (typeof item === 'number') {
-    if (Number.isInteger(item) && item >= 1 && item <= nodesMax) return { kind: 'node', number: item };
-    throw new RangeError(`there is no node ${item}: give 1 to ${nodesMax}`);
+    if (Number.isInteger(item) && item >= 1 && item <= maxScenarioNodes) return { kind: 'node', number: item };
+    throw new RangeError(`there is no node ${item}: give 1 to ${maxScenarioNodes}`);
   }
-  const role = roleWords.find((word) => word === item);
+  const role = roleKeywords.find((word) => word === item);
   return role === undefined ? { kind: 'name', name: item } : { kind: 'role', role };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { linesPerStepMax, StepTranscript } from './transcript.js';
+import { maxLinesPerStep, StepTranscript } from './transcript.js';
 
 describe('StepTranscript', () => {
   test('merges identical events of several nodes within a few ms, at the time of the first', () => {
@@ -13,11 +13,11 @@ describe('StepTranscript', () => {
   test("does not merge lines if that would reorder a node's events", () => {
     const transcript = new StepTranscript();
     transcript.add(10, 'n1', 'applies 1');
-    transcript.add(10, 'n2', 'is leader, reign 1');
+    transcript.add(10, 'n2', 'is leader, epoch 1');
     transcript.add(11, 'n2', 'applies 1');
     expect(transcript.lines()).toEqual([
       '10ms n1: applies 1',
-      '10ms n2: is leader, reign 1',
+      '10ms n2: is leader, epoch 1',
       '11ms n2: applies 1',
     ]);
   });
@@ -35,8 +35,8 @@ describe('StepTranscript', () => {
 
   test("truncates a step's transcript at the line limit", () => {
     const transcript = new StepTranscript();
-    for (let at = 0; at < linesPerStepMax + 3; at++) transcript.add(at, 'n1', `applies ${at}`);
-    expect(transcript.lines()).toHaveLength(linesPerStepMax + 1);
+    for (let at = 0; at < maxLinesPerStep + 3; at++) transcript.add(at, 'n1', `applies ${at}`);
+    expect(transcript.lines()).toHaveLength(maxLinesPerStep + 1);
     expect(transcript.lines().at(-1)).toBe('and 3 more');
   });
 });

@@ -1,9 +1,9 @@
 import type { NodeId } from '../core/index.js';
 
 /** Maximum number of transcript lines per step, which keeps transcripts readable. */
-export const linesPerStepMax = 200;
+export const maxLinesPerStep = 200;
 /** Identical events on several nodes within this time, about one round trip, share a line. */
-const foldWithinMs = 5;
+const mergeWindowMs = 5;
 
 type Line = { readonly atMs: number; readonly nodes: NodeId[]; readonly to: NodeId[]; readonly text: string };
 
@@ -14,11 +14,11 @@ export class StepTranscript {
 
   /** Adds an event at a node. `to` is the receiver if the event is a sent message. */
   add(atMs: number, node: NodeId, text: string, to: NodeId | null = null): void {
-    const folds = to === null ? this.#sameElsewhere(atMs, node, text) : this.#sentBefore(node, to, text);
-    if (folds !== undefined) {
-      if (!folds.nodes.includes(node)) folds.nodes.push(node);
-      if (to !== null && !folds.to.includes(to)) folds.to.push(to);
-    } else if (this.#lines.length >= linesPerStepMax) this.#more += 1;
+    const existing = to === null ? this.#findMergeableEvent(atMs, node, text) : this.#findMergeableSend(node, to, text);
+    if (existing !== undefined) {
+      if (!existing.nodes.includes(node)) existing.nodes.push(node);
+      if (to !== null && !existing.to.includes(to)) existing.to.push(to);
+    } else if (this.#lines.length >= maxLinesPerStep) this.#more += 1;
     else this.#lines.push({ atMs, nodes: [node], to: to === null ? [] : [to], text });
   }
 
@@ -31,10 +31,10 @@ export class StepTranscript {
   }
 
   /** Finds a recent identical line that this node can join without reordering its own events. */
-  #sameElsewhere(atMs: number, node: NodeId, text: string): Line | undefined {
+  #findMergeableEvent(atMs: number, node: NodeId, text: string): Line | undefined {
     const at = this.#lines.findLastIndex((line) => line.text === text && line.to.length === 0);
     const line = this.#lines[at];
-    if (line === undefined || atMs - line.atMs > foldWithinMs || line.nodes.includes(node)) return undefined;
+    if (line === undefined || atMs - line.atMs > mergeWindowMs || line.nodes.includes(node)) return undefined;
     return this.#lines.slice(at + 1).some(({ nodes }) => nodes.includes(node)) ? undefined : line;
   }
 
@@ -42,7 +42,7 @@ export class StepTranscript {
    * Finds an identical send with the same sender or receiver, so that heartbeats and retries appear once per
    * step.
    */
-  #sentBefore(node: NodeId, to: NodeId, text: string): Line | undefined {
+  #findMergeableSend(node: NodeId, to: NodeId, text: string): Line | undefined {
     const isOnly = (ids: readonly NodeId[], id: NodeId): boolean => ids.length === 1 && ids[0] === id;
     const sent = this.#lines.filter((line) => line.to.length > 0 && line.text === text);
     return sent.find((line) => isOnly(line.nodes, node) || isOnly(line.to, to));

@@ -1,12 +1,12 @@
 import type { NodeId } from '../core/index.js';
-import type { LinkName, PartitionShape } from './partitions.js';
+import type { DirectedLink, PartitionShape } from './partitions.js';
 
 /** A single fault injected by the nemesis. Times are in simulated ms. A lasting fault ends after `forMs`. */
-export type FaultDeed =
+export type InjectedFault =
   | {
       readonly type: 'cut';
       readonly shape: PartitionShape;
-      readonly links: readonly LinkName[];
+      readonly links: readonly DirectedLink[];
       readonly forMs: number;
     }
   /** Isolates the current leader, which may continue to act as leader for a while. */
@@ -61,7 +61,7 @@ export type FaultDeed =
       readonly forMs: number;
       readonly offlineMs: number;
     }
-  /** A command to all nodes, reverted after `forMs`. `seed` decides which nodes receive each of the two late or never; see `Controls`. */
+  /** A command to all nodes, reverted after `forMs`. `seed` decides which nodes receive each of the two late or never; see `ControlFaults`. */
   | {
       readonly type: 'control';
       readonly command: 'speed' | 'pause' | 'stop';
@@ -81,50 +81,50 @@ export type FaultDeed =
   | { readonly type: 'lull'; readonly seed: number };
 
 /** A scheduled fault. Its `id`, such as `crashes-3`, can be used to include it in a run or exclude it. */
-export type FaultAction = { readonly id: string; readonly atMs: number; readonly deed: FaultDeed };
+export type FaultAction = { readonly id: string; readonly atMs: number; readonly fault: InjectedFault };
 
 /** Formats a fault action as one human-readable line. */
-export function actionText({ id, deed }: FaultAction): string {
-  return `${id}: ${deedText(deed)}`;
+export function formatFaultAction({ id, fault }: FaultAction): string {
+  return `${id}: ${formatFault(fault)}`;
 }
 
-function deedText(deed: FaultDeed): string {
-  switch (deed.type) {
+function formatFault(fault: InjectedFault): string {
+  switch (fault.type) {
     case 'cut': {
-      const links = deed.links.map(([from, to]) => `${from}>${to}`).join(' ');
-      return `cut (${deed.shape}) ${links} for ${ms(deed.forMs)}`;
+      const links = fault.links.map(([from, to]) => `${from}>${to}`).join(' ');
+      return `cut (${fault.shape}) ${links} for ${ms(fault.forMs)}`;
     }
     case 'cut-leader':
-      return `isolate the leader for ${ms(deed.forMs)}`;
+      return `isolate the leader for ${ms(fault.forMs)}`;
     case 'hand-over':
-      return `transfer leadership to ${deed.to} and isolate the old leader for ${ms(deed.forMs)}`;
+      return `transfer leadership to ${fault.to} and isolate the old leader for ${ms(fault.forMs)}`;
     case 'clog':
-      return `clog ${deed.from}>${deed.to} for ${ms(deed.forMs)}`;
+      return `clog ${fault.from}>${fault.to} for ${ms(fault.forMs)}`;
     case 'crash':
-      return `crash ${deed.node}${surviving(deed)}, down for ${ms(deed.downMs)}`;
+      return `crash ${fault.node}${surviving(fault)}, down for ${ms(fault.downMs)}`;
     case 'fail-write':
-      return `fail the next write of ${deed.node}${surviving(deed)}, down for ${ms(deed.downMs)}`;
+      return `fail the next write of ${fault.node}${surviving(fault)}, down for ${ms(fault.downMs)}`;
     case 'stall-disk':
-      return `stall the disk of ${deed.node} for ${ms(deed.forMs)}`;
+      return `stall the disk of ${fault.node} for ${ms(fault.forMs)}`;
     case 'drift-clock':
-      return `run the clock of ${deed.node} at rate ${deed.rate.toFixed(3)}, ${ms(deed.offsetMs)} ahead, for ${ms(deed.forMs)}`;
+      return `run the clock of ${fault.node} at rate ${fault.rate.toFixed(3)}, ${ms(fault.offsetMs)} ahead, for ${ms(fault.forMs)}`;
     case 'jump-clock':
-      return `move the clock of ${deed.node} forward by ${ms(deed.byMs)}`;
+      return `move the clock of ${fault.node} forward by ${ms(fault.byMs)}`;
     case 'throttle':
-      return `throttle ${deed.node} to one turn in ${ms(deed.everyMs)} for ${ms(deed.forMs)}`;
+      return `throttle ${fault.node} to one turn in ${ms(fault.everyMs)} for ${ms(fault.forMs)}`;
     case 'sleep':
-      return `put ${deed.node ?? 'the leader'} to sleep for ${ms(deed.forMs)}, offline for ${ms(deed.offlineMs)} more`;
+      return `put ${fault.node ?? 'the leader'} to sleep for ${ms(fault.forMs)}, offline for ${ms(fault.offlineMs)} more`;
     case 'pause':
     case 'freeze':
-      return `${deed.type} ${deed.node} for ${ms(deed.forMs)}`;
+      return `${fault.type} ${fault.node} for ${ms(fault.forMs)}`;
     case 'control': {
-      const command = deed.command === 'speed' ? `set the speed to ${deed.speed}` : `${deed.command} the run`;
-      return `${command} for ${ms(deed.forMs)}; some nodes may miss it`;
+      const command = fault.command === 'speed' ? `set the speed to ${fault.speed}` : `${fault.command} the run`;
+      return `${command} for ${ms(fault.forMs)}; some nodes may miss it`;
     }
     case 'lose-disk':
-      return `lose the disk of ${deed.node} permanently`;
+      return `lose the disk of ${fault.node} permanently`;
     case 'leave-down':
-      return `crash ${deed.node} permanently`;
+      return `crash ${fault.node} permanently`;
     case 'lull':
       return 'start a stable period for a quorum';
   }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { ReportJudge } from '../check/index.js';
+import { TraceChecker } from '../check/index.js';
 import { type AnyProtocol, instancesAt } from '../core/index.js';
-import { Contradictions } from '../evidence/index.js';
+import { UnsignedClaims } from '../evidence/index.js';
 import { runnableProtocols } from '../facts.js';
-import type { Strategy } from '../faults/index.js';
+import type { ByzantineStrategy } from '../faults/index.js';
 import { findProtocol } from '../registry.js';
 import { encodeValue } from '../wire/index.js';
-import { Lab, labRun } from './testing/index.js';
+import { RuntimeHarness, harnessRun } from './testing/index.js';
 
 function known(name: string): AnyProtocol {
   const protocol = findProtocol(name);
@@ -15,35 +15,35 @@ function known(name: string): AnyProtocol {
 }
 
 /** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
-function told(name: string, strategy: Strategy) {
+function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   const protocol = known(name);
   const options = protocol.parseOptions({});
-  const lab = new Lab({ nodes: 4 });
-  for (const node of lab.nodes) {
+  const harness = new RuntimeHarness({ nodes: 4 });
+  for (const node of harness.nodes) {
     node.boot();
-    lab.startRun(node, { protocol, options, instances: instancesAt(protocol, true) });
+    harness.startRun(node, { protocol, options, instances: instancesAt(protocol, true) });
   }
-  lab.run(2_000);
-  const liar = lab.node(1);
-  liar.host.lie(labRun, { strategies: [strategy], plan: 1, club: [liar.id] });
-  liar.request('propose', encodeValue('meet at 5'));
-  lab.run(5_000);
-  const events = lab.nodes.flatMap(({ trace }) => trace);
-  const judge = new ReportJudge(protocol.rules.ofReports?.(options) ?? []);
-  for (const event of events) judge.take(event);
+  harness.run(2_000);
+  const byzantineNode = harness.node(1);
+  byzantineNode.runtime.setByzantine(harnessRun, { strategies: [strategy], plan: 1, colluders: [byzantineNode.id] });
+  byzantineNode.request('propose', encodeValue('meet at 5'));
+  harness.run(5_000);
+  const events = harness.nodes.flatMap(({ trace }) => trace);
+  const checker = new TraceChecker(protocol.invariants.traceInvariants?.(options) ?? []);
+  for (const event of events) checker.add(event);
   return {
-    texts: lab.nodes.map((node) => node.traced('delivery').map(({ preview }) => preview)),
-    failures: lab.nodes.flatMap(({ failures }) => failures),
-    broken: judge
-      .verdict(new Set([liar.id]))
+    texts: harness.nodes.map((node) => node.traced('delivery').map(({ preview }) => preview)),
+    failures: harness.nodes.flatMap(({ failures }) => failures),
+    broken: checker
+      .verdict(new Set([byzantineNode.id]))
       .rules.flatMap(({ rule, verdict }) => (verdict === 'broken' ? [rule] : [])),
-    evidence: new Contradictions().take(events),
+    evidence: new UnsignedClaims().addEvents(events),
   };
 }
 
 describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
   test('an equivocating origin makes correct nodes deliver different payloads under one id, and is detected', () => {
-    const { texts, failures, broken, evidence } = told(name, 'equivocating');
+    const { texts, failures, broken, evidence } = broadcastFromByzantine(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);
     // Each correct node delivers once, but they disagree.
     expect(texts.slice(1).map(({ length }) => length)).toEqual([1, 1, 1]);
@@ -54,7 +54,7 @@ describe.each(runnableProtocols('broadcast'))('%s broadcast', (name) => {
   });
 
   test('an origin that only replays messages is not accused', () => {
-    const { texts, broken, evidence } = told(name, 'replay');
+    const { texts, broken, evidence } = broadcastFromByzantine(name, 'replay');
     expect(texts).toEqual(Array(4).fill(['meet at 5']));
     expect({ broken, evidence }).toEqual({ broken: [], evidence: [] });
   });

@@ -1,5 +1,5 @@
 import {
-  type ClockBound,
+  type ClockAssumptions,
   crashesTolerated,
   type NodeId,
   nextChance,
@@ -8,7 +8,7 @@ import {
   seedRandom,
   shuffled,
 } from '../core/index.js';
-import { type FinalKind, finalKinds } from './fault-kinds.js';
+import { type PermanentKind, permanentKinds } from './fault-kinds.js';
 
 /** The permanent node losses and clock errors that a simulation may contain, sampled before it starts. */
 export type FaultBudget = {
@@ -18,14 +18,14 @@ export type FaultBudget = {
    * The nodes that are lost, and how. In a few runs there are more than `tolerated`, and only safety is
    * checked.
    */
-  readonly gone: readonly { readonly node: NodeId; readonly how: FinalKind }[];
+  readonly gone: readonly { readonly node: NodeId; readonly how: PermanentKind }[];
   /** The protocol's assumption about clocks, or null if it makes none. */
-  readonly clockBound: ClockBound | null;
+  readonly clockBound: ClockAssumptions | null;
   /**
    * Whether clock faults stay within `clockBound`. In a few runs they do not, and stale reads are then
    * expected.
    */
-  readonly keepsClocks: boolean;
+  readonly respectsClockBound: boolean;
 };
 
 /**
@@ -34,25 +34,25 @@ export type FaultBudget = {
  */
 export type Expectation = 'progress' | 'too-few-nodes';
 
-const goneChance = 0.4;
-const beyondChance = 0.04;
-const beyondClocksChance = 0.1;
+const permanentFaultChance = 0.4;
+const overBudgetChance = 0.04;
+const overClockBoundChance = 0.1;
 
-export function drawBudget(
+export function sampleFaultBudget(
   seed: number,
   nodes: readonly NodeId[],
-  clockBound: ClockBound | null = null,
+  clockBound: ClockAssumptions | null = null,
   tolerated: number = crashesTolerated(nodes.length),
 ): FaultBudget {
   const random = seedRandom(seed, 'budget');
-  const isBeyond = nextChance(random, beyondChance);
-  const within = nextChance(random, goneChance) ? nextInt(random, 0, tolerated) : 0;
-  const count = isBeyond ? nextInt(random, tolerated + 1, nodes.length) : within;
+  const isOverBudget = nextChance(random, overBudgetChance);
+  const within = nextChance(random, permanentFaultChance) ? nextInt(random, 0, tolerated) : 0;
+  const count = isOverBudget ? nextInt(random, tolerated + 1, nodes.length) : within;
   const victims = shuffled(random, nodes).slice(0, count);
-  const gone = victims.map((node) => ({ node, how: pick(random, finalKinds) }));
+  const gone = victims.map((node) => ({ node, how: pick(random, permanentKinds) }));
   // Exceed at most one assumption per run. Exceeding both would test neither.
-  const keepsClocks = isBeyond || !nextChance(seedRandom(seed, 'clock budget'), beyondClocksChance);
-  return { tolerated, gone, clockBound, keepsClocks };
+  const respectsClockBound = isOverBudget || !nextChance(seedRandom(seed, 'clock budget'), overClockBoundChance);
+  return { tolerated, gone, clockBound, respectsClockBound };
 }
 
 /** Returns what is expected of a run that permanently loses `goneCount` nodes. */

@@ -1,12 +1,12 @@
-import { type ClockBound, nextChance, pick, type RandomState } from '../core/index.js';
-import type { FaultDeed } from './actions.js';
-import { acrossMagnitudes, between } from './draw.js';
+import { type ClockAssumptions, nextChance, pick, type RandomState } from '../core/index.js';
+import type { InjectedFault } from './actions.js';
+import { sampleLogUniform, sampleUniform } from './draw.js';
 
 /**
  * Returns the slowest and fastest clock rates (1 is correct) such that any two clocks between them satisfy
  * the bound.
  */
-function ratesWithin({ driftPercent }: ClockBound): readonly [slowest: number, fastest: number] {
+function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: number, fastest: number] {
   const fastest = Math.sqrt(1 + driftPercent / 100);
   return [1 / fastest, fastest];
 }
@@ -15,17 +15,17 @@ function ratesWithin({ driftPercent }: ClockBound): readonly [slowest: number, f
  * Samples the rate of a drifting clock. With a bound, the rate stays within it and is often at one of its
  * extremes.
  */
-export function drawRate(random: RandomState, bound: ClockBound | null): number {
+export function sampleClockRate(random: RandomState, bound: ClockAssumptions | null): number {
   const isSlight = nextChance(random, 0.6);
-  if (bound === null) return isSlight ? between(random, 0.95, 1.05) : acrossMagnitudes(random, 0.4, 2.5);
+  if (bound === null) return isSlight ? sampleUniform(random, 0.95, 1.05) : sampleLogUniform(random, 0.4, 2.5);
   const rates = ratesWithin(bound);
-  return isSlight ? between(random, ...rates) : pick(random, rates);
+  return isSlight ? sampleUniform(random, ...rates) : pick(random, rates);
 }
 
 /** Returns whether a clock fault exceeds the protocol's bound. */
-export function goesBeyond(deed: FaultDeed, bound: ClockBound): boolean {
-  if (deed.type === 'jump-clock') return !bound.jumps;
-  if (deed.type !== 'drift-clock') return false;
+export function exceedsClockBound(fault: InjectedFault, bound: ClockAssumptions): boolean {
+  if (fault.type === 'jump-clock') return !bound.jumps;
+  if (fault.type !== 'drift-clock') return false;
   const [slowest, fastest] = ratesWithin(bound);
-  return deed.rate < slowest || deed.rate > fastest;
+  return fault.rate < slowest || fault.rate > fastest;
 }

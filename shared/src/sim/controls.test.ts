@@ -3,11 +3,11 @@ import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import { type AnyProtocol, assert, serverInstance } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
-import { decodeResult, encodeOperation, type Json, type PlainCommand } from '../store/index.js';
-import { Controls } from './controls.js';
+import { decodeResult, encodeOperation, type Json, type BasicCommand } from '../store/index.js';
+import { ControlFaults } from './controls.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
 const slow = 1 / 20;
 const path = '/x';
@@ -16,14 +16,14 @@ type Request = { value: Json | undefined; isDone: boolean };
 
 /** Three servers with leases and a client without a vote. The leader holds a lease, and the stored value is "old". */
 class Cluster {
-  readonly world: World;
+  readonly world: SimulatedCluster;
   readonly leader: VirtualNode;
   readonly followers: readonly [VirtualNode, VirtualNode];
   readonly client: VirtualNode;
 
   constructor(protocol: AnyProtocol, speed = 1) {
     const nodes = nodeIds(3);
-    this.world = new World({
+    this.world = new SimulatedCluster({
       protocol,
       nodes,
       voters: nodes,
@@ -51,7 +51,7 @@ class Cluster {
     const { scheduler } = this.world;
     scheduler.schedule(ms, () => undefined);
     this.world.run(scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
-    expect(this.world.fall).toBeNull();
+    expect(this.world.violation).toBeNull();
   }
 
   setSpeed(nodes: readonly VirtualNode[], speed: number, isPaused = false): void {
@@ -65,7 +65,7 @@ class Cluster {
     }
   }
 
-  submit(node: VirtualNode, command: PlainCommand): Request {
+  submit(node: VirtualNode, command: BasicCommand): Request {
     const request: Request = { value: undefined, isDone: false };
     node.request(
       command.op === 'get' ? 'read' : 'propose',
@@ -153,9 +153,9 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       cluster.write(cluster.followers[0], 'new');
       const request = cluster.submit(cluster.client, { op: 'get', path });
       cluster.run(20);
-      const { host } = cluster.leader;
-      const waiting = host?.run(simulatedRun)?.waitingMessages() ?? [];
-      expect(waiting.map((message) => host?.step(simulatedRun, { kind: 'deliver', message }))).toContain(
+      const { runtime } = cluster.leader;
+      const waiting = runtime?.run(simulatedRun)?.waitingMessages() ?? [];
+      expect(waiting.map((message) => runtime?.step(simulatedRun, { kind: 'deliver', message }))).toContain(
         null,
       );
       cluster.run(20);
@@ -165,7 +165,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     test.each([1, 0.95, 2])('the leader resumes late, with a clock fault of rate %d', (rate) => {
       const cluster = new Cluster(protocol);
       const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
-      cluster.leader.host?.setFaults(simulatedRun, [{ id: 'f', fault }]);
+      cluster.leader.runtime?.setFaults(simulatedRun, [{ id: 'f', fault }]);
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
       cluster.write(cluster.followers[0], 'new');
@@ -178,7 +178,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       cluster.isolateLeader();
       cluster.setSpeed(cluster.followers, 1, true);
       const step = { kind: 'fire', instance: serverInstance, timer: 'election' } as const;
-      for (const { host } of cluster.followers) expect(host?.step(simulatedRun, step)).toBeNull();
+      for (const { runtime } of cluster.followers) expect(runtime?.step(simulatedRun, step)).toBeNull();
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
@@ -211,8 +211,8 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
 });
 
 describe('the controls fault', () => {
-  const stateOf = ({ host }: VirtualNode): string =>
-    host === null ? 'stop' : host.paused ? 'pause' : host.parts.context.clock.pace < 1 ? 'speed' : 'normal';
+  const stateOf = ({ runtime }: VirtualNode): string =>
+    runtime === null ? 'stop' : runtime.paused ? 'pause' : runtime.internals.context.clock.timeScale < 1 ? 'speed' : 'normal';
 
   test.each(['speed', 'pause', 'stop'] as const)(
     'sends %s to some nodes only, until the others catch up',
@@ -221,7 +221,7 @@ describe('the controls fault', () => {
       const { world } = cluster;
       const later = (afterMs: number, callback: () => void): void =>
         void world.scheduler.schedule(afterMs, callback);
-      const controls = new Controls({ world, later, isolate: () => undefined });
+      const controls = new ControlFaults({ world, later, isolate: () => undefined });
       const seen = new Set<string>();
       for (let seed = 1; seed <= 5; seed++) {
         controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });

@@ -1,9 +1,9 @@
 import { nextChance, pick, type RandomState, seedRandom, serverInstance } from '../core/index.js';
-import type { LabStep } from '../host/index.js';
-import type { FaultDeed } from './actions.js';
-import { acrossMagnitudes, between } from './draw.js';
+import type { ManualStep } from '../host/index.js';
+import type { InjectedFault } from './actions.js';
+import { sampleLogUniform, sampleUniform } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /** The state of a run's controls, as the room document holds it. */
 type Settings = { readonly speed: number; readonly isPaused: boolean; readonly isStopped: boolean };
@@ -15,8 +15,8 @@ const missedMs = 4_000;
 /** Manual steps during one pause, over all nodes. */
 const stepsPerPause = 40;
 
-export type ControlsContext = {
-  readonly world: World;
+export type ControlFaultsContext = {
+  readonly world: SimulatedCluster;
   /** Schedules a callback that is dropped when the faults end. */
   readonly later: (afterMs: number, callback: () => void) => void;
   /** Partitions a node from all others for a while. */
@@ -27,14 +27,14 @@ export type ControlsContext = {
  * Operates the product's own controls as faults: speed changes, pauses with manual steps, and stops. Each node receives a command at once, late
  * or never, and like a real tab it ignores one that is older than what it has. No invariant is relaxed for these faults.
  */
-export class Controls {
-  readonly #context: ControlsContext;
+export class ControlFaults {
+  readonly #context: ControlFaultsContext;
   /** The newest command that each node has applied. */
   readonly #applied = new Map<VirtualNode, Settings & { readonly version: number }>();
   #isBusy = false;
   #latest = { ...normal, version: 0 };
 
-  constructor(context: ControlsContext) {
+  constructor(context: ControlFaultsContext) {
     this.#context = context;
   }
 
@@ -42,7 +42,7 @@ export class Controls {
    * Sends a command now, and the command that reverts it after `forMs`. Nodes that miss the second one catch up only after `missedMs`. Does
    * nothing while an earlier command is in effect: overlapping ones would keep the cluster leaderless, which tests little.
    */
-  operate({ command, speed, forMs, seed }: Extract<FaultDeed, { readonly type: 'control' }>): void {
+  operate({ command, speed, forMs, seed }: Extract<InjectedFault, { readonly type: 'control' }>): void {
     if (this.#isBusy) return;
     this.#isBusy = true;
     const { world, later } = this.#context;
@@ -60,13 +60,13 @@ export class Controls {
       this.#isBusy = false;
     });
     if (nextChance(random, 0.25))
-      later(between(random, 0, forMs), () =>
+      later(sampleUniform(random, 0, forMs), () =>
         this.#broadcast(random, { speed: pick(random, [1, speed]) }, nodes),
       );
     if (command !== 'pause') return;
     // Steps continue after the resume, for the nodes that missed it.
     for (let i = 0; i < stepsPerPause; i++)
-      later(between(random, 0, forMs + missedMs / 2), () => this.#step(random));
+      later(sampleUniform(random, 0, forMs + missedMs / 2), () => this.#step(random));
   }
 
   /** Returns every node to real time at once and discards the commands in transit. */
@@ -80,7 +80,7 @@ export class Controls {
     this.#latest = settings;
     for (const node of receivers) {
       if (nextChance(random, 0.05)) continue;
-      const lagMs = nextChance(random, 0.85) ? 0 : acrossMagnitudes(random, 1, 2_000);
+      const lagMs = nextChance(random, 0.85) ? 0 : sampleLogUniform(random, 1, 2_000);
       this.#context.later(lagMs, () => this.#apply(node, settings));
     }
   }
@@ -95,8 +95,8 @@ export class Controls {
       world.nodes.filter((node) => node !== leader),
     );
     if (leader === null) return;
-    later(pick(random, [0, between(random, 0, 1_000)]), () => {
-      isolate(leader, between(random, 500, missedMs));
+    later(pick(random, [0, sampleUniform(random, 0, 1_000)]), () => {
+      isolate(leader, sampleUniform(random, 500, missedMs));
       if (nextChance(random, 0.5)) this.#reloadAllBut(leader);
     });
   }
@@ -119,7 +119,7 @@ export class Controls {
     node.setSpeed(settings.speed, settings.isPaused);
     if (settings.isStopped && node.up) {
       // A stopped run keeps its disk, as when a tab leaves a group and later returns to it.
-      node.host?.stopRun(simulatedRun);
+      node.runtime?.stopRun(simulatedRun);
       this.#context.world.crash(node, Number.POSITIVE_INFINITY);
     } else if (!settings.isStopped && before?.isStopped === true) node.start();
   }
@@ -128,7 +128,7 @@ export class Controls {
   #step(random: RandomState): void {
     const paused = this.#context.world.nodes.filter((node) => this.#applied.get(node)?.isPaused);
     if (paused.length === 0) return;
-    pick(random, paused).step(simulatedRun, (run): LabStep | null => {
+    pick(random, paused).step(simulatedRun, (run): ManualStep | null => {
       const messages = run.waitingMessages();
       const timers = Object.keys(run.instance(serverInstance)?.timers() ?? {});
       if (messages.length > 0 && nextChance(random, 0.8))

@@ -1,10 +1,10 @@
 import { majority, nextFloat, seedRandom } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
 import { perfectNetwork } from './network.js';
-import { findSimulated } from './simulated.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { findSimulatedProtocol } from './simulated.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
-export type Downtime = {
+export type DowntimeOptions = {
   /** The range from which election timeouts are sampled. */
   readonly minMs: number;
   readonly maxMs: number;
@@ -15,29 +15,29 @@ export type Downtime = {
 const servers = 5;
 /** Servers start staggered. Otherwise, with equal timeouts, they would rarely elect a first leader. */
 const startEveryMs = 20;
-const anotherTry = 1_000_000;
+const retrySeedOffset = 1_000_000;
 /** Maximum time to wait for a leader. */
-const downtimeMaxMs = 10_000;
+const maxDowntimeMs = 10_000;
 
 /**
  * Runs one trial of Figure 16 in the Raft paper: the leader of five servers stops, and the result is the time
  * without a leader in ms. As in the paper, the leader stops at a random point in its heartbeat interval,
  * which is half the minimum timeout, and some servers lack its last entry and cannot be elected.
  */
-export function measureDowntime(downtime: Downtime, seed: number): number {
+export function measureDowntime(downtime: DowntimeOptions, seed: number): number {
   const world = openWorld(downtime, seed);
-  const pass = (forMs: number, done?: () => boolean): void => {
+  const advance = (forMs: number, done?: () => boolean): void => {
     world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, done);
-    if (world.fall !== null) throw new Error(`${world.fall.rule}: ${world.fall.why}`);
+    if (world.violation !== null) throw new Error(`${world.violation.rule}: ${world.violation.why}`);
   };
   for (const node of world.nodes) {
     node.start();
-    pass(startEveryMs);
+    advance(startEveryMs);
   }
-  pass(downtimeMaxMs, () => world.leader !== null);
+  advance(maxDowntimeMs, () => world.leader !== null);
   const { leader } = world;
   // With equal timeouts, even the first election may never succeed.
-  if (leader === null) return measureDowntime(downtime, seed + anotherTry);
+  if (leader === null) return measureDowntime(downtime, seed + retrySeedOffset);
   // A server receives only heartbeats until its previous reply has arrived.
   const late = world.nodes.filter((node) => node !== leader).slice(majority(servers) - 1);
   const write = (value: number): void => {
@@ -46,28 +46,28 @@ export function measureDowntime(downtime: Downtime, seed: number): number {
     leader.request('propose', command, simulatedRun, () => {
       isDone = true;
     });
-    pass(downtimeMaxMs, () => isDone);
+    advance(maxDowntimeMs, () => isDone);
   };
   write(1);
   for (const { id } of late) world.network.clog(id, leader.id);
   write(2);
   write(3);
-  pass((2 + nextFloat(seedRandom(seed, 'downtime'))) * (downtime.minMs / 2));
+  advance((2 + nextFloat(seedRandom(seed, 'downtime'))) * (downtime.minMs / 2));
   leader.machine.freeze(Number.MAX_SAFE_INTEGER);
   const beganMs = world.scheduler.nowMs;
-  pass(downtimeMaxMs, () => world.leader !== leader);
-  return world.leader === leader ? downtimeMaxMs : world.scheduler.nowMs - beganMs;
+  advance(maxDowntimeMs, () => world.leader !== leader);
+  return world.leader === leader ? maxDowntimeMs : world.scheduler.nowMs - beganMs;
 }
 
 /** Configures Raft as in the paper, without PreVote or CheckQuorum. */
-function openWorld({ minMs, maxMs, messageMs }: Downtime, seed: number): World {
-  const protocol = findSimulated('raft');
+function openWorld({ minMs, maxMs, messageMs }: DowntimeOptions, seed: number): SimulatedCluster {
+  const protocol = findSimulatedProtocol('raft');
   if (protocol === null) throw new Error('Raft is not registered');
   const nodes = nodeIds(servers);
   const options = protocol.parseOptions({ preVote: false, checkQuorum: false, inflightMessagesMax: 1 });
   // Bypass option parsing, because these timeouts are below the minimum for real disks.
   const timeouts = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs: minMs / 2 };
-  return new World({
+  return new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,

@@ -1,17 +1,17 @@
 import { ln, nextChance, nextFloat, power, type RandomState, seedRandom } from '../core/index.js';
 
 /** Samples uniformly from [min, max). */
-export function between(random: RandomState, min: number, max: number): number {
+export function sampleUniform(random: RandomState, min: number, max: number): number {
   return min + nextFloat(random) * (max - min);
 }
 
 /** Samples log-uniformly from [min, max). `min` must be positive. */
-export function acrossMagnitudes(random: RandomState, min: number, max: number): number {
+export function sampleLogUniform(random: RandomState, min: number, max: number): number {
   return min * power(max / min, nextFloat(random));
 }
 
 /** Samples an exponentially distributed time with the given mean, capped at three times the mean. */
-export function around(random: RandomState, meanMs: number): number {
+export function sampleExponential(random: RandomState, meanMs: number): number {
   return Math.min(3 * meanMs, -ln(1 - nextFloat(random)) * meanMs);
 }
 
@@ -19,6 +19,6 @@ export function around(random: RandomState, meanMs: number): number {
  * Returns the factor by which a seed scales the probability of each fault kind. Half of the seeds are mild,
  * because constant faults allow little progress and so hide bugs that take several steps to trigger.
  */
-export function drawHarshness(seed: number): number {
+export function sampleFaultIntensity(seed: number): number {
   return nextChance(seedRandom(seed, 'harshness'), 0.5) ? 0.25 : 1;
 }

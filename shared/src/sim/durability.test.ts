@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { type DiskImage, type Effect, emptyDisk, type ProcessEvent } from '../core/index.js';
-import { DurabilityWatch } from './durability.js';
+import { type DiskContents, type Effect, emptyDisk, type ProcessEvent } from '../core/index.js';
+import { DurabilityChecker } from './durability.js';
 
 type Step = readonly [event: ProcessEvent<unknown>, ...effects: Effect<unknown>[]];
 
-const start = (disk: DiskImage): ProcessEvent<unknown> => ({ type: 'start', now: 0, disk });
+const start = (disk: DiskContents): ProcessEvent<unknown> => ({ type: 'start', now: 0, disk });
 const persisted = (write: number): ProcessEvent<unknown> => ({ type: 'persisted', now: 0, write });
 const tick: ProcessEvent<unknown> = { type: 'timeout', now: 0, timer: 'any' };
 const set = (write: number, value: unknown): Effect<unknown> => ({
@@ -17,7 +17,7 @@ const append = (write: number, ...indexes: number[]): Effect<unknown> => ({
   write,
   ops: indexes.map((index) => ({ kind: 'append', index, value: { term: 1, index } })),
 });
-const image = (values: DiskImage['values'], ...indexes: number[]): DiskImage => ({
+const contents = (values: DiskContents['values'], ...indexes: number[]): DiskContents => ({
   values,
   log: indexes.map((index) => ({ index, value: { index, term: 1 } })),
   snapshot: null,
@@ -25,11 +25,11 @@ const image = (values: DiskImage['values'], ...indexes: number[]): DiskImage => 
 
 /** Returns the checker's complaint about the last step, after asserting that it accepts the earlier ones. */
 function verdict(...steps: readonly Step[]): string | null {
-  const watch = new DurabilityWatch();
-  const found = steps.map(([event, ...effects]) => watch.afterStep('node1', 'server', event, effects));
+  const checker = new DurabilityChecker();
+  const found = steps.map(([event, ...effects]) => checker.afterStep('node1', 'server', event, effects));
   expect(found.slice(0, -1).filter((each) => each !== null)).toEqual([]);
   const last = found.at(-1) ?? null;
-  if (last !== null) expect(last).toMatchObject({ rule: 'durable-stays', node: 'node1' });
+  if (last !== null) expect(last).toMatchObject({ rule: 'durability', node: 'node1' });
   return last?.why ?? null;
 }
 
@@ -37,8 +37,8 @@ describe('DurabilityChecker', () => {
   const written: Step[] = [[start(emptyDisk), set(1, 5), append(2, 1, 2)], [persisted(1)]];
 
   test('accepts the acknowledged writes plus any prefix of the pending ones', () => {
-    expect(verdict(...written, [start(image({ term: 5 }))])).toBeNull();
-    expect(verdict(...written, [start(image({ term: 5 }, 1, 2))])).toBeNull();
+    expect(verdict(...written, [start(contents({ term: 5 }))])).toBeNull();
+    expect(verdict(...written, [start(contents({ term: 5 }, 1, 2))])).toBeNull();
   });
 
   test('reports the loss of an acknowledged write', () => {
@@ -46,14 +46,14 @@ describe('DurabilityChecker', () => {
       'the disk of its server holds 0 values, no entries and no snapshot, ' +
         'but 1 values, no entries and no snapshot was durable and 1 writes were pending',
     );
-    expect(verdict(...written, [persisted(2)], [start(image({ term: 5 }))])).toContain('entries 1 to 2');
+    expect(verdict(...written, [persisted(2)], [start(contents({ term: 5 }))])).toContain('entries 1 to 2');
   });
 
   test('rejects a partial write, unwritten data and a changed value', () => {
-    expect(verdict(...written, [start(image({ term: 5 }, 1))])).not.toBeNull();
-    expect(verdict(...written, [start(image({ term: 5 }, 1, 2, 3))])).not.toBeNull();
-    expect(verdict(...written, [start(image({ term: 6 }))])).not.toBeNull();
-    expect(verdict(...written, [start(image({ term: 5, vote: 1 }))])).not.toBeNull();
+    expect(verdict(...written, [start(contents({ term: 5 }, 1))])).not.toBeNull();
+    expect(verdict(...written, [start(contents({ term: 5 }, 1, 2, 3))])).not.toBeNull();
+    expect(verdict(...written, [start(contents({ term: 6 }))])).not.toBeNull();
+    expect(verdict(...written, [start(contents({ term: 5, vote: 1 }))])).not.toBeNull();
   });
 
   test('tracks truncation and compaction of the log', () => {
@@ -66,8 +66,8 @@ describe('DurabilityChecker', () => {
       ],
     };
     const steps: Step[] = [[start(emptyDisk), append(1, 1, 2, 3, 4, 5), cut], [persisted(3)]];
-    expect(verdict(...steps, [start(image({}, 2, 3))])).toBeNull();
-    expect(verdict(...steps, [start(image({}, 1, 2, 3, 4, 5))])).not.toBeNull();
+    expect(verdict(...steps, [start(contents({}, 2, 3))])).toBeNull();
+    expect(verdict(...steps, [start(contents({}, 1, 2, 3, 4, 5))])).not.toBeNull();
   });
 
   test('tracks taken and rejected snapshots through their completion events', () => {
@@ -78,10 +78,10 @@ describe('DurabilityChecker', () => {
       ops: [{ kind: 'compactTo', index: 2 }],
     };
     const steps: Step[] = [[start(emptyDisk), append(1, 1, 2, 3), take]];
-    expect(verdict(...steps, [start(image({}, 1, 2, 3))])).toBeNull();
+    expect(verdict(...steps, [start(contents({}, 1, 2, 3))])).toBeNull();
     const taken: Step[] = [...steps, [{ type: 'snapshotTaken', now: 0, index: 2 }]];
-    expect(verdict(...taken, [start(image({}, 1, 2, 3))])).not.toBeNull();
-    expect(verdict(...taken, [start({ ...image({}, 3), snapshot })])).toBeNull();
+    expect(verdict(...taken, [start(contents({}, 1, 2, 3))])).not.toBeNull();
+    expect(verdict(...taken, [start({ ...contents({}, 3), snapshot })])).toBeNull();
 
     const install: Effect<unknown> = { type: 'installSnapshot', index: 9, meta: {}, ops: [] };
     const rejected: Step[] = [
@@ -93,12 +93,12 @@ describe('DurabilityChecker', () => {
   });
 
   test('treats recovered contents as durable and tracks each instance and node separately', () => {
-    const restarted: Step[] = [...written, [start(image({ term: 5 }, 1, 2))]];
-    expect(verdict(...restarted, [tick], [start(image({ term: 5 }))])).not.toBeNull();
-    const watch = new DurabilityWatch();
-    watch.afterStep('node1', 'server', start(emptyDisk), [set(1, 5)]);
-    watch.afterStep('node1', 'client', persisted(1), []);
-    watch.afterStep('node2', 'server', persisted(1), []);
-    expect(watch.afterStep('node1', 'server', start(emptyDisk), [])).toBeNull();
+    const restarted: Step[] = [...written, [start(contents({ term: 5 }, 1, 2))]];
+    expect(verdict(...restarted, [tick], [start(contents({ term: 5 }))])).not.toBeNull();
+    const checker = new DurabilityChecker();
+    checker.afterStep('node1', 'server', start(emptyDisk), [set(1, 5)]);
+    checker.afterStep('node1', 'client', persisted(1), []);
+    checker.afterStep('node2', 'server', persisted(1), []);
+    expect(checker.afterStep('node1', 'server', start(emptyDisk), [])).toBeNull();
   });
 });

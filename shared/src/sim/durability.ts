@@ -1,5 +1,5 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type DiskOp,
   type Effect,
   equalBytes,
@@ -23,8 +23,8 @@ type PendingWrite = {
  * Checks durability on every restart. The disk must contain all acknowledged writes, plus at most a prefix of
  * the pending writes, each of them complete.
  */
-export class DurabilityWatch {
-  readonly #disks = new Map<string, WatchedDisk>();
+export class DurabilityChecker {
+  readonly #disks = new Map<string, DiskModel>();
 
   /**
    * Called after each step of any instance. Returns a violation if a disk has lost or invented data, or null.
@@ -36,40 +36,40 @@ export class DurabilityWatch {
     effects: readonly Effect<unknown>[],
   ): Violation | null {
     const key = `${node} ${instance}`;
-    const disk = this.#disks.get(key) ?? new WatchedDisk();
+    const disk = this.#disks.get(key) ?? new DiskModel();
     this.#disks.set(key, disk);
     const why = event.type === 'start' ? disk.restart(event.disk) : null;
-    disk.note(event);
-    for (const effect of effects) disk.ask(effect);
-    return why === null ? null : { rule: 'durable-stays', node, why: `the disk of its ${instance} ${why}` };
+    disk.onEvent(event);
+    for (const effect of effects) disk.onEffect(effect);
+    return why === null ? null : { rule: 'durability', node, why: `the disk of its ${instance} ${why}` };
   }
 }
 
 /** Models what one instance's disk must contain, and what it may contain in addition. */
-class WatchedDisk {
+class DiskModel {
   #values = new Map<string, unknown>();
   #log: { readonly index: Index; readonly value: unknown }[] = [];
   #snapshot: PendingWrite['snapshot'] = null;
   readonly #pending: PendingWrite[] = [];
 
   /** Adopts the contents found on restart. Returns the reason why they are impossible, or null. */
-  restart(found: DiskImage): string | null {
+  restart(found: DiskContents): string | null {
     const pending = this.#pending.splice(0);
     const promised = this.#text();
-    let holds = this.#equals(found);
+    let matches = this.#equals(found);
     for (const write of pending) {
-      if (holds) break;
+      if (matches) break;
       this.#apply(write);
-      holds = this.#equals(found);
+      matches = this.#equals(found);
     }
     this.#values = new Map(Object.entries(found.values));
     this.#log = [...found.log];
     this.#snapshot = found.snapshot;
-    if (holds) return null;
+    if (matches) return null;
     return `holds ${this.#text()}, but ${promised} was durable and ${pending.length} writes were pending`;
   }
 
-  note(event: ProcessEvent<unknown>): void {
+  onEvent(event: ProcessEvent<unknown>): void {
     if (event.type === 'persisted') this.#settle(`write ${event.write}`);
     else if (event.type === 'snapshotTaken' || event.type === 'snapshotInstalled') {
       this.#settle(`${event.type} ${event.index}`);
@@ -80,7 +80,7 @@ class WatchedDisk {
     }
   }
 
-  ask(effect: Effect<unknown>): void {
+  onEffect(effect: Effect<unknown>): void {
     if (effect.type === 'persist') {
       this.#pending.push({ id: `write ${effect.write}`, ops: effect.ops, snapshot: null });
     } else if (effect.type === 'takeSnapshot' || effect.type === 'installSnapshot') {
@@ -106,7 +106,7 @@ class WatchedDisk {
     }
   }
 
-  #equals(found: DiskImage): boolean {
+  #equals(found: DiskContents): boolean {
     const entries = Object.entries(found.values);
     const snapshot = this.#snapshot;
     return (

@@ -2,7 +2,7 @@ import process from 'node:process';
 import { describe, expect, it } from 'vitest';
 import { pbft } from '../consensus/pbft/index.js';
 import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../core/index.js';
-import type { Strategy } from '../faults/index.js';
+import type { ByzantineStrategy } from '../faults/index.js';
 import { findProtocol } from '../registry.js';
 import { faultKinds, runSeed, type SeedReport } from './index.js';
 
@@ -10,14 +10,14 @@ function run(
   protocol: AnyProtocol,
   seed: number,
   nodes: number,
-  strategy?: Strategy,
-  liar = 'node1',
+  strategy?: ByzantineStrategy,
+  byzantineNode = 'node1',
 ): SeedReport {
-  const club = [liar];
-  const liars = new Map(
-    strategy === undefined ? [] : [[liar, { strategies: [strategy], plan: seed, club }] as const],
+  const colluders = [byzantineNode];
+  const byzantineNodes = new Map(
+    strategy === undefined ? [] : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
   );
-  return runSeed({ protocol, nodes, seed, steps: 1_500, faults: new Set(faultKinds), liars });
+  return runSeed({ protocol, nodes, seed, steps: 1_500, faults: new Set(faultKinds), byzantineNodes });
 }
 
 /** Returns `count` seeds, or three times as many in a full run. */
@@ -25,9 +25,9 @@ const seeds = (count: number): number[] =>
   Array.from({ length: process.env['QUORATE_FULL'] === '1' ? 3 * count : count }, (_, i) => i + 1);
 
 describe('an equivocating PBFT replica', () => {
-  it.each<Strategy>(['equivocating', 'corrupt-digest', 'targeted'])('is proven Byzantine with the strategy %s', (strategy) => {
+  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])('is proven Byzantine with the strategy %s', (strategy) => {
     const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
-    const proven = reports.filter((report) => report.proven.includes('node1'));
+    const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
     // In some seeds it is lost, or never becomes primary.
     expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
     expect(reports.map(({ rule }) => rule)).not.toContain('false-evidence');
@@ -35,26 +35,26 @@ describe('an equivocating PBFT replica', () => {
 });
 
 describe('a Byzantine PBFT replica that does not equivocate', () => {
-  it.each<Strategy>(['silent', 'delaying', 'lie-to-clients'])('yields no evidence with the strategy %s', (strategy) => {
-    expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).proven)).toEqual([]);
+  it.each<ByzantineStrategy>(['silent', 'delaying', 'lie-to-clients'])('yields no evidence with the strategy %s', (strategy) => {
+    expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
   });
 });
 
 describe('a correct replica', () => {
   it('is never accused, despite its own crashes and Byzantine peers', () => {
     const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
-    expect(reports.flatMap(({ proven }) => proven).filter((node) => node !== 'node1')).toEqual([]);
+    expect(reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1')).toEqual([]);
   });
 
   it('causes a false-evidence violation if it is accused', () => {
     const careless: AnyProtocol = {
       ...pbft,
       signed: {
-        partsOf: () => [],
+        statementsIn: () => [],
         ...pbft.signed,
-        exclusive: (statement: Signed<unknown>, voters: readonly NodeId[]) => {
-          const said = pbft.signed?.exclusive?.(statement, voters) ?? null;
-          return said === null ? null : { what: said.what, slot: 'one for all' };
+        claimOf: (statement: Signed<unknown>, voters: readonly NodeId[]) => {
+          const claim = pbft.signed?.claimOf?.(statement, voters) ?? null;
+          return claim === null ? null : { what: claim.what, slot: 'one for all' };
         },
       },
     };
@@ -66,24 +66,24 @@ describe('a correct replica', () => {
  * Replaces the protocol's checker with one that records senders that make conflicting claims for one slot.
  */
 function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
-  const heard = new Map<string, string>();
+  const received = new Map<string, string>();
   const listen = (node: NodeId, from: NodeId, message: unknown): void => {
-    for (const { slot, what } of protocol.rules.sayings?.(message, node) ?? []) {
+    for (const { slot, what } of protocol.invariants.claims?.(message, node) ?? []) {
       const key = `${from} ${slot}`;
-      const said = what();
-      if ((heard.get(key) ?? said) !== said) contradictions.push(key);
-      heard.set(key, said);
+      const claim = what();
+      if ((received.get(key) ?? claim) !== claim) contradictions.push(key);
+      received.set(key, claim);
     }
   };
   const createChecker = (): InvariantChecker<unknown, unknown> => ({
-    rules: [],
+    invariants: [],
     afterStep: (node, _state, event) => {
       if (event.type === 'deliver') listen(node, event.from, event.message);
       return null;
     },
     afterCrash: () => undefined,
   });
-  return { ...protocol, rules: { ...protocol.rules, createChecker } };
+  return { ...protocol, invariants: { ...protocol.invariants, createChecker } };
 }
 
 describe('unsigned claims', () => {
@@ -94,16 +94,16 @@ describe('unsigned claims', () => {
     ['best-effort', 'node1'],
     ['reliable', 'node1'],
     ['gossip', 'node1'],
-  ])('in %s, conflict only if their sender equivocates, regardless of crashes', (name, liar) => {
+  ])('in %s, conflict only if their sender equivocates, regardless of crashes', (name, byzantineNode) => {
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
     const contradictions: string[] = [];
     for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
     expect(contradictions).toEqual([]);
-    const isHeard = seeds(10).some((seed) => {
-      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', liar);
+    const isDetected = seeds(10).some((seed) => {
+      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
       return contradictions.length > 0;
     });
-    expect(isHeard).toBe(true);
+    expect(isDetected).toBe(true);
   });
 });

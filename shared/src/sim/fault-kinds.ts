@@ -18,20 +18,20 @@ export const actionKinds = [
   'lulls',
 ] as const;
 /** Fault kinds that remove a node permanently and count against the fault budget. */
-export const finalKinds = ['lost-disks', 'left-down'] as const;
+export const permanentKinds = ['lost-disks', 'left-down'] as const;
 /** Fault kinds that make nodes Byzantine for the whole run. */
-export const liarKinds = ['liars'] as const;
+export const byzantineKinds = ['liars'] as const;
 /** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
 export const clientKinds = ['hostile-clients'] as const;
 export const faultKinds = [
   ...backgroundKinds,
   ...actionKinds,
-  ...finalKinds,
-  ...liarKinds,
+  ...permanentKinds,
+  ...byzantineKinds,
   ...clientKinds,
 ] as const;
 
 export type BackgroundKind = (typeof backgroundKinds)[number];
 export type ActionKind = (typeof actionKinds)[number];
-export type FinalKind = (typeof finalKinds)[number];
+export type PermanentKind = (typeof permanentKinds)[number];
 export type FaultKind = (typeof faultKinds)[number];

@@ -7,7 +7,7 @@ import { HostileClient } from './hostile-client.js';
 import { perfectNetwork } from './network.js';
 import { runSeed } from './run-seed.js';
 import { withProcess } from './testing/index.js';
-import { nodeIds, World } from './world.js';
+import { nodeIds, SimulatedCluster } from './world.js';
 
 function known(name: string): AnyProtocol {
   const protocol = findProtocol(name);
@@ -25,9 +25,9 @@ function isOdd(command: Uint8Array | null): boolean {
 }
 
 /** Runs four nodes under attack from a hostile client for a few seconds. */
-function attacked(protocol: AnyProtocol, seed: number): World {
+function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
   const nodes = nodeIds(4);
-  const world = new World({
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -36,7 +36,7 @@ function attacked(protocol: AnyProtocol, seed: number): World {
     diskLatencyMaxMs: 1,
     protocolOptions: protocol.parseOptions({}),
     transcript: null,
-    hearsHostile: true,
+    expectsHostileFrames: true,
   });
   for (const node of world.nodes) node.start();
   new HostileClient(world, protocol, seed);
@@ -54,7 +54,7 @@ test.each(runnableProtocols('log'))('%s: survives a hostile client that gets mal
       return effects;
     },
   }));
-  for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).fall).toBeNull();
+  for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).violation).toBeNull();
   expect(odd).toBeGreaterThan(0);
 });
 
@@ -69,7 +69,7 @@ test('reports a violation if hostile input crashes a node', () => {
       return effects;
     },
   }));
-  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).fall?.rule)).toContain('own-code');
+  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.rule)).toContain('node-assertion');
 });
 
 test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministically for a seed', (name) => {
@@ -80,5 +80,5 @@ test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministi
 test('does not forge a request id that the impersonated client also uses', () => {
   const seed = { protocol: known('pbft'), nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
   const faults = new Set(['loss', 'hostile-clients'] as const);
-  expect(runSeed({ ...seed, faults, actions: new Set(), images: true }).verdict).toBe('clean');
+  expect(runSeed({ ...seed, faults, actions: new Set(), checkpoints: true }).verdict).toBe('clean');
 });

@@ -8,20 +8,20 @@ import {
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import { fuzzBytes, isRefusal, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
-import { decodeLogCommand, encodeClaim, encodeEnvelope, encodeOpenSession } from '../store/index.js';
+import { fuzzBytes, isValidationError, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
+import { decodeLogCommand, encodeExpiryClaim, encodeEnvelope, encodeOpenSession } from '../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { around } from './draw.js';
+import { sampleExponential } from './draw.js';
 import { Impostor, signedBy } from './impostor.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 const guestId: NodeId = 'guest';
 /** Number of its own recent frames that it keeps as input for mutation. */
-const corpusMax = 30;
-const commandBytesMax = 64 * 1024;
+const maxCorpusSize = 30;
+const maxCommandBytes = 64 * 1024;
 /** Higher than any request id that a correct client reaches. */
-const unusedRequests = 1_000_000;
+const unusedRequestOffset = 1_000_000;
 
 type Message = Extract<Frame, { kind: 'message' }>;
 
@@ -31,17 +31,17 @@ type Message = Extract<Frame, { kind: 'message' }>;
  * it also poses as a server (`Impostor`).
  */
 export class HostileClient {
-  readonly #world: World;
+  readonly #world: SimulatedCluster;
   readonly #protocol: AnyProtocol;
   readonly #random: RandomState;
   /** Null if the protocol has no clients, so that every participant is a server. */
   readonly #guest: VirtualNode | null;
   readonly #corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
-  readonly #said: Message[] = [];
+  readonly #sentMessages: Message[] = [];
   #active = true;
   #transfers = 0;
 
-  constructor(world: World, protocol: AnyProtocol, seed: number) {
+  constructor(world: SimulatedCluster, protocol: AnyProtocol, seed: number) {
     this.#world = world;
     this.#protocol = protocol;
     this.#random = seedRandom(seed, 'hostile client');
@@ -58,7 +58,7 @@ export class HostileClient {
   #repeat(random: RandomState, attack: () => void): void {
     const meanMs = pick(random, [10, 50, 200]);
     const attackLater = (): void =>
-      void this.#world.scheduler.schedule(around(random, meanMs), () => {
+      void this.#world.scheduler.schedule(sampleExponential(random, meanMs), () => {
         if (!this.#active) return;
         attack();
         attackLater();
@@ -74,16 +74,16 @@ export class HostileClient {
     const to = pick(this.#random, this.#world.nodes);
     switch (nextInt(this.#random, 0, 3)) {
       case 0:
-        return this.#give(to, this.#garbage());
+        return this.#inject(to, this.#garbage());
       case 1:
         return this.#announce(to);
       default: {
-        const asked = this.#guest !== null && nextChance(this.#random, 0.7) ? this.#guest : to;
+        const target = this.#guest !== null && nextChance(this.#random, 0.7) ? this.#guest : to;
         // A broadcast protocol treats payloads as opaque, so there is nothing to attack.
         if (this.#protocol.kind !== 'log') return;
-        if (this.#protocol.voters.canChange && nextChance(this.#random, 0.2)) return this.#takeOver();
+        if (this.#protocol.voters.canChange && nextChance(this.#random, 0.2)) return this.#requestTakeover();
         const kind = nextChance(this.#random, 0.7) ? 'propose' : 'read';
-        return asked.request(kind, hostileOperation(this.#random), simulatedRun, () => undefined);
+        return target.request(kind, hostileOperation(this.#random), simulatedRun, () => undefined);
       }
     }
   }
@@ -92,7 +92,7 @@ export class HostileClient {
    * Makes a request that only an administrator may make: a single-voter configuration, or a leadership
    * transfer.
    */
-  #takeOver(): void {
+  #requestTakeover(): void {
     const { id } = pick(this.#random, this.#world.nodes);
     const action = pick(this.#random, [
       { kind: 'reconfigure', voters: [id] },
@@ -110,7 +110,7 @@ export class HostileClient {
     if (frame !== null) node.receive(guestId, frame);
   }
 
-  #give(node: VirtualNode, frame: Uint8Array | null): void {
+  #inject(node: VirtualNode, frame: Uint8Array | null): void {
     const from = nextChance(this.#random, 0.5) ? guestId : pick(this.#random, this.#world.nodes).id;
     if (frame !== null) node.receive(from, frame);
   }
@@ -119,21 +119,21 @@ export class HostileClient {
   #send(to: NodeId, frame: Uint8Array): void {
     const { network } = this.#world;
     this.#corpus.push(frame);
-    if (this.#corpus.length > corpusMax) this.#corpus.shift();
+    if (this.#corpus.length > maxCorpusSize) this.#corpus.shift();
     const message = decodeFrame(frame);
     if (message.kind !== 'message') return network.send(guestId, to, frame);
-    this.#said.push(message);
-    if (this.#said.length > corpusMax) this.#said.shift();
+    this.#sentMessages.push(message);
+    if (this.#sentMessages.length > maxCorpusSize) this.#sentMessages.shift();
     const isChanged = this.#active && nextChance(this.#random, 0.5);
-    network.send(guestId, to, isChanged ? encodeFrame(this.#changed(message)) : frame);
+    network.send(guestId, to, isChanged ? encodeFrame(this.#mutate(message)) : frame);
   }
 
   /** Returns a mutated message that still parses, or the original if five attempts find none. */
-  #changed(message: Message): Message {
+  #mutate(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
       const as = nextChance(this.#random, 0.2) ? pick(this.#random, this.#world.nodes).id : guestId;
       const body = nextChance(this.#random, 0.5)
-        ? mutateValue(this.#random, message.body, pick(this.#random, this.#said).body)
+        ? mutateValue(this.#random, message.body, pick(this.#random, this.#sentMessages).body)
         : this.#withOtherCommands(message.body, as);
       const read = this.#read({ ...message, body });
       if (read !== null) return { ...message, body: signedBy(guestId, this.#protocol, read) };
@@ -159,7 +159,7 @@ export class HostileClient {
       Object.entries(value).map(([name, held]) => [
         name,
         name === 'request' && typeof held === 'number' && as !== guestId
-          ? held + unusedRequests
+          ? held + unusedRequestOffset
           : this.#withOtherCommands(held, as),
       ]),
     );
@@ -172,15 +172,15 @@ export class HostileClient {
       const frame = decodeFrame(bytes);
       return frame.kind === 'message' && this.#read(frame) !== null ? null : bytes;
     } catch (error) {
-      if (isRefusal(error)) return bytes;
+      if (isValidationError(error)) return bytes;
       throw error;
     }
   }
 
   /** Returns a tiny complete snapshot whose announcement is an ordinary client message. */
   #snapshot(): Uint8Array | null {
-    const said = this.#said.filter(({ to }) => to === 'server');
-    if (said.length === 0) return null;
+    const messages = this.#sentMessages.filter(({ to }) => to === 'server');
+    if (messages.length === 0) return null;
     this.#transfers += 1;
     const data = randomBytes(this.#random, 50);
     return encodeFrame({
@@ -191,7 +191,7 @@ export class HostileClient {
       offset: 0,
       total: data.length,
       data,
-      announcement: pick(this.#random, said).body,
+      announcement: pick(this.#random, messages).body,
     });
   }
 
@@ -199,7 +199,7 @@ export class HostileClient {
     try {
       return this.#protocol.parseMessage(body, to);
     } catch (error) {
-      if (isRefusal(error)) return null;
+      if (isValidationError(error)) return null;
       throw error;
     }
   }
@@ -216,8 +216,8 @@ function hostileOperation(random: RandomState): Uint8Array {
   const value = pick(random, [
     1,
     'text',
-    { from: 'guest', said: 'hi' },
-    { from: '', said: [[[null]]] },
+    { from: 'guest', messages: 'hi' },
+    { from: '', messages: [[[null]]] },
     [{}],
   ]);
   const operations = [
@@ -228,17 +228,17 @@ function hostileOperation(random: RandomState): Uint8Array {
     encodeValue({ op: 'create', path, value, ephemeral: true, sequential: true }),
     encodeValue({ op: 'watch', path: '/watched/1', of: 'value' }),
     // Only a server may submit this.
-    encodeClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
+    encodeExpiryClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
   ];
   const kind = nextInt(random, 0, 9);
-  if (kind === 0) return new Uint8Array(nextInt(random, 0, commandBytesMax));
+  if (kind === 0) return new Uint8Array(nextInt(random, 0, maxCommandBytes));
   if (kind < 4) return pick(random, operations);
   return mutateBytes(random, pick(random, operations), pick(random, operations));
 }
 
 /** Returns the session id of a node's client, which any node could read from the log, or null. */
-function sessionOf({ host }: VirtualNode): number | null {
-  const session = host?.run(simulatedRun)?.instance(clientInstance)?.observe().detail['session'];
+function sessionOf({ runtime }: VirtualNode): number | null {
+  const session = runtime?.run(simulatedRun)?.instance(clientInstance)?.observe().detail['session'];
   return typeof session === 'number' ? session : null;
 }
 

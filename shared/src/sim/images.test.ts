@@ -17,14 +17,14 @@ describe('runtimes restored from checkpoints mid-run', () => {
     (name) => {
       const protocol = findProtocol(name);
       if (protocol === null) throw new Error(`there is no ${name}`);
-      let images = 0;
+      let checkpoints = 0;
       for (let seed = 1; seed <= seeds; seed++) {
-        const report = runSeed({ protocol, nodes: 3, seed, steps, faults, images: true });
+        const report = runSeed({ protocol, nodes: 3, seed, steps, faults, checkpoints: true });
         expect([seed, report.rule, report.why]).toEqual([seed, null, '']);
-        images += report.images;
+        checkpoints += report.checkpoints;
       }
       // Some nodes are down at that time, or their disks take longer than the pause.
-      expect(images).toBeGreaterThan(seeds);
+      expect(checkpoints).toBeGreaterThan(seeds);
     },
     300_000,
   );

@@ -1,6 +1,6 @@
 import { nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
-import { acrossMagnitudes } from './draw.js';
-import type { World } from './world.js';
+import { sampleLogUniform } from './draw.js';
+import type { SimulatedCluster } from './world.js';
 
 /** The range of times at which checkpoints are taken, unless a random step limit is reached first. */
 const fromMs = 5;
@@ -16,18 +16,18 @@ const beforeEndMs = 0.5;
  * Runs the simulation to a random point, pauses all nodes, and takes a checkpoint of each idle runtime. If
  * `shouldRestore` is set, replaces those runtimes with restored ones. Returns the number of checkpoints.
  */
-export function takeImages(world: World, seed: number, stepsMax: number, takesUp: boolean): number {
+export function takeCheckpoints(world: SimulatedCluster, seed: number, maxSteps: number, shouldRestore: boolean): number {
   const random: RandomState = seedRandom(seed, 'images');
-  world.run(acrossMagnitudes(random, fromMs, untilMs), nextInt(random, 1, stepsMax));
+  world.run(sampleLogUniform(random, fromMs, untilMs), nextInt(random, 1, maxSteps));
   const endMs = world.scheduler.nowMs + pick(random, pausesMs);
   for (const node of world.nodes) node.pause(endMs);
   runTo(world, endMs - beforeEndMs);
   let count = 0;
   for (const node of world.nodes) {
-    const image = node.image();
-    if (image === null) continue;
+    const checkpoint = node.checkpoint();
+    if (checkpoint === null) continue;
     count += 1;
-    if (takesUp) node.takeUp(image);
+    if (shouldRestore) node.restoreFromCheckpoint(checkpoint);
   }
   world.hash.add(`images ${world.scheduler.nowMs} ${count}`);
   // The restored runtimes have opened their disks by then.
@@ -39,7 +39,7 @@ export function takeImages(world: World, seed: number, stepsMax: number, takesUp
  * Runs to exactly this time, so that reopening a disk cannot shift the time relative to a simulation that
  * does not restore.
  */
-function runTo(world: World, atMs: number): void {
+function runTo(world: SimulatedCluster, atMs: number): void {
   world.scheduler.schedule(atMs - world.scheduler.nowMs, () => undefined);
   world.run(atMs, Number.POSITIVE_INFINITY);
 }

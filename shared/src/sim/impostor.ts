@@ -1,12 +1,12 @@
 import { type AnyProtocol, type NodeId, nextChance, nextInt, pick, type RandomState } from '../core/index.js';
-import { statementBytes } from '../evidence/index.js';
-import { isRefusal, mutateValue } from '../fuzz/index.js';
+import { encodeStatement } from '../evidence/index.js';
+import { isValidationError, mutateValue } from '../fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { oracle } from './oracle.js';
-import { simulatedRun, type World } from './world.js';
+import { idealCrypto } from './oracle.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /** Number of recent frames kept of each message type, so that heartbeats do not crowd out the rare types. */
-const framesPerTypeMax = 4;
+const maxFramesPerType = 4;
 
 type Captured = { readonly to: NodeId; readonly frame: Frame };
 
@@ -15,13 +15,13 @@ type Captured = { readonly to: NodeId; readonly frame: Frame };
  * It does not consult `Protocol.senderOf`, so it also finds a declaration that permits too much.
  */
 export class Impostor {
-  readonly #world: World;
+  readonly #world: SimulatedCluster;
   readonly #protocol: AnyProtocol;
   readonly #self: NodeId;
   readonly #random: RandomState;
   readonly #captured = new Map<string, readonly Captured[]>();
 
-  constructor(world: World, protocol: AnyProtocol, self: NodeId, random: RandomState) {
+  constructor(world: SimulatedCluster, protocol: AnyProtocol, self: NodeId, random: RandomState) {
     this.#world = world;
     this.#protocol = protocol;
     this.#self = self;
@@ -42,7 +42,7 @@ export class Impostor {
 
   #capture(to: NodeId, frame: Frame): void {
     const type = frame.kind === 'message' ? this.#protocol.describe(frame.body).kind : frame.kind;
-    this.#captured.set(type, [...(this.#captured.get(type) ?? []), { to, frame }].slice(-framesPerTypeMax));
+    this.#captured.set(type, [...(this.#captured.get(type) ?? []), { to, frame }].slice(-maxFramesPerType));
   }
 
   /** Returns a variant of the message, or the message itself if the variant is malformed. */
@@ -53,7 +53,7 @@ export class Impostor {
     try {
       return signedBy(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
     } catch (error) {
-      if (isRefusal(error)) return message;
+      if (isValidationError(error)) return message;
       throw error;
     }
   }
@@ -75,9 +75,9 @@ export class Impostor {
 /** Returns a copy of the message with a valid signature on every statement that names `signer`. */
 export function signedBy(signer: NodeId, protocol: AnyProtocol, message: unknown): unknown {
   const copy = decodeValue(encodeValue(message));
-  for (const part of (protocol.signed?.partsOf(copy) ?? []).toReversed()) {
+  for (const part of (protocol.signed?.statementsIn(copy) ?? []).toReversed()) {
     if (part.signer !== signer) continue;
-    oracle(signer).sign(statementBytes('', simulatedRun, part), (signature) => {
+    idealCrypto(signer).sign(encodeStatement('', simulatedRun, part), (signature) => {
       Object.assign(part, { signature });
     });
   }

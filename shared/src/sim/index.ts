@@ -1,31 +1,31 @@
-export { actionText, type FaultAction, type FaultDeed } from './actions.js';
-export { fixedTimeout } from './detector/fixed-timeout.js';
+export { formatFaultAction, type FaultAction, type InjectedFault } from './actions.js';
+export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
 export {
-  type Condition,
-  type Contender,
-  type Ending,
-  measureEnding,
-  measureQuiet,
+  type MeasurementConditions,
+  type DetectorUnderTest,
+  type TabFailure,
+  measureDetection,
+  measureFalseSuspicions,
 } from './detector/measure.js';
 export {
   createMemoryDisk,
   type MemoryDisk,
   type MemoryDiskOptions,
-  type Platter,
+  type DurableAreas,
 } from './disk/memory-disk.js';
 export { measureDowntime } from './downtime.js';
 export { type FaultKind, faultKinds } from './fault-kinds.js';
 export { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
-export { faultyMsMax } from './schedule.js';
+export { maxFaultyMs } from './schedule.js';
 export { Scheduler } from './scheduler.js';
-export { readSeedQuery, type SeedTask, seedMax, seedOptions, seedQuery } from './seed-task.js';
-export { sentenceOf } from './sentences.js';
-export { type Shrunk, shrink } from './shrink.js';
-export { findSimulated, simulated } from './simulated.js';
-export { type Cost, measureCost, messagesOnPaper } from './stage/cost.js';
-export { measureLoad } from './stage/load-cost.js';
-export { VirtualStage } from './stage/virtual-stage.js';
-export { lineOf, messageText, transcriptLine, transcriptText } from './transcript.js';
+export { parseSeedQuery, type SeedTask, maxSeed, seedOptions, formatSeedQuery } from './seed-task.js';
+export { describeInvariant } from './sentences.js';
+export { type ShrinkResult, shrink } from './shrink.js';
+export { findSimulatedProtocol, simulatedProtocolNames } from './simulated.js';
+export { type CommandCost, measureCost, expectedMessageCounts } from './stage/cost.js';
+export { measureCostUnderLoad } from './stage/load-cost.js';
+export { VirtualDriver } from './stage/virtual-stage.js';
+export { formatTranscriptLine, messageText, transcriptLine, transcriptText } from './transcript.js';
 export { TranscriptLog } from './transcript-log.js';
 export type { SeedVerdict } from './trial.js';
 export { simulatedRun } from './world.js';

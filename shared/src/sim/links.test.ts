@@ -7,11 +7,11 @@ import { Scheduler } from './scheduler.js';
 function world() {
   const scheduler = new Scheduler();
   const cuts = new Set<string>();
-  const told: string[] = [];
+  const notices: string[] = [];
   const ends = ['a', 'b', 'c'].map((id) => ({
     id,
     up: true,
-    link: (peer: string, up: boolean): void => void told.push(`${id}: ${peer} ${up ? 'up' : 'down'}`),
+    link: (peer: string, up: boolean): void => void notices.push(`${id}: ${peer} ${up ? 'up' : 'down'}`),
   }));
   const isCut = (from: string, to: string): boolean => cuts.has(`${from}>${to}`);
   const links = new VirtualLinks(scheduler, seedRandom(1, 'links'), () => ends, isCut);
@@ -22,46 +22,46 @@ function world() {
   /** Runs until all notifications have arrived and returns those since the last call. */
   const settle = (): string[] => {
     while (scheduler.runNext(Number.POSITIVE_INFINITY));
-    return told.splice(0);
+    return notices.splice(0);
   };
-  const news = (): string[] => settle().toSorted();
+  const sortedNotices = (): string[] => settle().toSorted();
   links.update();
-  return { links, cuts, crash, settle, news, told };
+  return { links, cuts, crash, settle, sortedNotices, notices };
 }
 
 describe('VirtualLinks', () => {
   test('notifies both ends, after a delay, when a link comes up', () => {
-    const { told, news } = world();
-    expect(told).toEqual([]);
-    expect(news()).toEqual(['a: b up', 'a: c up', 'b: a up', 'b: c up', 'c: a up', 'c: b up']);
+    const { notices, sortedNotices } = world();
+    expect(notices).toEqual([]);
+    expect(sortedNotices()).toEqual(['a: b up', 'a: c up', 'b: a up', 'b: c up', 'c: a up', 'c: b up']);
   });
 
   test("takes a node's links down when it crashes and up when it restarts", () => {
-    const { crash, news } = world();
-    news();
+    const { crash, sortedNotices } = world();
+    sortedNotices();
     crash('a', false);
-    expect(news()).toEqual(['a: b down', 'a: c down', 'b: a down', 'c: a down']);
+    expect(sortedNotices()).toEqual(['a: b down', 'a: c down', 'b: a down', 'c: a down']);
     crash('a', true);
-    expect(news()).toEqual(['a: b up', 'a: c up', 'b: a up', 'c: a up']);
+    expect(sortedNotices()).toEqual(['a: b up', 'a: c up', 'b: a up', 'c: a up']);
   });
 
   test('takes a link down only when both directions are cut', () => {
-    const { links, cuts, news } = world();
-    news();
+    const { links, cuts, sortedNotices } = world();
+    sortedNotices();
     cuts.add('a>b');
     links.update();
-    expect(news()).toEqual([]);
+    expect(sortedNotices()).toEqual([]);
     cuts.add('b>a');
     links.update();
-    expect(news()).toEqual(['a: b down', 'b: a down']);
+    expect(sortedNotices()).toEqual(['a: b down', 'b: a down']);
     cuts.delete('a>b');
     links.update();
-    expect(news()).toEqual(['a: b up', 'b: a up']);
+    expect(sortedNotices()).toEqual(['a: b up', 'b: a up']);
   });
 
   test('delivers notifications in order even for rapid changes', () => {
-    const { crash, news, settle } = world();
-    news();
+    const { crash, sortedNotices, settle } = world();
+    sortedNotices();
     for (const up of [false, true, false, true, false]) crash('a', up);
     expect(settle().filter((line) => line.startsWith('b:'))).toEqual([
       'b: a down',

@@ -9,7 +9,7 @@ export type LinkEnd = {
 };
 
 /** Maximum delay before a node notices that a link has gone up or down, in ms. */
-const noticeMaxMs = 60;
+const maxNoticeDelayMs = 60;
 
 /**
  * Simulates connections. Two nodes are linked while both are up and at least one direction is not cut. Each
@@ -20,7 +20,7 @@ export class VirtualLinks {
   readonly #random: RandomState;
   readonly #ends: () => readonly LinkEnd[];
   readonly #isCut: (from: NodeId, to: NodeId) => boolean;
-  readonly #joined = new Set<string>();
+  readonly #connected = new Set<string>();
   /** Due time of each end's latest notification, used to keep notifications in order. */
   readonly #dueMs = new Map<string, number>();
 
@@ -46,18 +46,18 @@ export class VirtualLinks {
 
   #updatePair(a: LinkEnd, b: LinkEnd): void {
     const pair = `${a.id} ${b.id}`;
-    const joined = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
-    if (joined === this.#joined.has(pair)) return;
-    if (joined) this.#joined.add(pair);
-    else this.#joined.delete(pair);
-    this.#notice(a, b.id, joined);
-    this.#notice(b, a.id, joined);
+    const isConnected = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
+    if (isConnected === this.#connected.has(pair)) return;
+    if (isConnected) this.#connected.add(pair);
+    else this.#connected.delete(pair);
+    this.#notice(a, b.id, isConnected);
+    this.#notice(b, a.id, isConnected);
   }
 
   #notice(end: LinkEnd, peer: NodeId, up: boolean): void {
     const key = `${end.id} ${peer}`;
     const { nowMs } = this.#scheduler;
-    const dueMs = Math.max(nowMs + nextFloat(this.#random) * noticeMaxMs, this.#dueMs.get(key) ?? 0);
+    const dueMs = Math.max(nowMs + nextFloat(this.#random) * maxNoticeDelayMs, this.#dueMs.get(key) ?? 0);
     this.#dueMs.set(key, dueMs);
     this.#scheduler.schedule(dueMs - nowMs, () => end.link(peer, up));
   }

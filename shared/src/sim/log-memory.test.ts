@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { runnableProtocols } from '../facts.js';
-import type { StoredImage } from '../host/index.js';
+import type { StoredContents } from '../host/index.js';
 import { findProtocol } from '../registry.js';
 import { perfectNetwork } from './network.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
 const commandBytes = 250 * 1024;
 const commands = 100;
@@ -15,7 +15,7 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
     const nodes = nodeIds(3);
-    const world = new World({
+    const world = new SimulatedCluster({
       protocol,
       nodes,
       voters: nodes,
@@ -37,10 +37,10 @@ test.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     world.run(1_000, Number.POSITIVE_INFINITY);
     put();
     world.run(60_000, Number.POSITIVE_INFINITY);
-    expect(world.fall).toBeNull();
+    expect(world.violation).toBeNull();
     expect(answered).toBe(commands);
     for (const node of world.nodes) {
-      const images: StoredImage[] = [];
+      const images: StoredContents[] = [];
       node.crash();
       node.disk.open(`${simulatedRun}/server`, (_error, image) => images.push(image));
       world.run(61_000, Number.POSITIVE_INFINITY);

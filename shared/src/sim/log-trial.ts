@@ -2,12 +2,12 @@ import { checkLinearizability } from '../check/index.js';
 import type { RandomState, Violation } from '../core/index.js';
 import type { FaultAction } from './actions.js';
 import { type Expectation, expectationOf, type FaultBudget } from './budget.js';
-import { goesBeyond } from './clocks.js';
+import { exceedsClockBound } from './clocks.js';
 import type { VirtualNode } from './node.js';
-import type { Owners } from './owners.js';
-import { type Outcome, type Trial, violated } from './trial.js';
-import { type Load, Workload } from './workload.js';
-import type { World } from './world.js';
+import type { SessionClients } from './owners.js';
+import { type SeedOutcome, type Workload, violated } from './trial.js';
+import { type ClientLoad, StoreClients } from './workload.js';
+import type { SimulatedCluster } from './world.js';
 
 /** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
 const healingMs = 30_000;
@@ -18,44 +18,44 @@ const watchingMs = 5_000;
  * The workload for replicated-log protocols. Checks that a healed cluster answers its clients and that their
  * history is linearizable.
  */
-export class LogTrial implements Trial {
-  readonly #world: World;
-  readonly #workload: Workload;
-  readonly #owners: Owners | null;
+export class LogWorkload implements Workload {
+  readonly #world: SimulatedCluster;
+  readonly #clients: StoreClients;
+  readonly #owners: SessionClients | null;
 
   /** `owners` adds clients that use watches and ephemeral entries. */
-  constructor(world: World, load: Load, random: RandomState, owners: Owners | null = null) {
+  constructor(world: SimulatedCluster, load: ClientLoad, random: RandomState, owners: SessionClients | null = null) {
     this.#world = world;
-    this.#workload = new Workload(world, load, random);
+    this.#clients = new StoreClients(world, load, random);
     this.#owners = owners;
   }
 
   get operations(): number {
-    return this.#workload.lines.length;
+    return this.#clients.lines.length;
   }
 
   get acknowledged(): number {
-    return this.#workload.acknowledged;
+    return this.#clients.acknowledged;
   }
 
-  ask(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
-    this.#workload.writeAndRead(node, isWanted, answered);
+  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
+    this.#clients.writeAndRead(node, isWanted, answered);
   }
 
   stop(): void {
-    this.#workload.stop();
+    this.#clients.stop();
     this.#owners?.stop();
   }
 
   /** An invariant violation before or during healing takes precedence over other outcomes. */
-  judge(budget: FaultBudget, done: readonly FaultAction[]): Outcome {
+  check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome {
     const world = this.#world;
     const goneCount = world.nodes.length - world.remaining.length;
     const expected = expectationOf(budget, goneCount);
-    const { answered, readBack } = this.#heal(expected);
-    const open = expected === 'progress' && readBack ? this.#awaitPromises() : null;
-    if (readBack) this.#owners?.watchCalm();
-    if (world.fallen !== null) return world.fallen;
+    const { answered, readBack } = this.#probeAfterHealing(expected);
+    const open = expected === 'progress' && readBack ? this.#awaitLiveness() : null;
+    if (readBack) this.#owners?.checkSessionsSurvive();
+    if (world.violationOutcome !== null) return world.violationOutcome;
     if (expected === 'progress' && !readBack) {
       const who = `${answered} of ${world.remaining.length} nodes`;
       return violated(
@@ -73,14 +73,14 @@ export class LogTrial implements Trial {
       const { rule, node, why } = open;
       return violated(rule, `${rule} at ${node}, ${healingMs} ms after clients had their answers: ${why}`);
     }
-    return this.#judgeHistory(expected, budget, done);
+    return this.#checkHistory(expected, budget, done);
   }
 
   /**
    * Waits for the liveness properties, because a node may still lag after clients have their answers. Returns
    * the one that is not met in time, or null.
    */
-  #awaitPromises(): Violation | null {
+  #awaitLiveness(): Violation | null {
     const world = this.#world;
     world.run(
       world.scheduler.nowMs + healingMs,
@@ -90,20 +90,20 @@ export class LogTrial implements Trial {
     return world.atQuiescence();
   }
 
-  #judgeHistory(expected: Expectation, { clockBound }: FaultBudget, done: readonly FaultAction[]): Outcome {
-    const isBeyond = clockBound !== null && done.some(({ deed }) => goesBeyond(deed, clockBound));
-    const { lines } = this.#workload;
+  #checkHistory(expected: Expectation, { clockBound }: FaultBudget, done: readonly FaultAction[]): SeedOutcome {
+    const exceedsBound = clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
+    const { lines } = this.#clients;
     // Reads that may be stale were already checked when they were answered.
-    const judged =
-      this.#world.clientOrder === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
-    const history = checkLinearizability(judged, { order: 'lines' });
+    const checked =
+      this.#world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
+    const history = checkLinearizability(checked, { order: 'lines' });
     if (history.verdict === 'linearizable') {
-      if (isBeyond) return { verdict: 'beyond-clock-bound', rule: null, why: '' };
+      if (exceedsBound) return { verdict: 'beyond-clock-bound', rule: null, why: '' };
       return { verdict: expected === 'progress' ? 'clean' : expected, rule: null, why: '' };
     }
     const why = `history of ${history.key}: ${history.why}`;
     if (history.verdict === 'violated') {
-      return isBeyond
+      return exceedsBound
         ? { verdict: 'beyond-clock-bound', rule: 'linearizability', why }
         : violated('linearizability', why);
     }
@@ -114,21 +114,21 @@ export class LogTrial implements Trial {
    * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
    * nodes answered the write, and whether all reads were answered.
    */
-  #heal(expected: Expectation): { readonly answered: number; readonly readBack: boolean } {
+  #probeAfterHealing(expected: Expectation): { readonly answered: number; readonly readBack: boolean } {
     const world = this.#world;
     const { remaining } = world;
     let answered = 0;
     let readBack = false;
     for (const node of remaining) {
-      this.#workload.writeOnce(node, () => {
+      this.#clients.writeOnce(node, () => {
         answered += 1;
         if (answered < remaining.length) return;
-        this.#workload.readBack(remaining, () => {
+        this.#clients.readBack(remaining, () => {
           const [node] = remaining;
           const owners = this.#owners;
           if (owners === null || node === undefined) readBack = true;
           else
-            this.#workload.listUntil(
+            this.#clients.listUntil(
               node,
               '/owned',
               (paths) => owners.isSettled(paths),

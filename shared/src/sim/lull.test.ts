@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, type NodeId, seedRandom } from '../core/index.js';
 import { runnableProtocols } from '../facts.js';
 import { findProtocol } from '../registry.js';
-import { LogTrial } from './log-trial.js';
-import { Lull } from './lull.js';
+import { LogWorkload } from './log-trial.js';
+import { StablePeriod } from './lull.js';
 import { perfectNetwork } from './network.js';
-import { PayloadTrial } from './payload-trial.js';
+import { PayloadWorkload } from './payload-trial.js';
 import { messageFrame, toyProtocol, withProcess } from './testing/index.js';
-import type { Trial } from './trial.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import type { Workload } from './trial.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
 const idle = {
   clients: 0,
@@ -17,7 +17,7 @@ const idle = {
   thinkMs: 1,
   readerThinkMs: 1,
   readChance: 0,
-  staysAtHome: false,
+  usesHomeNode: false,
 };
 const seeds = Array.from({ length: 12 }, (_, i) => i + 1);
 
@@ -28,12 +28,12 @@ function known(name: string): AnyProtocol {
 }
 
 /** A workload that submits nothing. */
-const content: Trial = {
+const noOpWorkload: Workload = {
   operations: 0,
   acknowledged: 0,
-  ask: (_node, _isWanted, answered) => answered(),
+  probe: (_node, _isWanted, answered) => answered(),
   stop: () => undefined,
-  judge: () => ({ verdict: 'clean', rule: null, why: '' }),
+  check: () => ({ verdict: 'clean', rule: null, why: '' }),
 };
 
 /** Starts five nodes, crashes some, and begins a stable period if one is possible. */
@@ -42,26 +42,26 @@ function begin(
   seed: number,
   down: readonly NodeId[] = [],
   isLast = false,
-  trialOf = (world: World): Trial => new LogTrial(world, idle, seedRandom(seed)),
+  createWorkload = (world: SimulatedCluster): Workload => new LogWorkload(world, idle, seedRandom(seed)),
 ) {
   const nodes = nodeIds(5);
   const protocolOptions = protocol.parseOptions({});
   const diskLatencyMaxMs = 1;
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs };
-  const world = new World({ ...common, nodes, seed, network: perfectNetwork, transcript: null });
+  const world = new SimulatedCluster({ ...common, nodes, seed, network: perfectNetwork, transcript: null });
   for (const node of world.nodes) node.start();
-  const trial = trialOf(world);
+  const workload = createWorkload(world);
   for (const id of down) world.crash(world.node(id), 0);
   let isOver = false;
   const ended = (): void => {
     isOver = true;
   };
-  const lull = Lull.begin({ ...common, world, trial, seed, isLast, ended });
+  const stablePeriod = StablePeriod.begin({ ...common, world, workload, seed, isLast, ended });
   const run = (): boolean => world.run(400_000, Number.POSITIVE_INFINITY, () => isOver);
   const cuts = nodes.flatMap((from) =>
     nodes.filter((to) => world.network.isCut(from, to)).map((to) => [from, to] as const),
   );
-  return { world, lull, run, cuts, isOver: () => isOver };
+  return { world, stablePeriod, run, cuts, isOver: () => isOver };
 }
 
 describe('a stable period', () => {
@@ -70,7 +70,7 @@ describe('a stable period', () => {
     for (const seed of seeds) {
       const { world, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
       const isWhole = (group: readonly NodeId[]): boolean =>
-        group.every((a) => world.node(a).up && group.every((b) => world.network.isWhole(a, b)));
+        group.every((a) => world.node(a).up && group.every((b) => world.network.isConnected(a, b)));
       const trios = nodeIds(5).flatMap((a) =>
         nodeIds(5).flatMap((b) => nodeIds(5).map((c) => [...new Set([a, b, c])])),
       );
@@ -85,7 +85,7 @@ describe('a stable period', () => {
     (name) => {
       const { world, run } = begin(known(name), 3, ['node4'], true);
       expect(run()).toBe(true);
-      expect(world.fall).toBeNull();
+      expect(world.violation).toBeNull();
       for (const from of nodeIds(5))
         for (const to of nodeIds(5)) expect(world.network.isCut(from, to)).toBe(false);
     },
@@ -97,7 +97,7 @@ describe('a stable period', () => {
     }));
     const { world, run, isOver } = begin(mute, 1);
     expect(run()).toBe(false);
-    expect(world.fall?.rule).toBe('progress');
+    expect(world.violation?.rule).toBe('progress');
     // The period must still end, because a run with too many Byzantine nodes continues.
     expect(isOver()).toBe(true);
   });
@@ -106,20 +106,20 @@ describe('a stable period', () => {
     const selfish = withProcess(known('best-effort'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
-    const payloads = (world: World): Trial =>
-      new PayloadTrial(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
+    const payloads = (world: SimulatedCluster): Workload =>
+      new PayloadWorkload(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
     const { world, run } = begin(selfish, 1, [], true, payloads);
     expect(run()).toBe(false);
-    expect(world.fall?.rule).toBe('validity');
+    expect(world.violation?.rule).toBe('validity');
   });
 
   test('reports a violation if idle nodes exchange messages endlessly', () => {
-    const { world, run } = begin(toyProtocol, 1, [], true, () => content);
+    const { world, run } = begin(toyProtocol, 1, [], true, () => noOpWorkload);
     const echo = messageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRun);
     for (const atMs of [50, 51, 52])
       world.scheduler.schedule(atMs, () => world.node('node1').receive('node2', echo));
     expect(run()).toBe(false);
-    expect(world.fall?.rule).toBe('rest');
+    expect(world.violation?.rule).toBe('rest');
   });
 
   test('does not start if too few nodes remain', () => {
@@ -127,9 +127,9 @@ describe('a stable period', () => {
     const { world } = begin(protocol, 1);
     for (const id of ['node1', 'node2', 'node3']) world.remove(world.node(id), false);
     const rest = { protocolOptions: protocol.parseOptions({}), voters: nodeIds(5), diskLatencyMaxMs: 1 };
-    const trial = new LogTrial(world, idle, seedRandom(1));
+    const workload = new LogWorkload(world, idle, seedRandom(1));
     expect(
-      Lull.begin({ ...rest, protocol, world, trial, seed: 1, isLast: false, ended: () => undefined }),
+      StablePeriod.begin({ ...rest, protocol, world, workload, seed: 1, isLast: false, ended: () => undefined }),
     ).toBeNull();
   });
 });

@@ -1,7 +1,7 @@
 import {
   type AnyProtocol,
   crashesTolerated,
-  type LinkBound,
+  type LinkAssumptions,
   type NodeId,
   nextChance,
   pick,
@@ -9,12 +9,12 @@ import {
   seedRandom,
   shuffled,
 } from '../core/index.js';
-import { between } from './draw.js';
+import { sampleUniform } from './draw.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import type { LinkName } from './partitions.js';
-import type { Trial } from './trial.js';
-import type { World } from './world.js';
+import type { DirectedLink } from './partitions.js';
+import type { Workload } from './trial.js';
+import type { SimulatedCluster } from './world.js';
 
 /** Time within which every member must get its answers. Enough for many elections with any options. */
 const answerWithinMs = 30_000;
@@ -22,24 +22,24 @@ const answerWithinMs = 30_000;
  * Longer deadline for a cluster that is working off a backlog at more than one entry per second, not counting
  * entries that open an epoch.
  */
-const workedOffWithinMs = 150_000;
+const backlogWithinMs = 150_000;
 /** Deadline for broadcast protocols, some of which retry only after a minute or more. */
 const arriveWithinMs = 300_000;
-const lookEveryMs = 20;
+const pollIntervalMs = 20;
 /** Time after which leadership is assumed to be stable. */
 const settledMs = 3_000;
 /** Idle traffic is counted in windows of this length until it is low enough. */
-const countedMs = 300;
+const countingWindowMs = 300;
 const quietWithinMs = 10_000;
 /** Messages allowed per link and window in addition to four per heartbeat, to cover votes and retries. */
-const unaskedMax = 60;
+const maxIdleMessages = 60;
 
 /** The link assumptions used for a protocol that declares none. */
-const anyLinks: LinkBound = { roundTripMs: 4 * perfectNetwork.delayMaxMs, heartbeatMs: 10, halfLinks: true };
+const defaultLinkBound: LinkAssumptions = { roundTripMs: 4 * perfectNetwork.delayMaxMs, heartbeatMs: 10, toleratesPartialConnectivity: true };
 
-export type LullOptions = {
-  readonly world: World;
-  readonly trial: Trial;
+export type StablePeriodOptions = {
+  readonly world: SimulatedCluster;
+  readonly workload: Workload;
   readonly protocol: AnyProtocol;
   readonly protocolOptions: unknown;
   /** The voters, unless a node reports a different configuration. */
@@ -56,51 +56,51 @@ export type LullOptions = {
  * links may be cut, even one way, and crashed nodes stay down. Every member must answer a write and a read
  * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `rest`).
  */
-export class Lull {
-  readonly #options: LullOptions;
+export class StablePeriod {
+  readonly #options: StablePeriodOptions;
   readonly #members: ReadonlySet<NodeId>;
   readonly #answered = new Set<NodeId>();
   readonly #begunMs: number;
-  readonly #doneBefore: number;
+  readonly #progressAtStart: number;
   readonly #conditionsBefore: NetworkConditions;
   #isOver = false;
 
   /** Starts a stable period, or returns null if too few correct nodes remain. */
-  static begin(options: LullOptions): Lull | null {
+  static begin(options: StablePeriodOptions): StablePeriod | null {
     const random = seedRandom(options.seed, 'lull');
-    const members = drawMembers(options, random);
-    return members === null ? null : new Lull(options, random, members);
+    const members = sampleMembers(options, random);
+    return members === null ? null : new StablePeriod(options, random, members);
   }
 
-  private constructor(options: LullOptions, random: RandomState, members: ReadonlySet<NodeId>) {
+  private constructor(options: StablePeriodOptions, random: RandomState, members: ReadonlySet<NodeId>) {
     this.#options = options;
     this.#members = members;
-    const { world, trial } = options;
+    const { world, workload } = options;
     const { network, scheduler, nodes } = world;
     const bound = boundOf(options);
-    const cuts = drawCuts(random, nodes, members, bound);
-    world.noteLull([...members], cuts);
+    const cuts = sampleCuts(random, nodes, members, bound);
+    world.noteStablePeriod([...members], cuts);
     this.#begunMs = scheduler.nowMs;
-    this.#doneBefore = this.#done;
+    this.#progressAtStart = this.#progress;
     this.#conditionsBefore = network.conditions;
     // Divide by four: link quality can double the delay, in each of the two directions.
     const longestMs = Math.max(perfectNetwork.delayMaxMs, (bound.roundTripMs - options.diskLatencyMaxMs) / 4);
     network.conditions = {
       ...perfectNetwork,
-      delayMaxMs: between(random, perfectNetwork.delayMaxMs, longestMs),
+      delayMaxMs: sampleUniform(random, perfectNetwork.delayMaxMs, longestMs),
       isOrdered: true,
     };
     const isCut = new Set(cuts.map(([from, to]) => `${from} ${to}`));
-    network.cutInstead((from, to) => isCut.has(`${from} ${to}`));
+    network.overrideCuts((from, to) => isCut.has(`${from} ${to}`));
     for (const node of this.#nodes()) {
       node.heal();
-      trial.ask(
+      workload.probe(
         node,
         () => !this.#isOver,
         () => this.#answered.add(node.id),
       );
     }
-    this.#lookLater();
+    this.#schedulePoll();
   }
 
   #nodes(): readonly VirtualNode[] {
@@ -108,40 +108,40 @@ export class Lull {
   }
 
   /** The highest applied index minus the epoch, so that constant leader changes do not count as progress. */
-  get #done(): number {
+  get #progress(): number {
     const { world } = this.#options;
     const done = this.#nodes().map(({ id }) => {
-      const { appliedIndex = 0, reign = 0 } = world.observed(id) ?? {};
-      return appliedIndex - reign;
+      const { appliedIndex = 0, epoch = 0 } = world.observed(id) ?? {};
+      return appliedIndex - epoch;
     });
     return Math.max(...done);
   }
 
-  #all(): string {
+  #memberList(): string {
     return [...this.#members].join(', ');
   }
 
-  #lookLater(): void {
-    this.#options.world.scheduler.schedule(lookEveryMs, () => this.#look());
+  #schedulePoll(): void {
+    this.#options.world.scheduler.schedule(pollIntervalMs, () => this.#poll());
   }
 
-  #look(): void {
+  #poll(): void {
     const { world, isLast, protocol } = this.#options;
     const waitedMs = world.scheduler.nowMs - this.#begunMs;
     // A reconfiguration may have made crashed nodes voters.
     if (!hasQuorums(this.#options, this.#members)) return this.#end();
     const waiting = this.#nodes().filter(({ id }) => !this.#answered.has(id));
     const isPast = waitedMs >= settledMs && waiting.length < this.#members.size;
-    const [first] = isPast ? waiting.filter(({ id }) => !this.#isLedPast(id)) : waiting;
+    const [first] = isPast ? waiting.filter(({ id }) => !this.#isCutOffFromWorkingLeader(id)) : waiting;
     if (first === undefined) return isLast ? this.#awaitArrivals() : this.#end();
-    const isBusy = this.#done - this.#doneBefore > waitedMs / 1_000;
+    const isBusy = this.#progress - this.#progressAtStart > waitedMs / 1_000;
     const withinMs =
-      protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? workedOffWithinMs : answerWithinMs;
-    if (waitedMs < withinMs) return this.#lookLater();
-    world.fell({
+      protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
+    if (waitedMs < withinMs) return this.#schedulePoll();
+    world.reportViolation({
       rule: 'progress',
       node: first.id,
-      why: `no answer within ${Math.round(waitedMs)} ms, although ${this.#all()} were up and connected throughout`,
+      why: `no answer within ${Math.round(waitedMs)} ms, although ${this.#memberList()} were up and connected throughout`,
     });
     // A run with too many Byzantine nodes continues after a violation.
     this.#end();
@@ -151,10 +151,10 @@ export class Lull {
    * Returns whether the leader has a quorum of its own but cannot reach this member, which then need not be
    * answered.
    */
-  #isLedPast(member: NodeId): boolean {
+  #isCutOffFromWorkingLeader(member: NodeId): boolean {
     const { network, nodes, leader } = this.#options.world;
-    if (leader === null || network.isWhole(member, leader.id)) return false;
-    const led = nodes.filter(({ id, up }) => up && network.isWhole(id, leader.id)).map(({ id }) => id);
+    if (leader === null || network.isConnected(member, leader.id)) return false;
+    const led = nodes.filter(({ id, up }) => up && network.isConnected(id, leader.id)).map(({ id }) => id);
     // Use the leader's configuration, because other nodes may not know the current voters yet.
     return hasQuorums(this.#options, new Set(led), [leader]);
   }
@@ -163,12 +163,12 @@ export class Lull {
   #awaitArrivals(): void {
     const { world, protocol } = this.#options;
     const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.#nodes()) : null;
-    if (missed === null) return this.#awaitRest();
+    if (missed === null) return this.#awaitQuiescence();
     if (world.scheduler.nowMs - this.#begunMs < arriveWithinMs) {
-      world.scheduler.schedule(countedMs, () => this.#awaitArrivals());
+      world.scheduler.schedule(countingWindowMs, () => this.#awaitArrivals());
       return;
     }
-    world.fell({ ...missed, why: `${missed.why}, although ${this.#all()} were connected throughout` });
+    world.reportViolation({ ...missed, why: `${missed.why}, although ${this.#memberList()} were connected throughout` });
     this.#end();
   }
 
@@ -176,20 +176,20 @@ export class Lull {
    * Checks that traffic dies down. Uses a perfect network, on which an endless exchange is fastest and
    * easiest to detect.
    */
-  #awaitRest(): void {
+  #awaitQuiescence(): void {
     const { network, scheduler } = this.#options.world;
     network.conditions = perfectNetwork;
     const untilMs = scheduler.nowMs + quietWithinMs;
-    const mostFrames = unaskedMax + (4 * countedMs) / boundOf(this.#options).heartbeatMs;
+    const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.#options).heartbeatMs;
     const count = (before: ReadonlyMap<string, number>): void => {
-      scheduler.schedule(countedMs, () => {
+      scheduler.schedule(countingWindowMs, () => {
         const sent = this.#sent();
-        const busy = [...sent].find(([link, frames]) => frames - (before.get(link) ?? 0) > mostFrames);
+        const busy = [...sent].find(([link, frames]) => frames - (before.get(link) ?? 0) > maxFrames);
         if (busy === undefined) return this.#end();
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
-        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countedMs} ms, still after ${quietWithinMs} ms without any request`;
-        this.#options.world.fell({ rule: 'rest', node: link.split(' ')[0] ?? link, why });
+        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
+        this.#options.world.reportViolation({ rule: 'rest', node: link.split(' ')[0] ?? link, why });
         this.#end();
       });
     };
@@ -198,10 +198,10 @@ export class Lull {
 
   /** Returns the number of frames sent so far on each link between correct nodes. */
   #sent(): ReadonlyMap<string, number> {
-    const { network, honest } = this.#options.world;
+    const { network, correctNodes: correct } = this.#options.world;
     return new Map(
-      honest.flatMap(({ id: from }) =>
-        honest.map(({ id: to }) => [`${from} to ${to}`, network.sent(from, to)] as const),
+      correct.flatMap(({ id: from }) =>
+        correct.map(({ id: to }) => [`${from} to ${to}`, network.sent(from, to)] as const),
       ),
     );
   }
@@ -210,15 +210,15 @@ export class Lull {
     const { world, ended } = this.#options;
     this.#isOver = true;
     world.network.conditions = this.#conditionsBefore;
-    world.network.cutInstead(null);
+    world.network.overrideCuts(null);
     ended();
   }
 }
 
-function boundOf({ protocol, protocolOptions, isLast }: LullOptions): LinkBound {
-  const bound = { ...anyLinks, ...protocol.bears.links?.(protocolOptions) };
+function boundOf({ protocol, protocolOptions, isLast }: StablePeriodOptions): LinkAssumptions {
+  const bound = { ...defaultLinkBound, ...protocol.faultModel.links?.(protocolOptions) };
   // Broadcast protocols guarantee nothing about messages that an outside node may or may not relay.
-  return isLast && protocol.kind === 'broadcast' ? { ...bound, halfLinks: false } : bound;
+  return isLast && protocol.kind === 'broadcast' ? { ...bound, toleratesPartialConnectivity: false } : bound;
 }
 
 /**
@@ -226,16 +226,16 @@ function boundOf({ protocol, protocolOptions, isLast }: LullOptions): LinkBound 
  * nodes).
  */
 function hasQuorums(
-  { world, protocol, protocolOptions, voters }: LullOptions,
+  { world, protocol, protocolOptions, voters }: StablePeriodOptions,
   nodes: ReadonlySet<NodeId>,
-  judges: readonly VirtualNode[] = world.nodes,
+  observers: readonly VirtualNode[] = world.nodes,
 ): boolean {
-  return judges.every(({ id }) => {
+  return observers.every(({ id }) => {
     const seen = world.observed(id);
     return [seen?.voters ?? voters, seen?.incoming ?? []].every((group) => {
       const { length } = group;
       if (length === 0) return true;
-      const tolerated = protocol.bears.crashes?.(length, protocolOptions) ?? crashesTolerated(length);
+      const tolerated = protocol.faultModel.maxCrashes?.(length, protocolOptions) ?? crashesTolerated(length);
       return group.filter((voter) => nodes.has(voter)).length >= length - tolerated;
     });
   });
@@ -245,13 +245,13 @@ function hasQuorums(
  * Samples a quorum of correct nodes, sometimes with extra members. Broadcast protocols usually get extras,
  * because their quorum is a single node.
  */
-function drawMembers(options: LullOptions, random: RandomState): ReadonlySet<NodeId> | null {
-  const { remaining, honest } = options.world;
+function sampleMembers(options: StablePeriodOptions, random: RandomState): ReadonlySet<NodeId> | null {
+  const { remaining, correctNodes: correct } = options.world;
   const members = new Set<NodeId>();
   const moreChance = options.protocol.kind === 'broadcast' ? 0.8 : 0.2;
   for (const node of shuffled(random, remaining)) {
     if (hasQuorums(options, members) && !nextChance(random, moreChance)) break;
-    if (honest.includes(node)) members.add(node.id);
+    if (correct.includes(node)) members.add(node.id);
   }
   return members.size > 0 && hasQuorums(options, members) ? members : null;
 }
@@ -260,17 +260,17 @@ function drawMembers(options: LullOptions, random: RandomState): ReadonlySet<Nod
  * Samples directed cuts among the links that do not join two members, sometimes only among those of one
  * member.
  */
-function drawCuts(
+function sampleCuts(
   random: RandomState,
   nodes: readonly VirtualNode[],
   members: ReadonlySet<NodeId>,
-  { halfLinks }: LinkBound,
-): readonly LinkName[] {
-  const chance = halfLinks ? pick(random, [0.2, 0.5, 0.8, 1]) : 1;
+  { toleratesPartialConnectivity }: LinkAssumptions,
+): readonly DirectedLink[] {
+  const chance = toleratesPartialConnectivity ? pick(random, [0.2, 0.5, 0.8, 1]) : 1;
   // Elections tend to go wrong when one node reaches the others but not the leader.
-  const single = halfLinks && nextChance(random, 0.4) ? pick(random, [...members]) : null;
+  const single = toleratesPartialConnectivity && nextChance(random, 0.4) ? pick(random, [...members]) : null;
   return nodes.flatMap(({ id: from }) =>
-    nodes.flatMap(({ id: to }): readonly LinkName[] => {
+    nodes.flatMap(({ id: to }): readonly DirectedLink[] => {
       const isOther = single !== null && from !== single && to !== single;
       const isSpared = from === to || isOther || (members.has(from) && members.has(to));
       return !isSpared && nextChance(random, chance) ? [[from, to]] : [];

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { Machine } from './machine.js';
+import { VirtualMachine } from './machine.js';
 import { Scheduler } from './scheduler.js';
 
 /** Creates a machine, with helpers to schedule turns and record when they ran. */
 function world() {
   const scheduler = new Scheduler();
-  const machine = new Machine(scheduler);
+  const machine = new VirtualMachine(scheduler);
   const done: string[] = [];
   const note = (what: string): void => void done.push(`${what} at ${scheduler.nowMs}`);
   const at = (atMs: number, act: () => void): void => void scheduler.schedule(atMs, act);
@@ -98,12 +98,12 @@ describe('VirtualMachine', () => {
   test('stops its clock but not its date during sleep, and delays timers accordingly', () => {
     const { scheduler, machine, at, note, run } = world();
     const clock = machine.clock(() => true);
-    const tell = (what: string): void => note(`${what}, clock ${clock.nowMs()}, date ${clock.dateMs()}`);
-    clock.schedule(5, () => tell('a'));
-    clock.schedule(30, () => tell('b'));
-    const cancel = clock.schedule(6, () => tell('c'));
+    const noteTimes = (what: string): void => note(`${what}, clock ${clock.nowMs()}, date ${clock.dateMs()}`);
+    clock.schedule(5, () => noteTimes('a'));
+    clock.schedule(30, () => noteTimes('b'));
+    const cancel = clock.schedule(6, () => noteTimes('c'));
     at(2, () => machine.sleep(12));
-    at(7, () => machine.turn(() => tell('request')));
+    at(7, () => machine.turn(() => noteTimes('request')));
     at(13, cancel);
     expect(run()).toEqual([
       'request, clock 2, date 12 at 12',

@@ -3,14 +3,14 @@ import type { Scheduler } from './scheduler.js';
 
 type Turn = { readonly run: () => void; readonly dropped: () => void };
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /**
  * Simulates the event loop of one node: frames, timers, disk completions and requests each run as a turn, in
  * order. A frozen machine runs no turns until it thaws. A throttled machine runs them in periodic bursts. A
  * sleeping machine is frozen and its clock is stopped.
  */
-export class Machine {
+export class VirtualMachine {
   readonly #scheduler: Scheduler;
   #waiting: Turn[] = [];
   /** 0 if the machine is not frozen, or (below) not throttled. */
@@ -24,8 +24,8 @@ export class Machine {
   /** When the machine fell asleep, or null while its clock is running. */
   #asleepAtMs: number | null = null;
   /** Total duration of earlier sleeps. */
-  #stoodStillMs = 0;
-  #wakes = false;
+  #previousSleepMs = 0;
+  #isWakeScheduled = false;
   #draining = false;
 
   constructor(scheduler: Scheduler) {
@@ -39,11 +39,11 @@ export class Machine {
 
   /** Total time for which the clock has been stopped by sleep. */
   get sleptMs(): number {
-    return this.#stoodStillMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
+    return this.#previousSleepMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
   }
 
   /** Runs `run` now, or when the machine next runs. Calls `dropped` instead if the machine is reset first. */
-  turn(run: () => void, dropped: () => void = nothing): void {
+  turn(run: () => void, dropped: () => void = noop): void {
     const runs =
       this.#frozenUntilMs === 0 &&
       (this.#throttledUntilMs === 0 || this.#scheduler.nowMs === this.#awakeAtMs);
@@ -118,13 +118,13 @@ export class Machine {
 
   /** Schedules a timer, and postpones it if the clock was stopped by sleep in the meantime. */
   #schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
-    const stoodStillMs = this.#stoodStillMs;
+    const previousSleepMs = this.#previousSleepMs;
     const dueMs = this.#nowMs() + afterMs;
     let cancelled = false;
     let cancel = this.#scheduler.schedule(afterMs, () =>
       this.turn(() => {
         if (cancelled || !alive()) return;
-        const leftMs = this.#stoodStillMs === stoodStillMs ? 0 : dueMs - this.#nowMs();
+        const leftMs = this.#previousSleepMs === previousSleepMs ? 0 : dueMs - this.#nowMs();
         if (leftMs > 0) cancel = this.#schedule(leftMs, alive, callback);
         else callback();
       }),
@@ -147,7 +147,7 @@ export class Machine {
   }
 
   #nowMs(): number {
-    return (this.#asleepAtMs ?? this.#scheduler.nowMs) - this.#stoodStillMs;
+    return (this.#asleepAtMs ?? this.#scheduler.nowMs) - this.#previousSleepMs;
   }
 
   #clamped(afterMs: number): number {
@@ -160,17 +160,17 @@ export class Machine {
   #thaw(): void {
     this.#frozenUntilMs = 0;
     if (this.#asleepAtMs === null) return;
-    this.#stoodStillMs += this.#scheduler.nowMs - this.#asleepAtMs;
+    this.#previousSleepMs += this.#scheduler.nowMs - this.#asleepAtMs;
     this.#asleepAtMs = null;
   }
 
   #wakeLater(): void {
     // A frozen machine already has its thaw scheduled.
-    if (this.#wakes || this.#frozenUntilMs !== 0) return;
-    this.#wakes = true;
+    if (this.#isWakeScheduled || this.#frozenUntilMs !== 0) return;
+    this.#isWakeScheduled = true;
     const { nowMs } = this.#scheduler;
     this.#at((Math.floor(nowMs / this.#everyMs) + 1) * this.#everyMs, () => {
-      this.#wakes = false;
+      this.#isWakeScheduled = false;
       this.#wake();
     });
   }

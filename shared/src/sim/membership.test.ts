@@ -3,7 +3,7 @@ import { seedRandom } from '../core/index.js';
 import { findProtocol } from '../registry.js';
 import { MembershipChanges } from './membership.js';
 import { perfectNetwork } from './network.js';
-import { nodeIds, World } from './world.js';
+import { nodeIds, SimulatedCluster } from './world.js';
 
 test('removes voters one at a time down to one and then adds them back', () => {
   const protocol = findProtocol('raft');
@@ -11,7 +11,7 @@ test('removes voters one at a time down to one and then adds them back', () => {
   const nodes = nodeIds(4);
   const protocolOptions = protocol.parseOptions({});
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs: 1, transcript: null };
-  const world = new World({ ...common, nodes, seed: 1, network: perfectNetwork });
+  const world = new SimulatedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
   for (const node of world.nodes) node.start();
   const plan = { voters: nodes, changeEveryMs: 300, transferChance: 0, isStepwise: true };
   const changes = new MembershipChanges(world, plan, seedRandom(1));

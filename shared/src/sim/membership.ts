@@ -10,9 +10,9 @@ import {
   seedRandom,
 } from '../core/index.js';
 import type { FaultBudget } from './budget.js';
-import { around } from './draw.js';
+import { sampleExponential } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /** A seed's plan for membership changes and leadership transfers. */
 export type MembershipPlan = {
@@ -32,13 +32,13 @@ export type MembershipPlan = {
  * Samples the initial voters. Normally all nodes vote. In a third of the seeds some do not, if the protocol
  * has a role for non-voters: in a broadcast, or as observers that answer reads.
  */
-export function drawVoters(
+export function sampleVoters(
   { kind, voters }: AnyProtocol,
   options: unknown,
   nodes: readonly NodeId[],
   seed: number,
 ): readonly NodeId[] {
-  if (nodes.length <= voters.min || (kind === 'log' && !voters.observe?.(options))) return nodes;
+  if (nodes.length <= voters.min || (kind === 'log' && !voters.allowsObservers?.(options))) return nodes;
   const random = seedRandom(seed, 'voters');
   return nextChance(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
 }
@@ -48,7 +48,7 @@ export function drawVoters(
  * the run. Seeds that lose nodes permanently do not, because those nodes might be a majority of a small
  * configuration.
  */
-export function drawMembership(
+export function sampleMembershipPlan(
   protocol: AnyProtocol,
   nodes: readonly NodeId[],
   seed: number,
@@ -74,18 +74,18 @@ export function drawMembership(
  * earlier results.
  */
 export class MembershipChanges {
-  readonly #world: World;
+  readonly #world: SimulatedCluster;
   readonly #plan: MembershipPlan;
   readonly #random: RandomState;
   #active = true;
   #isGrowing = false;
   #done = 0;
 
-  constructor(world: World, plan: MembershipPlan, random: RandomState) {
+  constructor(world: SimulatedCluster, plan: MembershipPlan, random: RandomState) {
     this.#world = world;
     this.#plan = plan;
     this.#random = random;
-    if (plan.changeEveryMs > 0) this.#later();
+    if (plan.changeEveryMs > 0) this.#scheduleNext();
   }
 
   /** Number of requests that succeeded. */
@@ -97,24 +97,24 @@ export class MembershipChanges {
     this.#active = false;
   }
 
-  #later(): void {
-    this.#world.scheduler.schedule(around(this.#random, this.#plan.changeEveryMs), () => {
+  #scheduleNext(): void {
+    this.#world.scheduler.schedule(sampleExponential(this.#random, this.#plan.changeEveryMs), () => {
       if (!this.#active) return;
       const node: VirtualNode = pick(this.#random, this.#world.nodes);
-      node.control(this.#draw(), simulatedRun, (answer) => {
+      node.control(this.#sampleAction(), simulatedRun, (answer) => {
         if (answer.ok) this.#done += 1;
       });
-      this.#later();
+      this.#scheduleNext();
     });
   }
 
-  #draw(): ControlAction {
+  #sampleAction(): ControlAction {
     const ids = this.#world.nodes.map(({ id }) => id);
     if (nextChance(this.#random, this.#plan.transferChance)) {
       return { kind: 'transferLeadership', to: pick(this.#random, ids) };
     }
     const voters = this.#plan.isStepwise
-      ? this.#drawStep(ids)
+      ? this.#sampleStep(ids)
       : ids.filter(() => nextChance(this.#random, 0.6));
     return { kind: 'reconfigure', voters: voters.length === 0 ? [pick(this.#random, ids)] : voters };
   }
@@ -123,7 +123,7 @@ export class MembershipChanges {
    * Returns the current voters with one added or removed. Usually keeps the leader, so that it is the last
    * one left.
    */
-  #drawStep(ids: readonly NodeId[]): readonly NodeId[] {
+  #sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
     const { leader } = this.#world;
     const now = (leader === null ? null : this.#world.observed(leader.id)?.voters) ?? ids;
     if (now.length <= 1) this.#isGrowing = true;

@@ -2,17 +2,17 @@ import { describe, expect, test } from 'vitest';
 import type { ProcessEvent } from '../core/index.js';
 import { findProtocol } from '../registry.js';
 import { encodeOperation } from '../store/index.js';
-import type { FaultDeed } from './actions.js';
+import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';
 import { perfectNetwork } from './network.js';
 import { withProcess } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
 type Seen = { readonly node: string; readonly atMs: number; readonly event: ProcessEvent<unknown> };
 
 /** Creates three Raft nodes, a record of their servers' events, and a nemesis with the given schedule. */
-function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
+function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[]) {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
   const seen: Seen[] = [];
@@ -29,7 +29,7 @@ function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
       return server.step(state, event);
     },
   }));
-  const it: World = new World({
+  const it: SimulatedCluster = new SimulatedCluster({
     protocol: watched,
     nodes: nodeIds(3),
     voters: nodeIds(3),
@@ -42,7 +42,7 @@ function world(deeds: readonly (readonly [atMs: number, deed: FaultDeed])[]) {
   for (const node of it.nodes) node.start();
   const nemesis = new Nemesis(
     it,
-    deeds.map(([atMs, deed], i) => ({ id: `fault-${i + 1}`, atMs, deed })),
+    faults.map(([atMs, fault], i) => ({ id: `fault-${i + 1}`, atMs, fault })),
   );
   const run = (untilMs: number): void => void it.run(untilMs, Number.POSITIVE_INFINITY);
   const of = (node: string, fromMs: number, untilMs: number): Seen[] =>
@@ -93,12 +93,12 @@ describe('Nemesis', () => {
     run(1_999);
     const { leader } = it;
     run(2_100);
-    const heir = it.leader;
-    expect(heir?.id).toBe(leader?.id === 'node1' ? 'node2' : 'node1');
+    const successor = it.leader;
+    expect(successor?.id).toBe(leader?.id === 'node1' ? 'node2' : 'node1');
     // The old leader does not know about the new term yet.
-    expect(it.leaders).toEqual([leader, heir]);
+    expect(it.leaders).toEqual([leader, successor]);
     run(4_000);
-    expect(it.leaders).toEqual([heir]);
+    expect(it.leaders).toEqual([successor]);
   });
 
   test('fails a write, which crashes and later restarts the node', () => {
@@ -109,7 +109,7 @@ describe('Nemesis', () => {
     const command = encodeOperation({ op: 'put', path: '/a', value: 1 });
     it.node('node1').request('propose', command, simulatedRun, () => undefined);
     run(5_000);
-    expect(it.fall).toBeNull();
+    expect(it.violation).toBeNull();
     expect(types(node, 500, 5_000).filter((type) => type === 'start')).toHaveLength(1);
     expect(transcript.lines().some((line) => line.includes('its disk could not write'))).toBe(true);
   });
@@ -161,8 +161,8 @@ describe('Nemesis', () => {
   });
 
   test('makes a clock drift and then restores its rate', () => {
-    const deed: FaultDeed = { type: 'drift-clock', node, rate: 2, offsetMs: 0, forMs: 1_000 };
-    const { it, run } = world([[1_000, deed]]);
+    const fault: InjectedFault = { type: 'drift-clock', node, rate: 2, offsetMs: 0, forMs: 1_000 };
+    const { it, run } = world([[1_000, fault]]);
     const ahead = (): number => (it.node(node).clock?.nowMs() ?? 0) - it.scheduler.nowMs;
     run(2_500);
     expect(ahead()).toBeCloseTo(1_000, 3);

@@ -89,9 +89,9 @@ describe('VirtualNetwork', () => {
     const { network, send, run } = world();
     network.cut('a', 'b');
     network.cut('a', 'b');
-    network.mend('a', 'b');
+    network.uncut('a', 'b');
     expect(network.isCut('a', 'b')).toBe(true);
-    network.mend('a', 'b');
+    network.uncut('a', 'b');
     expect(network.isCut('a', 'b')).toBe(false);
     send(1);
     expect(run()).toEqual([1]);

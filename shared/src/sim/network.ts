@@ -1,6 +1,6 @@
 import { type NodeId, nextChance, nextFloat, type RandomState } from '../core/index.js';
-import { isBetweenHosts } from '../wire/index.js';
-import { between } from './draw.js';
+import { isRuntimeFrame } from '../wire/index.js';
+import { sampleUniform } from './draw.js';
 import type { Scheduler } from './scheduler.js';
 
 /** The fault model of the virtual network. Probabilities are from 0 to 1 and times are in ms. */
@@ -30,7 +30,7 @@ export const perfectNetwork: NetworkConditions = {
 export type FrameLoss = 'drop' | 'cut' | 'no-link' | 'overflow';
 
 /** Maximum number of frames that a clogged link buffers. Further frames are dropped. */
-const cloggedFramesMax = 10_000;
+const maxCloggedFrames = 10_000;
 
 /** A directed link between two nodes. */
 type Link = {
@@ -53,7 +53,7 @@ export type NetworkOptions = {
    * A separate generator for runtime-to-runtime frames, so that they do not change what processes experience
    * in a seed. Defaults to `random`.
    */
-  readonly besideRandom?: RandomState;
+  readonly auxiliaryRandom?: RandomState;
   readonly nodes: readonly NodeId[];
   /** Returns false if the receiver is down or its buffer is full. */
   readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
@@ -69,7 +69,7 @@ export class VirtualNetwork {
   conditions: NetworkConditions = perfectNetwork;
   readonly #options: NetworkOptions;
   /** If set, decides which links are cut in place of the regular cuts. */
-  #cutInstead: ((from: NodeId, to: NodeId) => boolean) | null = null;
+  #cutOverride: ((from: NodeId, to: NodeId) => boolean) | null = null;
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
 
   constructor(options: NetworkOptions) {
@@ -85,11 +85,11 @@ export class VirtualNetwork {
 
   /** Adds a node with links to and from all others. */
   join(node: NodeId): void {
-    const { besideRandom = this.#options.random } = this.#options;
+    const { auxiliaryRandom = this.#options.random } = this.#options;
     const own = new Map<NodeId, Link>();
     for (const [other, links] of this.#links) {
-      links.set(node, newLink(besideRandom));
-      own.set(other, newLink(besideRandom));
+      links.set(node, newLink(auxiliaryRandom));
+      own.set(other, newLink(auxiliaryRandom));
     }
     this.#links.set(node, own);
   }
@@ -101,8 +101,8 @@ export class VirtualNetwork {
     const random = this.#randomFor(frame);
     const { lossChance, duplicateChance } = this.conditions;
     if (nextChance(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
-    this.#carry(link, from, to, frame);
-    if (nextChance(random, duplicateChance)) this.#carry(link, from, to, frame);
+    this.#scheduleArrival(link, from, to, frame);
+    if (nextChance(random, duplicateChance)) this.#scheduleArrival(link, from, to, frame);
   }
 
   cut(from: NodeId, to: NodeId): void {
@@ -111,26 +111,26 @@ export class VirtualNetwork {
   }
 
   /** Removes one cut from a link. */
-  mend(from: NodeId, to: NodeId): void {
+  uncut(from: NodeId, to: NodeId): void {
     const link = this.#link(from, to);
     link.cuts = Math.max(0, link.cuts - 1);
     this.#options.onCutsChange();
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.#cutInstead?.(from, to) ?? this.#link(from, to).cuts > 0;
+    return this.#cutOverride?.(from, to) ?? this.#link(from, to).cuts > 0;
   }
 
   /** Returns whether neither direction between two nodes is cut. */
-  isWhole(a: NodeId, b: NodeId): boolean {
+  isConnected(a: NodeId, b: NodeId): boolean {
     return a === b || !(this.isCut(a, b) || this.isCut(b, a));
   }
 
   /**
    * Unclogs all links and lets `isCut` alone decide which are cut. Passing null restores the regular cuts.
    */
-  cutInstead(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
-    this.#cutInstead = isCut;
+  overrideCuts(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
+    this.#cutOverride = isCut;
     if (isCut !== null) this.#unclogAll();
     this.#options.onCutsChange();
   }
@@ -155,7 +155,7 @@ export class VirtualNetwork {
   /** Removes all cuts and clogs and makes the network perfect. */
   heal(): void {
     this.conditions = perfectNetwork;
-    this.#cutInstead = null;
+    this.#cutOverride = null;
     for (const links of this.#links.values()) for (const link of links.values()) link.cuts = 0;
     this.#unclogAll();
     this.#options.onCutsChange();
@@ -177,11 +177,11 @@ export class VirtualNetwork {
   }
 
   #randomFor(frame: Uint8Array): RandomState {
-    const { random, besideRandom = random } = this.#options;
-    return isBetweenHosts(frame) ? besideRandom : random;
+    const { random, auxiliaryRandom = random } = this.#options;
+    return isRuntimeFrame(frame) ? auxiliaryRandom : random;
   }
 
-  #carry(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
+  #scheduleArrival(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
     const { scheduler } = this.#options;
     const random = this.#randomFor(frame);
     const { delayMinMs, delayMaxMs, straggleChance, isOrdered = false } = this.conditions;
@@ -199,11 +199,11 @@ export class VirtualNetwork {
     if (this.isCut(from, to)) onLoss(from, to, frame, 'cut');
     else if (link.clogs === 0) {
       if (!deliver(from, to, frame)) onLoss(from, to, frame, 'no-link');
-    } else if (link.held.length < cloggedFramesMax) link.held.push(frame);
+    } else if (link.held.length < maxCloggedFrames) link.held.push(frame);
     else onLoss(from, to, frame, 'overflow');
   }
 }
 
 function newLink(random: RandomState): Link {
-  return { cuts: 0, clogs: 0, held: [], sent: 0, lastAtMs: 0, quality: between(random, 0, 2) };
+  return { cuts: 0, clogs: 0, held: [], sent: 0, lastAtMs: 0, quality: sampleUniform(random, 0, 2) };
 }

@@ -4,42 +4,42 @@ import {
   type Effect,
   instancesAt,
   type NodeId,
-  type Notice,
+  type ClientNotification,
   type ProcessEvent,
   type RequestId,
 } from '../core/index.js';
-import type { LiarSpec } from '../faults/index.js';
-import { isRefusal } from '../fuzz/index.js';
+import type { ByzantineSpec } from '../faults/index.js';
+import { isValidationError } from '../fuzz/index.js';
 import {
-  type Contradiction,
+  type EquivocationProof,
   createRun,
   DiskError,
-  Host,
-  type HostOptions,
-  imageOf,
-  type LabClock,
-  type LabStep,
+  Runtime,
+  type RuntimeOptions,
+  takeCheckpoint,
+  type ClusterClock,
+  type ManualStep,
   LinkRequests,
   type Network,
-  type RequestAnswer,
+  type RequestResult,
   type Run,
   type RunSpec,
-  readImage,
-  restoreHost,
+  parseCheckpoint,
+  restoreRuntime,
 } from '../host/index.js';
-import { everything, type TraceEvent } from '../trace/index.js';
+import { unlimitedTrace, type TraceEvent } from '../trace/index.js';
 import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
-import { Machine } from './machine.js';
-import { oracle } from './oracle.js';
+import { VirtualMachine } from './machine.js';
+import { idealCrypto } from './oracle.js';
 import type { Scheduler } from './scheduler.js';
 
 /** Default time after which a connection attempt fails, in ms. */
-export const linkTryMs = 1_000;
+export const connectTimeoutMs = 1_000;
 
 /**
  * Maximum number of turns queued on a frozen machine. Further frames are dropped, as by a full socket buffer.
  */
-const turnsMax = 20_000;
+const maxQueuedTurns = 20_000;
 
 export type VirtualNodeOptions = {
   readonly id: NodeId;
@@ -47,22 +47,22 @@ export type VirtualNodeOptions = {
   readonly scheduler: Scheduler;
   readonly spec: (node: NodeId) => RunSpec;
   /** The node's Byzantine behaviour, or null if it is correct. */
-  readonly liar?: LiarSpec | null;
+  readonly byzantineSpec?: ByzantineSpec | null;
   readonly flushMs: () => number;
   /**
    * Time after which a connection attempt fails. With 0 it fails immediately, as when a page knows that the
    * peer is absent.
    */
-  readonly linkTryMs?: number;
+  readonly connectTimeoutMs?: number;
   readonly send: (to: NodeId, frame: Uint8Array) => void;
   /** Whether a hostile client is present, in which case unparsable frames are not failures. */
-  readonly hearsHostile?: boolean;
+  readonly expectsHostileFrames?: boolean;
   /** Returns whether another node may request a change of voters or leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
   /** The nodes that have a server. Defaults to the initial voters. */
   readonly servers?: readonly NodeId[];
   /** Called when this node holds two conflicting statements from one signer. */
-  readonly onEvidence?: (node: NodeId, contradiction: Contradiction) => void;
+  readonly onEvidence?: (node: NodeId, contradiction: EquivocationProof) => void;
   readonly onStep: (
     node: NodeId,
     instance: string,
@@ -75,9 +75,9 @@ export type VirtualNodeOptions = {
   /** Called when the runtime fails for any other reason, such as a failed assertion. */
   readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
   /** Called when the node starts or crashes. */
-  readonly onLife: () => void;
+  readonly onStartOrCrash: () => void;
   /** Called when the node's client has a notification for its users. */
-  readonly onNotice?: (notice: Notice) => void;
+  readonly onNotice?: (notice: ClientNotification) => void;
   /** Receives the runtime's trace. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
 };
@@ -86,15 +86,15 @@ export type VirtualNodeOptions = {
 export class VirtualNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
-  readonly machine: Machine;
+  readonly machine: VirtualMachine;
   readonly #options: VirtualNodeOptions;
   readonly #peersUp = new Set<NodeId>();
   readonly #linkRequests = new LinkRequests();
   /** The callbacks of this incarnation's requests, for reattaching after a checkpoint is restored. */
-  readonly #asked = new Map<RequestId, (answer: RequestAnswer) => void>();
-  #host: Host | null = null;
-  #clock: LabClock | undefined;
-  #life = 0;
+  readonly #pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
+  #runtime: Runtime | null = null;
+  #clock: ClusterClock | undefined;
+  #incarnation = 0;
   #gone = false;
   #stalledUntilMs = 0;
   #pausedUntilMs = 0;
@@ -111,7 +111,7 @@ export class VirtualNode {
     this.#options = options;
     const { id, scheduler, flushMs } = options;
     this.id = id;
-    this.machine = new Machine(scheduler);
+    this.machine = new VirtualMachine(scheduler);
     this.disk = createMemoryDisk({
       schedule: (afterMs, callback) => void scheduler.schedule(afterMs, callback),
       flushMs: () => Math.max(flushMs(), this.#stalledUntilMs - scheduler.nowMs),
@@ -119,7 +119,7 @@ export class VirtualNode {
   }
 
   get up(): boolean {
-    return this.#host !== null;
+    return this.#runtime !== null;
   }
 
   /** Whether the node has been removed permanently. */
@@ -128,82 +128,82 @@ export class VirtualNode {
   }
 
   /** The name of the current incarnation, or null while the node is down. */
-  get life(): string | null {
-    return this.#host === null ? null : `${this.id}.${this.#life}`;
+  get incarnation(): string | null {
+    return this.#runtime === null ? null : `${this.id}.${this.#incarnation}`;
   }
 
-  get host(): Host | null {
-    return this.#host;
+  get runtime(): Runtime | null {
+    return this.#runtime;
   }
 
   /** The node's local clock in its run, or undefined while the node is down. */
-  get clock(): LabClock | undefined {
-    return this.#host === null ? undefined : this.#clock;
+  get clock(): ClusterClock | undefined {
+    return this.#runtime === null ? undefined : this.#clock;
   }
 
   /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
-    if (this.#host !== null || this.#gone) return;
-    const { id, spec, liar = null, onLife } = this.#options;
-    this.#life += 1;
-    const host = new Host({ self: id, life: this.#life, ...this.#hostOptions() });
-    this.#host = host;
+    if (this.#runtime !== null || this.#gone) return;
+    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.#options;
+    this.#incarnation += 1;
+    const runtime = new Runtime({ self: id, incarnation: this.#incarnation, ...this.#runtimeOptions() });
+    this.#runtime = runtime;
     this.#isPausedAlone = false;
-    host.setPace(this.#controls.speed, this.#controls.isPaused);
+    runtime.setTimeScale(this.#controls.speed, this.#controls.isPaused);
     const runSpec = spec(id);
-    host.startRun(runSpec);
-    this.#clock = host.run(runSpec.run)?.clock;
+    runtime.startRun(runSpec);
+    this.#clock = runtime.run(runSpec.run)?.clock;
     if (this.#clockOffsetMs > 0) this.clock?.move(this.#clockOffsetMs);
-    if (this.#clockRate !== 1) this.clock?.setPace(this.#clockRate);
-    host.lie(runSpec.run, liar);
-    onLife();
+    if (this.#clockRate !== 1) this.clock?.setTimeScale(this.#clockRate);
+    runtime.setByzantine(runSpec.run, byzantineSpec);
+    onStartOrCrash();
   }
 
   /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
-  image(): Uint8Array | null {
-    return this.#host && imageOf(this.#host);
+  checkpoint(): Uint8Array | null {
+    return this.#runtime && takeCheckpoint(this.#runtime);
   }
 
   /**
    * Replaces the runtime with one restored from a checkpoint taken at this instant. The old runtime stays
    * paused and is never called again.
    */
-  takeUp(bytes: Uint8Array): void {
+  restoreFromCheckpoint(bytes: Uint8Array): void {
     const { id, spec } = this.#options;
     const { run, protocol } = spec(id);
     // The old runtime has no pending operations, so it can simply be dropped.
-    this.#host = null;
-    const image = readImage(bytes);
-    const host = new Host({ ...this.#hostOptions(), self: image.self, life: image.life });
-    restoreHost(host, image, () => protocol);
-    this.#host = host;
-    this.#clock = host.run(run)?.clock;
-    for (const [request, done] of this.#asked) host.run(run)?.hear(request, done);
+    this.#runtime = null;
+    const checkpoint = parseCheckpoint(bytes);
+    const runtime = new Runtime({ ...this.#runtimeOptions(), self: checkpoint.self, incarnation: checkpoint.incarnation });
+    restoreRuntime(runtime, checkpoint, () => protocol);
+    this.#runtime = runtime;
+    this.#clock = runtime.run(run)?.clock;
+    for (const [request, done] of this.#pendingRequests) runtime.run(run)?.reattachRequest(request, done);
   }
 
-  #hostOptions(): Omit<HostOptions, 'self' | 'life'> {
+  #runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
     const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.#options;
-    const { onEvidence, onStep, onFailure, onNotice, hearsHostile = false, servers } = this.#options;
+    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.#options;
     const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
-    const life = this.#life;
-    const alive = (): boolean => this.#life === life && this.#host !== null;
+    const incarnation = this.#incarnation;
+    const alive = (): boolean => this.#incarnation === incarnation && this.#runtime !== null;
     return {
       createRun,
-      seed: (seed + Math.imul(life, 0x9e3779b9)) >>> 0,
+      seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
       ports: {
         disk: this.machine.disk(this.disk),
         network: this.#network(alive),
         clock: this.machine.clock(alive),
-        crypto: oracle(id),
+        crypto: idealCrypto(id),
       },
       wallMs: () => scheduler.nowMs,
       onTrace,
       // Flush immediately, because a crash discards unflushed events.
       traceEveryMs: 0,
-      traceLimits: everything,
+      traceLimits: unlimitedTrace,
       onFailure: (why, cause) => this.#onFailure(why, cause),
       onViolation: (_from, cause) => {
-        if (!(hearsHostile && isRefusal(cause))) onFailure(id, 'a frame could not be read', cause);
+        if (!(expectsHostileFrames && isValidationError(cause))) onFailure(id, 'a frame could not be read', cause);
       },
       onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
       onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),
@@ -215,24 +215,24 @@ export class VirtualNode {
 
   /** Notifies the node that a link went up or down. Ignored while the node is down. */
   link(peer: NodeId, up: boolean): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.machine.turn(() => this.#linked(peer, up));
   }
 
   /** Crashes the node. Pending writes are lost, except for the first `survivingWrites`. */
   crash(survivingWrites = 0): void {
-    this.#host?.close();
-    this.#host = null;
-    this.#asked.clear();
+    this.#runtime?.close();
+    this.#runtime = null;
+    this.#pendingRequests.clear();
     this.#peersUp.clear();
     this.#linkRequests.clear();
     this.machine.reset();
     this.disk.crash(survivingWrites);
-    this.#options.onLife();
+    this.#options.onStartOrCrash();
   }
 
   /** Crashes the node permanently, and erases its disk if `isDiskLost` is set. */
-  leave(isDiskLost: boolean): void {
+  removePermanently(isDiskLost: boolean): void {
     this.#gone = true;
     this.crash();
     if (isDiskLost) this.disk.lose();
@@ -240,8 +240,8 @@ export class VirtualNode {
 
   /** Queues a frame. Returns false if the node is down or its queue is full. */
   receive(from: NodeId, frame: Uint8Array): boolean {
-    if (this.#host === null || this.machine.waiting >= turnsMax) return false;
-    this.machine.turn(() => this.#host?.receive(from, frame));
+    if (this.#runtime === null || this.machine.waiting >= maxQueuedTurns) return false;
+    this.machine.turn(() => this.#runtime?.receive(from, frame));
     return true;
   }
 
@@ -249,27 +249,27 @@ export class VirtualNode {
     kind: 'propose' | 'read',
     operation: Uint8Array,
     run: string,
-    done: (answer: RequestAnswer) => void,
+    done: (answer: RequestResult) => void,
   ): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
-    if (this.#host === null) return stopped();
+    if (this.#runtime === null) return stopped();
     this.machine.turn(() => {
-      if (this.#host === null) stopped();
-      else this.#keep(this.#host.request(run, kind, operation, done), done);
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.request(run, kind, operation, done), done);
     }, stopped);
   }
 
   /** Submits an administrator's request, which fails with `stopped` if the node is down. */
-  control(action: ControlAction, run: string, done: (answer: RequestAnswer) => void): void {
+  control(action: ControlAction, run: string, done: (answer: RequestResult) => void): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
-      if (this.#host === null) stopped();
-      else this.#keep(this.#host.control(run, action, done), done);
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.control(run, action, done), done);
     }, stopped);
   }
 
-  #keep(request: RequestId | null, done: (answer: RequestAnswer) => void): void {
-    if (request !== null) this.#asked.set(request, done);
+  #trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
+    if (request !== null) this.#pendingRequests.set(request, done);
   }
 
   /**
@@ -277,7 +277,7 @@ export class VirtualNode {
    * first.
    */
   failNextWrite(survivingWrites: number, crashed: () => void): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.#afterDiskFailure = crashed;
     this.disk.failNext(survivingWrites);
   }
@@ -289,7 +289,7 @@ export class VirtualNode {
 
   /** Pauses the runtime until `untilMs` of simulated time. */
   pause(untilMs: number): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, untilMs);
     this.#setPaused(true);
     this.#at(this.#pausedUntilMs, (atMs) => {
@@ -300,15 +300,15 @@ export class VirtualNode {
   /** Applies the run's speed and pause controls, now and after a restart. */
   setSpeed(speed: number, isPaused: boolean): void {
     this.#controls = { speed, isPaused };
-    this.machine.turn(() => this.#host?.setPace(speed, isPaused || this.#isPausedAlone));
+    this.machine.turn(() => this.#runtime?.setTimeScale(speed, isPaused || this.#isPausedAlone));
   }
 
   /** Takes the manual step that `choose` returns, if the controls have paused this node. Checkpoints use `pause`, which allows no steps. */
-  step(id: string, choose: (run: Run) => LabStep | null): void {
+  step(id: string, choose: (run: Run) => ManualStep | null): void {
     this.machine.turn(() => {
-      const run = this.#isPausedAlone ? undefined : this.#host?.run(id);
+      const run = this.#isPausedAlone ? undefined : this.#runtime?.run(id);
       const step = run === undefined ? null : choose(run);
-      if (step !== null) this.#host?.step(id, step);
+      if (step !== null) this.#runtime?.step(id, step);
     });
   }
 
@@ -320,9 +320,9 @@ export class VirtualNode {
     this.#clockRate = rate;
     this.#clockOffsetMs = offsetMs;
     this.#driftsUntilMs = untilMs;
-    this.clock?.setPace(rate);
+    this.clock?.setTimeScale(rate);
     this.#at(untilMs, (atMs) => {
-      if (atMs === this.#driftsUntilMs) this.#trueClock();
+      if (atMs === this.#driftsUntilMs) this.#resetClock();
     });
   }
 
@@ -332,9 +332,9 @@ export class VirtualNode {
 
   /** Ends all of the node's faults and starts it if it is down, unless it was removed permanently. */
   heal(): void {
-    this.disk.mend();
+    this.disk.cancelFailure();
     this.#stalledUntilMs = 0;
-    this.#trueClock();
+    this.#resetClock();
     this.machine.release();
     this.#setPaused(false);
     this.start();
@@ -348,11 +348,11 @@ export class VirtualNode {
       },
       // Simulated links come up automatically, so connecting only means waiting for the link.
       connect: (peer, owner, done) => {
-        if (this.#host === null) return;
-        const { scheduler, linkTryMs: lastsMs = linkTryMs } = this.#options;
+        if (this.#runtime === null) return;
+        const { scheduler, connectTimeoutMs: timeoutMs = connectTimeoutMs } = this.#options;
         this.#linkRequests.add(peer, owner, done);
-        const triesMs = this.#peersUp.has(peer) ? 0 : lastsMs;
-        scheduler.schedule(triesMs, () =>
+        const delayMs = this.#peersUp.has(peer) ? 0 : timeoutMs;
+        scheduler.schedule(delayMs, () =>
           this.machine.turn(() => {
             if (alive()) this.#linkRequests.settle(peer, this.#peersUp.has(peer));
           }),
@@ -364,14 +364,14 @@ export class VirtualNode {
   }
 
   #linked(peer: NodeId, up: boolean): void {
-    if (this.#host === null || up === this.#peersUp.has(peer)) return;
+    if (this.#runtime === null || up === this.#peersUp.has(peer)) return;
     if (up) {
       this.#peersUp.add(peer);
-      this.#host.peerUp(peer);
+      this.#runtime.peerUp(peer);
       this.#linkRequests.settle(peer, true);
     } else {
       this.#peersUp.delete(peer);
-      this.#host.peerDown(peer);
+      this.#runtime.peerDown(peer);
     }
   }
 
@@ -389,15 +389,15 @@ export class VirtualNode {
     this.machine.turn(() => {
       if (this.#isPausedAlone === paused) return;
       this.#isPausedAlone = paused;
-      this.#host?.setPace(this.#controls.speed, paused || this.#controls.isPaused);
+      this.#runtime?.setTimeScale(this.#controls.speed, paused || this.#controls.isPaused);
     });
   }
 
-  #trueClock(): void {
+  #resetClock(): void {
     this.#clockOffsetMs = 0;
     if (this.#clockRate === 1) return;
     this.#clockRate = 1;
-    this.clock?.setPace(1);
+    this.clock?.setTimeScale(1);
   }
 
   #at(untilMs: number, callback: (untilMs: number) => void): void {
@@ -407,12 +407,12 @@ export class VirtualNode {
 }
 
 /** Builds the `RunSpec` of a simulated node. Every node has a client, and all but guests have a server. */
-export function specOf(
+export function simulatedRunSpec(
   run: string,
   protocol: AnyProtocol,
   voters: readonly NodeId[],
   options: unknown,
-  serves = true,
+  hasServer = true,
 ): RunSpec {
-  return { run, protocol, voters, options, instances: instancesAt(protocol, serves) };
+  return { run, protocol, voters, options, instances: instancesAt(protocol, hasServer) };
 }

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { oracle } from './oracle.js';
+import { idealCrypto } from './oracle.js';
 
 const bytes = Uint8Array.of(1, 2, 3);
 
 function signed(node: string, what: Uint8Array): Uint8Array {
   let made = new Uint8Array();
-  oracle(node).sign(what, (signature) => {
+  idealCrypto(node).sign(what, (signature) => {
     made = new Uint8Array(signature);
   });
   return made;
 }
 
-function holds(signer: string, what: Uint8Array, signature: Uint8Array): boolean {
+function isValid(signer: string, what: Uint8Array, signature: Uint8Array): boolean {
   let valid = false;
-  oracle('checker').verify(signer, what, signature, (answer) => {
+  idealCrypto('checker').verify(signer, what, signature, (answer) => {
     valid = answer;
   });
   return valid;
@@ -22,10 +22,10 @@ function holds(signer: string, what: Uint8Array, signature: Uint8Array): boolean
 describe('idealised signatures', () => {
   it('verify only for the same signer and the same bytes', () => {
     const signature = signed('a', bytes);
-    expect(holds('a', bytes, signature)).toBe(true);
-    expect(holds('b', bytes, signature)).toBe(false);
-    expect(holds('a', Uint8Array.of(1, 2, 4), signature)).toBe(false);
-    expect(holds('a', bytes.subarray(0, 2), signature)).toBe(false);
-    expect(holds('a', bytes, signature.subarray(0, 4))).toBe(false);
+    expect(isValid('a', bytes, signature)).toBe(true);
+    expect(isValid('b', bytes, signature)).toBe(false);
+    expect(isValid('a', Uint8Array.of(1, 2, 4), signature)).toBe(false);
+    expect(isValid('a', bytes.subarray(0, 2), signature)).toBe(false);
+    expect(isValid('a', bytes, signature.subarray(0, 4))).toBe(false);
   });
 });

@@ -5,14 +5,14 @@ import type { Crypto } from '../host/index.js';
  * Returns idealised signatures for one node, which only that node's port can produce. Uses a fast keyed hash
  * instead of a secure one, because nothing in a simulation searches for collisions.
  */
-export function oracle(self: NodeId): Crypto {
+export function idealCrypto(self: NodeId): Crypto {
   return {
-    sign: (bytes, done) => done(seal(self, bytes)),
-    verify: (signer, bytes, signature, done) => done(equalBytes(signature, seal(signer, bytes))),
+    sign: (bytes, done) => done(keyedHash(self, bytes)),
+    verify: (signer, bytes, signature, done) => done(equalBytes(signature, keyedHash(signer, bytes))),
   };
 }
 
-function seal(signer: NodeId, bytes: Uint8Array): Uint8Array {
+function keyedHash(signer: NodeId, bytes: Uint8Array): Uint8Array {
   let [a, b] = [0x811c9dc5, 0x9e3779b9];
   for (let i = 0; i < signer.length; i++) {
     a = Math.imul(a ^ signer.charCodeAt(i), 0x01000193);

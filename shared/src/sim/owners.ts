@@ -1,4 +1,4 @@
-import { type NodeId, type Notice, nextInt, pick, type RandomState } from '../core/index.js';
+import { type NodeId, type ClientNotification, nextInt, pick, type RandomState } from '../core/index.js';
 import {
   type Command,
   CommandError,
@@ -7,42 +7,42 @@ import {
   encodeOperation,
 } from '../store/index.js';
 import { WireError } from '../wire/index.js';
-import { around } from './draw.js';
+import { sampleExponential } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /** Maximum number of these users in a run, and (below) their mean think time between commands. */
-const usersMax = 3;
+const maxUsers = 3;
 const thinkMs = 60;
 /** Maximum session timeout that the users request. */
-const sessionMsMax = 1_500;
+const maxSessionMs = 1_500;
 /**
  * Session timeout after the faults have ended. Long, because a client may still try several wrong servers and
  * time out on each.
  */
-const calmSessionMs = 6_000;
+const faultFreeSessionMs = 6_000;
 /**
  * Number of paths that the users change and watch. The paths are never deleted, so their versions only
  * increase.
  */
-const watchedMax = 3;
+const watchedPathCount = 3;
 /** Maximum number of ephemeral entries per incarnation. */
-const ownedMax = 4;
+const maxOwnedEntries = 4;
 
 type Watch = { readonly path: string; readonly version: number };
 
 /** The results and notifications that the users of one incarnation have received. */
-type Life = {
+type IncarnationState = {
   /** The path prefix of its ephemeral entries. */
   readonly name: string;
   /** The watches that have not fired yet, by the index of the entry that set them. */
   readonly watches: Map<number, Watch>;
-  readonly told: Set<number>;
+  readonly firedWatches: Set<number>;
   /** The log index of the last watch event. */
   lastFired: number;
   readonly owned: Set<string>;
   /** Whether the session owns an entry created after the faults ended, and so must not expire. */
-  keepsAll: boolean;
+  mustKeepSession: boolean;
 };
 
 /**
@@ -50,25 +50,25 @@ type Life = {
  * order, and before any result that shows the change. An ephemeral entry exists until its owner is notified
  * that the session expired, and is deleted soon afterwards.
  */
-export class Owners {
-  readonly #world: World;
+export class SessionClients {
+  readonly #world: SimulatedCluster;
   readonly #random: RandomState;
-  readonly #lives = new Map<string, Life>();
-  readonly #areMissed: boolean;
+  readonly #incarnations = new Map<string, IncarnationState>();
+  readonly #expectsExpiry: boolean;
   #active = true;
-  #isCalm = false;
+  #isFaultFree = false;
 
   /**
    * `expectsExpiry` is true if leaders stay in office long enough for the sessions of crashed nodes to
    * expire.
    */
-  constructor(world: World, random: RandomState, areMissed: boolean) {
+  constructor(world: SimulatedCluster, random: RandomState, expectsExpiry: boolean) {
     this.#world = world;
-    this.#areMissed = areMissed;
+    this.#expectsExpiry = expectsExpiry;
     this.#random = random;
-    world.onNotice = (node, notice) => this.#hear(node, notice);
-    const users = nextInt(random, 1, usersMax);
-    for (let user = 0; user < users; user += 1) this.#later();
+    world.onNotice = (node, notice) => this.#checkNotice(node, notice);
+    const users = nextInt(random, 1, maxUsers);
+    for (let user = 0; user < users; user += 1) this.#scheduleNext();
   }
 
   stop(): void {
@@ -78,12 +78,12 @@ export class Owners {
   /**
    * Runs the healed cluster for longer than a session timeout and checks that newly created entries survive.
    */
-  watchCalm(): void {
-    this.#isCalm = true;
+  checkSessionsSurvive(): void {
+    this.#isFaultFree = true;
     for (const node of this.#world.remaining)
-      if (node.life !== null)
-        this.#ask(node, entryOf(this.#lifeOf(node.life).name, calmSessionMs), () => undefined);
-    this.#world.run(this.#world.scheduler.nowMs + 1.25 * calmSessionMs, Number.POSITIVE_INFINITY);
+      if (node.incarnation !== null)
+        this.#submit(node, entryOf(this.#stateOf(node.incarnation).name, faultFreeSessionMs), () => undefined);
+    this.#world.run(this.#world.scheduler.nowMs + 1.25 * faultFreeSessionMs, Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -91,26 +91,26 @@ export class Owners {
    * sessions have expired.
    */
   isSettled(paths: readonly string[]): boolean {
-    if (!this.#areMissed) return true;
-    const running = this.#world.nodes.flatMap(({ life }) => (life === null ? [] : [this.#lifeOf(life).name]));
+    if (!this.#expectsExpiry) return true;
+    const running = this.#world.nodes.flatMap(({ incarnation: state }) => (state === null ? [] : [this.#stateOf(state).name]));
     return paths.every((path) => running.some((name) => path.startsWith(name)));
   }
 
-  #later(): void {
-    this.#world.scheduler.schedule(around(this.#random, thinkMs), () => {
+  #scheduleNext(): void {
+    this.#world.scheduler.schedule(sampleExponential(this.#random, thinkMs), () => {
       if (!this.#active) return;
       const up = this.#world.nodes.filter((node) => node.up);
-      if (up.length === 0) return this.#later();
+      if (up.length === 0) return this.#scheduleNext();
       const node = pick(this.#random, up);
-      this.#ask(node, this.#draw(node), () => this.#later());
+      this.#submit(node, this.#sampleCommand(node), () => this.#scheduleNext());
     });
   }
 
-  #draw(node: VirtualNode): Command {
-    const path = `/watched/${nextInt(this.#random, 1, watchedMax)}`;
-    const life = node.life === null ? null : this.#lifeOf(node.life);
-    const sessionMs = nextInt(this.#random, 1_000, sessionMsMax);
-    const own = life === null || life.owned.size === 0 ? null : pick(this.#random, [...life.owned]);
+  #sampleCommand(node: VirtualNode): Command {
+    const path = `/watched/${nextInt(this.#random, 1, watchedPathCount)}`;
+    const state = node.incarnation === null ? null : this.#stateOf(node.incarnation);
+    const sessionMs = nextInt(this.#random, 1_000, maxSessionMs);
+    const own = state === null || state.owned.size === 0 ? null : pick(this.#random, [...state.owned]);
     switch (nextInt(this.#random, 0, 9)) {
       case 0:
       case 1:
@@ -120,8 +120,8 @@ export class Owners {
       case 4:
         return { op: 'watch', of: 'value', path, sessionMs };
       case 5:
-        if (life === null || life.owned.size >= ownedMax) return { op: 'get', path };
-        return entryOf(life.name, sessionMs);
+        if (state === null || state.owned.size >= maxOwnedEntries) return { op: 'get', path };
+        return entryOf(state.name, sessionMs);
       case 6:
       case 7:
         return { op: 'get', path: own ?? path };
@@ -130,77 +130,77 @@ export class Owners {
     }
   }
 
-  #ask(node: VirtualNode, command: Command, done: () => void): void {
-    const asking = node.life;
-    const wasCalm = this.#isCalm;
+  #submit(node: VirtualNode, command: Command, done: () => void): void {
+    const incarnationName = node.incarnation;
+    const wasFaultFree = this.#isFaultFree;
     // Read own entries through the log, because a deposed leader may not have them yet.
     const isOwn = command.path.startsWith('/owned/');
     const kind = command.op === 'get' && !isOwn ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
-      if (asking !== null && node.life === asking && result?.ok)
-        this.#take(node.id, this.#lifeOf(asking), result, wasCalm);
+      if (incarnationName !== null && node.incarnation === incarnationName && result?.ok)
+        this.#checkResult(node.id, this.#stateOf(incarnationName), result, wasFaultFree);
       done();
     });
   }
 
-  #take(node: NodeId, life: Life, result: CommandResult & { readonly ok: true }, wasCalm: boolean): void {
+  #checkResult(node: NodeId, state: IncarnationState, result: CommandResult & { readonly ok: true }, wasFaultFree: boolean): void {
     const { path } = result;
     if (result.op === 'create') {
-      life.owned.add(path);
-      life.keepsAll = wasCalm;
+      state.owned.add(path);
+      state.mustKeepSession = wasFaultFree;
     } else if (result.op === 'watch' && result.of === 'value') {
       const { index, version } = result;
       // Every command sets the session timeout, so one issued during the faults may commit later and shorten
       // it.
-      life.keepsAll &&= wasCalm;
-      if (!life.told.has(index)) life.watches.set(index, { path, version });
+      state.mustKeepSession &&= wasFaultFree;
+      if (!state.firedWatches.has(index)) state.watches.set(index, { path, version });
     } else if (result.op === 'get' || result.op === 'put') {
       const { version } = result;
-      const late = [...life.watches.values()].find((watch) => watch.path === path && watch.version < version);
+      const late = [...state.watches.values()].find((watch) => watch.path === path && watch.version < version);
       if (late !== undefined)
-        this.#fell('event-first', node, `it received version ${version} of ${path} before its watch fired`);
-      if (version === 0 && life.owned.has(path))
-        this.#fell('owned-stays', node, `its entry ${path} was deleted without a notification`);
+        this.#reportViolation('watch-before-read', node, `it received version ${version} of ${path} before its watch fired`);
+      if (version === 0 && state.owned.has(path))
+        this.#reportViolation('ephemeral-retention', node, `its entry ${path} was deleted without a notification`);
     }
   }
 
-  #hear(node: VirtualNode, notice: Notice): void {
-    if (node.life === null) return;
-    const life = this.#lifeOf(node.life);
+  #checkNotice(node: VirtualNode, notice: ClientNotification): void {
+    if (node.incarnation === null) return;
+    const state = this.#stateOf(node.incarnation);
     if (notice.kind === 'session-expired') {
-      if (life.keepsAll)
-        this.#fell('session-lives', node.id, 'its session expired although there were no faults');
-      life.watches.clear();
-      life.owned.clear();
+      if (state.mustKeepSession)
+        this.#reportViolation('session-liveness', node.id, 'its session expired although there were no faults');
+      state.watches.clear();
+      state.owned.clear();
       return;
     }
     const { watch, index } = notice;
-    if (life.told.has(watch)) this.#fell('event-once', node.id, `watch ${watch} fired twice`);
-    if (index < life.lastFired || index <= watch)
-      this.#fell('event-once', node.id, `watch ${watch} fired for entry ${index} after ${life.lastFired}`);
-    life.told.add(watch);
-    life.watches.delete(watch);
-    life.lastFired = index;
+    if (state.firedWatches.has(watch)) this.#reportViolation('watch-once', node.id, `watch ${watch} fired twice`);
+    if (index < state.lastFired || index <= watch)
+      this.#reportViolation('watch-once', node.id, `watch ${watch} fired for entry ${index} after ${state.lastFired}`);
+    state.firedWatches.add(watch);
+    state.watches.delete(watch);
+    state.lastFired = index;
   }
 
-  #lifeOf(name: string): Life {
-    const known = this.#lives.get(name);
+  #stateOf(name: string): IncarnationState {
+    const known = this.#incarnations.get(name);
     if (known !== undefined) return known;
-    const life = {
+    const state = {
       name: `/owned/${name}.`,
       watches: new Map(),
-      told: new Set<number>(),
+      firedWatches: new Set<number>(),
       lastFired: 0,
       owned: new Set<string>(),
-      keepsAll: false,
+      mustKeepSession: false,
     };
-    this.#lives.set(name, life);
-    return life;
+    this.#incarnations.set(name, state);
+    return state;
   }
 
-  #fell(rule: string, node: NodeId, why: string): void {
-    this.#world.fell({ rule, node, why });
+  #reportViolation(rule: string, node: NodeId, why: string): void {
+    this.#world.reportViolation({ rule, node, why });
   }
 }
 

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crashesTolerated, type NodeId, seedRandom } from '../core/index.js';
-import { drawPartition, type LinkName, type PartitionShape, partitionShapes } from './partitions.js';
+import { samplePartition, type DirectedLink, type PartitionShape, partitionShapes } from './partitions.js';
 
 const names = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const anySeed = fc.integer({ min: 0, max: 0xffffffff });
 
 /** Returns, for each node, the other nodes that it still reaches in both directions. */
-function neighbours(nodes: readonly NodeId[], cuts: readonly LinkName[]): Map<NodeId, NodeId[]> {
+function neighbours(nodes: readonly NodeId[], cuts: readonly DirectedLink[]): Map<NodeId, NodeId[]> {
   const isCut = (from: NodeId, to: NodeId): boolean => cuts.some(([a, b]) => a === from && b === to);
   return new Map(
     nodes.map((node) => [
@@ -26,7 +26,7 @@ function forAny(
   fc.assert(
     fc.property(anySeed, fc.integer({ min, max: 9 }), (seed, count) => {
       const nodes = names(count);
-      const reached = neighbours(nodes, drawPartition(seedRandom(seed), nodes, shape, false));
+      const reached = neighbours(nodes, samplePartition(seedRandom(seed), nodes, shape, false));
       const counts = [...reached.values()].map((others) => others.length).sort((a, b) => a - b);
       check(counts, count, reached);
     }),
@@ -43,7 +43,7 @@ describe('samplePartition', () => {
     const nodes = names(9);
     // Use fixed seeds, because a few random ones might all give the same sizes.
     const sizes = Array.from({ length: 100 }, (_, seed) => {
-      const reached = neighbours(nodes, drawPartition(seedRandom(seed), nodes, 'split', false));
+      const reached = neighbours(nodes, samplePartition(seedRandom(seed), nodes, 'split', false));
       return Math.min(...[...reached.values()].map((others) => others.length)) + 1;
     });
     expect([...new Set(sizes)].sort()).toEqual([1, 2, 3, 4]);
@@ -94,7 +94,7 @@ describe('samplePartition', () => {
   test.each(partitionShapes)('cuts a %s partition in one direction or both, and no link twice', (shape) => {
     fc.assert(
       fc.property(anySeed, fc.integer({ min: 1, max: 9 }), fc.boolean(), (seed, count, isOneWay) => {
-        const cuts = drawPartition(seedRandom(seed), names(count), shape, isOneWay);
+        const cuts = samplePartition(seedRandom(seed), names(count), shape, isOneWay);
         const keys = new Set(cuts.map(([from, to]) => `${from}>${to}`));
         expect(keys.size).toBe(cuts.length);
         for (const [from, to] of cuts) {

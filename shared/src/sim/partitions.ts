@@ -18,7 +18,7 @@ export const partitionShapes = [
 ] as const;
 export type PartitionShape = (typeof partitionShapes)[number];
 /** A directed link between two nodes. */
-export type LinkName = readonly [from: NodeId, to: NodeId];
+export type DirectedLink = readonly [from: NodeId, to: NodeId];
 
 /**
  * Samples the links that a partition cuts. With `isOneWay`, each pair is cut in one direction only. The nodes
@@ -31,16 +31,16 @@ export type LinkName = readonly [from: NodeId, to: NodeId];
  * - `ring`: each node reaches only its two neighbours
  * - `single-links`: random pairs
  */
-export function drawPartition(
+export function samplePartition(
   random: RandomState,
   nodes: readonly NodeId[],
   shape: PartitionShape,
   isOneWay: boolean,
-): LinkName[] {
+): DirectedLink[] {
   const order = shuffled(random, nodes);
   const separates = separation(random, order.length, shape);
   const towardsSecond = nextChance(random, 0.5);
-  const cuts: LinkName[] = [];
+  const cuts: DirectedLink[] = [];
   order.forEach((first, i) => {
     order.slice(i + 1).forEach((second, k) => {
       if (!separates(i, i + 1 + k)) return;

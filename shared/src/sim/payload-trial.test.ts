@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import {
   type AnyProtocol,
-  broadcastName,
+  formatBroadcastId,
   type Effect,
   type InvariantChecker,
   isDelivery,
-  isRecovery,
+  isRecoveredDeliveries,
   type NodeId,
   type Violation,
 } from '../core/index.js';
@@ -26,8 +26,8 @@ function known(name: string): AnyProtocol {
 }
 
 /** Checks only agreement: a message delivered by one remaining node is delivered by all of them. */
-class Agreement implements InvariantChecker<unknown, unknown> {
-  readonly rules = [{ name: 'agreement', sentence: 'All remaining nodes deliver the same messages.' }];
+class AgreementChecker implements InvariantChecker<unknown, unknown> {
+  readonly invariants = [{ name: 'agreement', sentence: 'All remaining nodes deliver the same messages.' }];
   readonly #delivered = new Map<NodeId, Set<string>>();
 
   afterStep(node: NodeId, _state: unknown, _event: unknown, effects: readonly Effect<unknown>[]): null {
@@ -35,9 +35,9 @@ class Agreement implements InvariantChecker<unknown, unknown> {
     this.#delivered.set(node, delivered);
     for (const effect of effects) {
       if (effect.type !== 'indicate') continue;
-      if (isDelivery(effect.output)) delivered.add(broadcastName(effect.output));
-      if (isRecovery(effect.output))
-        for (const each of effect.output.deliveries) delivered.add(broadcastName(each));
+      if (isDelivery(effect.output)) delivered.add(formatBroadcastId(effect.output));
+      if (isRecoveredDeliveries(effect.output))
+        for (const each of effect.output.deliveries) delivered.add(formatBroadcastId(each));
     }
     return null;
   }
@@ -60,17 +60,17 @@ class Agreement implements InvariantChecker<unknown, unknown> {
  * Returns the protocol with default options (retransmission, no eviction), checked only for agreement. All
  * three nodes vote, because a non-voter is not guaranteed messages sent before it was known.
  */
-function judged(name: string): AnyProtocol {
+function withAgreementChecker(name: string): AnyProtocol {
   const protocol = known(name);
   return {
     ...protocol,
     voters: { min: 3, max: 9, canChange: false },
-    bears: { ...protocol.bears, drawOptions: () => protocol.parseOptions({}) },
-    rules: { ...protocol.rules, createChecker: () => new Agreement() },
+    faultModel: { ...protocol.faultModel, sampleOptions: () => protocol.parseOptions({}) },
+    invariants: { ...protocol.invariants, createChecker: () => new AgreementChecker() },
   };
 }
 
-function firstFall(protocol: AnyProtocol, seeds: number, faults = swarm): SeedReport | null {
+function firstViolation(protocol: AnyProtocol, seeds: number, faults = swarm): SeedReport | null {
   for (let seed = 1; seed <= seeds; seed++) {
     const report = runSeed({ protocol, nodes: 3, seed, steps, faults });
     if (report.verdict === 'violated') return report;
@@ -82,15 +82,15 @@ describe('senders that crash during a broadcast', () => {
   const crashes: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay']);
 
   test('violate agreement under best-effort broadcast', () => {
-    expect(firstFall(judged('best-effort'), 10, crashes)).toMatchObject({ rule: 'agreement' });
+    expect(firstViolation(withAgreementChecker('best-effort'), 10, crashes)).toMatchObject({ rule: 'agreement' });
   });
 
   test('do not violate agreement under reliable broadcast', () => {
-    expect(firstFall(judged('reliable'), 10, crashes)).toBeNull();
+    expect(firstViolation(withAgreementChecker('reliable'), 10, crashes)).toBeNull();
   });
 
   test('are the cause: best-effort broadcast keeps agreement without crashes', () => {
-    expect(firstFall(judged('best-effort'), 10, new Set(['loss', 'delay', 'duplication']))).toBeNull();
+    expect(firstViolation(withAgreementChecker('best-effort'), 10, new Set(['loss', 'delay', 'duplication']))).toBeNull();
   });
 });
 
@@ -126,9 +126,9 @@ describe.each(['best-effort', 'reliable'])('simulating %s broadcast', (name) => 
 });
 
 test('shrinks a seed that violates agreement to the responsible crash', () => {
-  const protocol = judged('best-effort');
+  const protocol = withAgreementChecker('best-effort');
   const faults: ReadonlySet<FaultKind> = new Set(['crashes', 'loss', 'delay', 'clock-jumps', 'pauses']);
-  const report = firstFall(protocol, 10, faults);
+  const report = firstViolation(protocol, 10, faults);
   if (report === null) throw new Error('no seed broke agreement');
   const options = { protocol, nodes: 3, seed: report.seed, steps, faults };
   const shrunk = shrink(options, report);
@@ -142,7 +142,7 @@ describe('a liveness property that stops holding after it was met', () => {
   const verdictOf = (answers: readonly boolean[]): SeedReport['verdict'] => {
     let asked = 0;
     const checker: InvariantChecker<unknown, unknown> = {
-      rules: [],
+      invariants: [],
       afterStep: () => null,
       afterCrash: () => undefined,
       atQuiescence: () => {
@@ -152,7 +152,7 @@ describe('a liveness property that stops holding after it was met', () => {
       },
     };
     const found = known('best-effort');
-    const protocol = { ...found, rules: { ...found.rules, createChecker: () => checker } };
+    const protocol = { ...found, invariants: { ...found.invariants, createChecker: () => checker } };
     return runSeed({ protocol, nodes: 3, seed: 1, steps: 100, faults: new Set() }).verdict;
   };
 

@@ -2,11 +2,11 @@ import { nextChance, nextInt, pick, type RandomState, type Violation } from '../
 import { encodeValue } from '../wire/index.js';
 import type { FaultAction } from './actions.js';
 import { expectationOf, type FaultBudget } from './budget.js';
-import { around } from './draw.js';
+import { sampleExponential } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { type Outcome, type Trial, violated } from './trial.js';
-import type { Load } from './workload.js';
-import { simulatedRun, type World } from './world.js';
+import { type SeedOutcome, type Workload, violated } from './trial.js';
+import type { ClientLoad } from './workload.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /**
  * Deadline for the liveness properties after all faults have ended. Many times the longest retry interval.
@@ -15,34 +15,34 @@ const quiescenceMs = 300_000;
 /** How long a cluster without a quorum is observed to confirm that it delivers nothing. */
 const watchingMs = 5_000;
 /** Interval at which the liveness properties are checked. */
-const lookEveryMs = 200;
+const pollIntervalMs = 200;
 /** Extra time to run once the properties hold, to check that late messages do not break them permanently. */
 const lateMs = 2_000;
 /** Maximum length of a payload's random padding. */
-const fillBytesMax = 200;
+const maxPaddingBytes = 200;
 
 /**
  * The workload for broadcast and single-decree protocols. Users give random nodes unique payloads to
  * broadcast or propose. Proposals stop once any user has learned the chosen value.
  */
-export class PayloadTrial implements Trial {
-  readonly #world: World;
-  readonly #load: Pick<Load, 'clients' | 'thinkMs' | 'staysAtHome'>;
+export class PayloadWorkload implements Workload {
+  readonly #world: SimulatedCluster;
+  readonly #load: Pick<ClientLoad, 'clients' | 'thinkMs' | 'usesHomeNode'>;
   readonly #random: RandomState;
   readonly #isDecision: boolean;
   /**
    * In half of the single-decree runs each user proposes only once, so that retries cannot hide a proposal
    * that a crash left unfinished.
    */
-  readonly #asksOnce: boolean;
+  readonly #submitsOnce: boolean;
   #active = true;
   #operations = 0;
   #acknowledged = 0;
 
   /** The users start at `fromMs`. */
   constructor(
-    world: World,
-    load: Load,
+    world: SimulatedCluster,
+    load: ClientLoad,
     random: RandomState,
     { kind, fromMs }: { readonly kind: 'broadcast' | 'decision'; readonly fromMs: number },
   ) {
@@ -50,8 +50,8 @@ export class PayloadTrial implements Trial {
     this.#load = load;
     this.#random = random;
     this.#isDecision = kind === 'decision';
-    this.#asksOnce = this.#isDecision && nextChance(random, 0.5);
-    for (let client = 0; client < load.clients; client++) this.#later(client, fromMs);
+    this.#submitsOnce = this.#isDecision && nextChance(random, 0.5);
+    for (let client = 0; client < load.clients; client++) this.#scheduleNext(client, fromMs);
   }
 
   get operations(): number {
@@ -62,8 +62,8 @@ export class PayloadTrial implements Trial {
     return this.#acknowledged;
   }
 
-  ask(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
-    this.#insist(node, answered, isWanted);
+  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
+    this.#submitUntilAnswered(node, answered, isWanted);
   }
 
   stop(): void {
@@ -75,19 +75,19 @@ export class PayloadTrial implements Trial {
    * node broadcasts alone, and the protocol's guarantees must hold after each round. For a decision, pending
    * proposals must first finish unprompted, then one node proposes, then all.
    */
-  judge(budget: FaultBudget, _done: readonly FaultAction[]): Outcome {
+  check(budget: FaultBudget, _done: readonly FaultAction[]): SeedOutcome {
     const world = this.#world;
     const { remaining } = world;
     const expected = expectationOf(budget, world.nodes.length - remaining.length);
     if (expected !== 'progress') {
-      this.#insistAt(remaining);
+      this.#submitAtEach(remaining);
       this.#runFor(watchingMs);
-      return world.fallen ?? { verdict: expected, rule: null, why: '' };
+      return world.violationOutcome ?? { verdict: expected, rule: null, why: '' };
     }
     const alone = (): readonly VirtualNode[] => [pick(this.#random, remaining)];
     const all = (): readonly VirtualNode[] => remaining;
-    for (const who of this.#isDecision ? [() => [], alone, all] : [all, alone]) {
-      const outcome = this.#awaitAnswers(who());
+    for (const selectNodes of this.#isDecision ? [() => [], alone, all] : [all, alone]) {
+      const outcome = this.#awaitAnswers(selectNodes());
       if (outcome !== null) return outcome;
     }
     return { verdict: 'clean', rule: null, why: '' };
@@ -97,10 +97,10 @@ export class PayloadTrial implements Trial {
    * Submits one more request at each node. Returns null if all are answered and the liveness properties hold,
    * or else the failing outcome.
    */
-  #awaitAnswers(nodes: readonly VirtualNode[]): Outcome | null {
-    const answered = this.#insistAt(nodes);
-    const open = this.#awaitPromises(() => answered() === nodes.length);
-    if (this.#world.fallen !== null) return this.#world.fallen;
+  #awaitAnswers(nodes: readonly VirtualNode[]): SeedOutcome | null {
+    const answered = this.#submitAtEach(nodes);
+    const open = this.#awaitLiveness(() => answered() === nodes.length);
+    if (this.#world.violationOutcome !== null) return this.#world.violationOutcome;
     if (answered() < nodes.length) {
       return violated(
         'progress',
@@ -118,10 +118,10 @@ export class PayloadTrial implements Trial {
    * Submits a request at each node and retries until it is answered. Returns a function that gives the number
    * answered.
    */
-  #insistAt(nodes: readonly VirtualNode[]): () => number {
+  #submitAtEach(nodes: readonly VirtualNode[]): () => number {
     let answered = 0;
     for (const node of nodes) {
-      this.#insist(node, () => {
+      this.#submitUntilAnswered(node, () => {
         answered += 1;
       });
     }
@@ -129,17 +129,17 @@ export class PayloadTrial implements Trial {
   }
 
   /** Waits for the liveness properties. Returns the one that is not met in time, or null. */
-  #awaitPromises(mayBegin: () => boolean): Violation | null {
+  #awaitLiveness(mayBegin: () => boolean): Violation | null {
     const world = this.#world;
     const endMs = world.scheduler.nowMs + quiescenceMs;
-    while (world.scheduler.nowMs < endMs && world.fallen === null) {
-      this.#runFor(lookEveryMs);
+    while (world.scheduler.nowMs < endMs && world.violationOutcome === null) {
+      this.#runFor(pollIntervalMs);
       if (!mayBegin() || world.atQuiescence() !== null) continue;
       this.#runFor(lateMs);
       // The properties may lapse briefly while a new neighbour has a message that this node still lacks.
       if (world.atQuiescence() === null) break;
     }
-    return world.fallen === null ? world.atQuiescence() : null;
+    return world.violationOutcome === null ? world.atQuiescence() : null;
   }
 
   #runFor(forMs: number): void {
@@ -150,13 +150,13 @@ export class PayloadTrial implements Trial {
     world.run(untilMs, Number.POSITIVE_INFINITY);
   }
 
-  #later(client: number, fromMs = 0): void {
-    this.#world.scheduler.schedule(fromMs + around(this.#random, this.#load.thinkMs), () => {
+  #scheduleNext(client: number, fromMs = 0): void {
+    this.#world.scheduler.schedule(fromMs + sampleExponential(this.#random, this.#load.thinkMs), () => {
       if (!this.#active || (this.#isDecision && this.#acknowledged > 0)) return;
       const node = this.#nodeOf(client);
-      if (node === null) return this.#later(client);
+      if (node === null) return this.#scheduleNext(client);
       this.#broadcast(node, () => undefined);
-      if (!this.#asksOnce) this.#later(client);
+      if (!this.#submitsOnce) this.#scheduleNext(client);
     });
   }
 
@@ -165,25 +165,25 @@ export class PayloadTrial implements Trial {
     const up = nodes.filter((node) => node.up);
     if (up.length === 0) return null;
     const home = nodes[client % nodes.length];
-    return this.#load.staysAtHome && home?.up === true ? home : pick(this.#random, up);
+    return this.#load.usesHomeNode && home?.up === true ? home : pick(this.#random, up);
   }
 
-  #insist(node: VirtualNode, done: () => void, isWanted = (): boolean => true): void {
+  #submitUntilAnswered(node: VirtualNode, done: () => void, isWanted = (): boolean => true): void {
     if (!isWanted()) return;
     this.#broadcast(node, (ok) => {
       if (ok) done();
-      else this.#world.scheduler.schedule(100, () => this.#insist(node, done, isWanted));
+      else this.#world.scheduler.schedule(100, () => this.#submitUntilAnswered(node, done, isWanted));
     });
   }
 
   #broadcast(node: VirtualNode, done: (ok: boolean) => void): void {
     this.#operations += 1;
     const number = this.#operations;
-    const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.#random, 0, fillBytesMax))}`);
-    this.#tell(node, `asks to ${this.#isDecision ? 'propose' : 'broadcast'} m${number}`);
+    const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.#random, 0, maxPaddingBytes))}`);
+    this.#log(node, `asks to ${this.#isDecision ? 'propose' : 'broadcast'} m${number}`);
     node.request('propose', payload, simulatedRun, (answer) => {
       if (answer.ok) this.#acknowledged += 1;
-      this.#tell(
+      this.#log(
         node,
         `m${number} is ${answer.ok ? (this.#isDecision ? 'answered' : 'accepted') : `refused: ${answer.error}`}`,
       );
@@ -191,7 +191,7 @@ export class PayloadTrial implements Trial {
     });
   }
 
-  #tell(node: VirtualNode, text: string): void {
+  #log(node: VirtualNode, text: string): void {
     this.#world.transcript?.add(this.#world.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

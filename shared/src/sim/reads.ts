@@ -4,7 +4,7 @@ import {
   type Effect,
   type NodeId,
   type ProcessEvent,
-  type Standing,
+  type LeadershipStatus,
   serverInstance,
   type Violation,
 } from '../core/index.js';
@@ -21,9 +21,9 @@ type Requests = {
  * the read arrived, and may hold a lease only while no newer leader exists. Assumes that clocks stay within
  * the protocol's bound.
  */
-export class ReadWatch {
-  readonly #holdsLease: AnyProtocol['rules']['holdsLease'];
-  readonly #standing: (state: unknown) => Standing;
+export class ReadChecker {
+  readonly #holdsLease: AnyProtocol['invariants']['holdsLease'];
+  readonly #roleState: (state: unknown) => LeadershipStatus;
   /**
    * The commit index when each read arrived, keyed by the read's buffer, which a server keeps until it
    * queries its store.
@@ -36,13 +36,13 @@ export class ReadWatch {
   readonly #sleptMs = new Map<NodeId, number>();
   #committed = 0;
 
-  constructor({ rules, instances, bears }: AnyProtocol, options: unknown) {
+  constructor({ invariants, instances, faultModel }: AnyProtocol, options: unknown) {
     // Only leases depend on clocks.
-    this.#holdsLease = bears.clocks?.(options) ? rules.holdsLease : undefined;
+    this.#holdsLease = faultModel.clocks?.(options) ? invariants.holdsLease : undefined;
     const server = instances[serverInstance]?.process;
-    this.#standing = (state) => {
+    this.#roleState = (state) => {
       assert(server !== undefined, 'a protocol with leases has servers');
-      return server.standing?.(state) ?? server.observe(state);
+      return server.leadershipStatus?.(state) ?? server.observe(state);
     };
   }
 
@@ -84,12 +84,12 @@ export class ReadWatch {
   ): Violation | null {
     const holdsLease = this.#holdsLease;
     if (holdsLease === undefined) return null;
-    const holders = nodes.filter(({ id, host, clock, machine }) => {
+    const holders = nodes.filter(({ id, runtime, clock, machine }) => {
       if (id === node) this.#sleptMs.set(id, machine.sleptMs);
       const state = states.get(id);
       if (
-        host === null ||
-        host.paused ||
+        runtime === null ||
+        runtime.paused ||
         clock === undefined ||
         state === undefined ||
         this.#sleptMs.get(id) !== machine.sleptMs
@@ -98,14 +98,14 @@ export class ReadWatch {
       return holdsLease(state, clock.nowMs());
     });
     for (const { id: holder } of holders) {
-      const { reign } = this.#standing(states.get(holder));
-      const next = nodes.find(({ id, host }) => {
-        if (host === null || id === holder || !states.has(id)) return false;
-        const other = this.#standing(states.get(id));
-        return other.leader === id && other.reign > reign;
+      const { epoch } = this.#roleState(states.get(holder));
+      const next = nodes.find(({ id, runtime }) => {
+        if (runtime === null || id === holder || !states.has(id)) return false;
+        const other = this.#roleState(states.get(id));
+        return other.leader === id && other.epoch > epoch;
       });
       if (next !== undefined)
-        return { rule: 'leads-alone', node: next.id, why: `it leads while ${holder} still holds a lease` };
+        return { rule: 'lease-exclusivity', node: next.id, why: `it leads while ${holder} still holds a lease` };
     }
     return null;
   }

@@ -4,7 +4,7 @@ import { type AnyProtocol, type Effect, nextInt, seedRandom } from '../core/inde
 import { findProtocol } from '../registry.js';
 import { decodeOperation } from '../store/index.js';
 import { encodeValue } from '../wire/index.js';
-import { drawBudget } from './budget.js';
+import { sampleFaultBudget } from './budget.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
 import { runSeed, type SeedReport } from './run-seed.js';
 import { withProcess } from './testing/index.js';
@@ -35,8 +35,8 @@ function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>
 }
 
 /** Runs seeds from 1 upwards and returns the first report with a violation. */
-function firstFall(protocol: AnyProtocol, seedsMax: number): SeedReport | null {
-  for (let seed = 1; seed <= seedsMax; seed++) {
+function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedReport | null {
+  for (let seed = 1; seed <= maxSeeds; seed++) {
     const report = runSeed({ protocol, nodes: 3, seed, steps, faults: swarm });
     if (report.verdict === 'violated') return report;
   }
@@ -51,9 +51,9 @@ describe('runSeed', () => {
       const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
       const report = runSeed(options);
       // Repeat only the seeds that contain a new kind of fault.
-      if (report.schedule.every(({ deed }) => kinds.has(deed.type))) continue;
+      if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
       expect(runSeed(options)).toEqual(report);
-      for (const { deed } of report.schedule) kinds.add(deed.type);
+      for (const { fault } of report.schedule) kinds.add(fault.type);
     }
   });
 
@@ -118,7 +118,7 @@ describe('runSeed', () => {
 
   test('commits writes when there are no faults', () => {
     const report = runSeed({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
-    expect(report).toMatchObject({ verdict: 'clean', fall: null });
+    expect(report).toMatchObject({ verdict: 'clean', violation: null });
     expect(report.acknowledged).toBeGreaterThan(5);
   });
 
@@ -158,17 +158,17 @@ describe('runSeed', () => {
 });
 
 /** Reduces a report to what tests compare. `why` is empty if there was no violation. */
-function fine({ seed, why }: SeedReport): { seed: number; why: string } {
+function summarise({ seed, why }: SeedReport): { seed: number; why: string } {
   return { seed, why };
 }
 
 /** A full run uses five times as many seeds. */
-const more = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
+const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
 
 describe('Raft under all fault kinds', () => {
   test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
-    for (let seed = 1; seed <= 6 * more; seed++) {
-      expect(fine(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+    for (let seed = 1; seed <= 6 * seedFactor; seed++) {
+      expect(summarise(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
     }
   });
 
@@ -178,10 +178,10 @@ describe('Raft under all fault kinds', () => {
     const random = seedRandom(day, 'seeds of the day');
     const seeds = Array.from({ length: 8 }, () => nextInt(random, 1, 1_000_000_000));
     console.info(
-      `raft: seeds 1 to ${6 * more} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
+      `raft: seeds 1 to ${6 * seedFactor} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
     );
     for (const seed of seeds) {
-      expect(fine(runSeed({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
+      expect(summarise(runSeed({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
         seed,
         why: '',
       });
@@ -196,8 +196,8 @@ describe('PBFT under all fault kinds, including Byzantine nodes', () => {
     [7, 2],
     [10, 1],
   ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
-    for (let seed = 1; seed <= seeds * more; seed++) {
-      expect(fine(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+    for (let seed = 1; seed <= seeds * seedFactor; seed++) {
+      expect(summarise(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
     }
   });
 });
@@ -211,7 +211,7 @@ describe('the invariant checkers', () => {
         return send;
       }),
     );
-    expect(firstFall(eager, 20)?.fall).not.toBeNull();
+    expect(firstViolation(eager, 20)?.violation).not.toBeNull();
   });
 
   test('detect a node that does not persist its term and vote', () => {
@@ -220,12 +220,12 @@ describe('the invariant checkers', () => {
         effect.type === 'persist' ? { ...effect, ops: effect.ops.filter((op) => op.kind !== 'set') } : effect,
       ),
     );
-    expect(firstFall(forgetful, 60)?.verdict).toBe('violated');
+    expect(firstViolation(forgetful, 60)?.verdict).toBe('violated');
   });
 
   test('detect a cluster that never answers after all faults have ended', () => {
     const mute = broken((effects) => effects.filter((effect) => effect.type !== 'commit'));
-    expect(firstFall(mute, 3)?.rule).toBe('progress');
+    expect(firstViolation(mute, 3)?.rule).toBe('progress');
   });
 
   test("report stale reads as expected only if clock faults exceeded the protocol's bound", () => {
@@ -241,7 +241,7 @@ describe('the invariant checkers', () => {
     }));
     const stale: AnyProtocol = {
       ...lying,
-      bears: { ...lying.bears, clocks: () => ({ driftPercent: 10, jumps: false }) },
+      faultModel: { ...lying.faultModel, clocks: () => ({ driftPercent: 10, jumps: false }) },
     };
     const seen = new Set<string>();
     // Few seeds include a clock jump, so start near one that does.
@@ -268,7 +268,7 @@ describe('the invariant checkers', () => {
     let beyond = 0;
     for (let seed = 91; seed <= 120; seed++) {
       // If all three nodes are lost, none can answer.
-      if (drawBudget(seed, nodeIds(3)).gone.length !== 2) continue;
+      if (sampleFaultBudget(seed, nodeIds(3)).gone.length !== 2) continue;
       const { rule, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
       if (schedule.length < 2) continue;
       expect(rule).toBe('no-quorum');

@@ -1,36 +1,36 @@
 import { describe, expect, test } from 'vitest';
-import { actionText, type FaultAction } from './actions.js';
-import { drawBudget, expectationOf } from './budget.js';
-import { goesBeyond } from './clocks.js';
+import { formatFaultAction, type FaultAction } from './actions.js';
+import { sampleFaultBudget, expectationOf } from './budget.js';
+import { exceedsClockBound } from './clocks.js';
 import { actionKinds, type FaultKind, faultKinds } from './fault-kinds.js';
-import { drawSchedule, faultyMsMax } from './schedule.js';
-import { drawPlan } from './swarm.js';
+import { sampleFaultSchedule, maxFaultyMs } from './schedule.js';
+import { sampleSwarmPlan } from './swarm.js';
 import { nodeIds } from './world.js';
 
 const nodes = nodeIds(5);
 const seeds = Array.from({ length: 400 }, (_, i) => i + 1);
 const all: ReadonlySet<FaultKind> = new Set(faultKinds);
 
-function drawn(seed: number, allowed: ReadonlySet<FaultKind> = all): FaultAction[] {
-  return drawSchedule(seed, nodes, drawBudget(seed, nodes), allowed);
+function scheduleOf(seed: number, allowed: ReadonlySet<FaultKind> = all): FaultAction[] {
+  return sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes), allowed);
 }
 
 describe('a fault schedule', () => {
   test('is deterministic, sorted by time, and gives each action a unique id', () => {
     for (const seed of seeds.slice(0, 50)) {
-      const actions = drawn(seed);
-      expect(drawn(seed)).toEqual(actions);
+      const actions = scheduleOf(seed);
+      expect(scheduleOf(seed)).toEqual(actions);
       expect(actions.map(({ atMs }) => atMs)).toEqual(
         actions.map(({ atMs }) => atMs).toSorted((a, b) => a - b),
       );
       expect(new Set(actions.map(({ id }) => id)).size).toBe(actions.length);
-      for (const { atMs } of actions) expect(atMs).toBeLessThan(faultyMsMax);
+      for (const { atMs } of actions) expect(atMs).toBeLessThan(maxFaultyMs);
     }
   });
 
   test('includes each fault kind in some seeds but not in all', () => {
     for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
-      const having = seeds.filter((seed) => drawn(seed).some(({ id }) => id.startsWith(`${kind}-`))).length;
+      const having = seeds.filter((seed) => scheduleOf(seed).some(({ id }) => id.startsWith(`${kind}-`))).length;
       expect(having, kind).toBeGreaterThan(seeds.length / 20);
       expect(having, kind).toBeLessThan((seeds.length * 3) / 4);
     }
@@ -38,9 +38,9 @@ describe('a fault schedule', () => {
 
   test('keeps each action unchanged when other kinds are disabled', () => {
     for (const seed of seeds.slice(0, 100)) {
-      const actions = drawn(seed);
+      const actions = scheduleOf(seed);
       for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
-        const alone = drawn(seed, new Set([kind, 'torn'] as const));
+        const alone = scheduleOf(seed, new Set([kind, 'torn'] as const));
         expect(alone).toEqual(actions.filter(({ id }) => id.replace(/-\d+$/, '') === kind));
       }
     }
@@ -50,29 +50,29 @@ describe('a fault schedule', () => {
     const withoutTorn = new Set(faultKinds.filter((kind) => kind !== 'torn'));
     let torn = 0;
     for (const seed of seeds.slice(0, 50)) {
-      const untorn = drawn(seed).map((action) => {
-        const { deed } = action;
-        if (!('survivingWrites' in deed)) return action;
-        torn += deed.survivingWrites;
-        return { ...action, deed: { ...deed, survivingWrites: 0 } };
+      const untorn = scheduleOf(seed).map((action) => {
+        const { fault } = action;
+        if (!('survivingWrites' in fault)) return action;
+        torn += fault.survivingWrites;
+        return { ...action, fault: { ...fault, survivingWrites: 0 } };
       });
-      expect(drawn(seed, withoutTorn)).toEqual(untorn);
+      expect(scheduleOf(seed, withoutTorn)).toEqual(untorn);
     }
     expect(torn).toBeGreaterThan(0);
   });
 
   test('describes each action with its id and target node', () => {
-    for (const action of seeds.slice(0, 50).flatMap((seed) => drawn(seed))) {
-      const text = actionText(action);
+    for (const action of seeds.slice(0, 50).flatMap((seed) => scheduleOf(seed))) {
+      const text = formatFaultAction(action);
       expect(text.startsWith(`${action.id}: `)).toBe(true);
-      if ('node' in action.deed) expect(text).toContain(action.deed.node ?? 'the leader');
+      if ('node' in action.fault) expect(text).toContain(action.fault.node ?? 'the leader');
     }
   });
 });
 
 describe('the fault budget', () => {
   test('stays within the tolerated losses, except in a few seeds that exceed them on purpose', () => {
-    const counts = seeds.map((seed) => drawBudget(seed, nodes).gone.length);
+    const counts = seeds.map((seed) => sampleFaultBudget(seed, nodes).gone.length);
     const beyond = counts.filter((count) => count > 2).length;
     expect(beyond).toBeGreaterThan(0);
     expect(beyond).toBeLessThan(seeds.length / 10);
@@ -82,7 +82,7 @@ describe('the fault budget', () => {
   test('loses no node twice and uses both kinds of permanent fault', () => {
     const ways = new Set<string>();
     for (const seed of seeds) {
-      const { gone } = drawBudget(seed, nodes);
+      const { gone } = sampleFaultBudget(seed, nodes);
       expect(new Set(gone.map(({ node }) => node)).size).toBe(gone.length);
       for (const { how } of gone) ways.add(how);
     }
@@ -96,7 +96,7 @@ describe('the fault budget', () => {
       [4, 1],
       [7, 3],
     ] as const) {
-      const budget = drawBudget(1, nodeIds(count));
+      const budget = sampleFaultBudget(1, nodeIds(count));
       expect(expectationOf(budget, tolerated)).toBe('progress');
       expect(expectationOf(budget, tolerated + 1)).toBe('too-few-nodes');
     }
@@ -106,35 +106,35 @@ describe('the fault budget', () => {
 describe("a seed's background faults", () => {
   test('keep their strength when other kinds are disabled', () => {
     for (const seed of seeds) {
-      const { network, diskLatencyMaxMs } = drawPlan(seed, all);
-      expect(drawPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
-      expect(drawPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(network.duplicateChance);
-      expect(drawPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
-      expect(drawPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(network.straggleChance);
-      expect(drawPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
+      const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, all);
+      expect(sampleSwarmPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
+      expect(sampleSwarmPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(network.duplicateChance);
+      expect(sampleSwarmPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
+      expect(sampleSwarmPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(network.straggleChance);
+      expect(sampleSwarmPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
     }
   });
 
   test('are absent if no fault kind is allowed', () => {
-    expect(drawPlan(3, new Set()).network).toMatchObject({
+    expect(sampleSwarmPlan(3, new Set()).network).toMatchObject({
       lossChance: 0,
       duplicateChance: 0,
       straggleChance: 0,
     });
-    expect(drawn(3, new Set())).toEqual([]);
+    expect(scheduleOf(3, new Set())).toEqual([]);
   });
 });
 
 describe("clock faults under a protocol's clock bound", () => {
   const bound = { driftPercent: 10, jumps: false };
   const beyond = (seed: number): boolean =>
-    drawSchedule(seed, nodes, drawBudget(seed, nodes, bound), all).some(({ deed }) =>
-      goesBeyond(deed, bound),
+    sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes, bound), all).some(({ fault }) =>
+      exceedsClockBound(fault, bound),
     );
 
   test('exceed the bound only in the few seeds whose budget allows it', () => {
     for (const seed of seeds) {
-      if (drawBudget(seed, nodes, bound).keepsClocks) expect(beyond(seed), String(seed)).toBe(false);
+      if (sampleFaultBudget(seed, nodes, bound).respectsClockBound) expect(beyond(seed), String(seed)).toBe(false);
     }
     const count = seeds.filter(beyond).length;
     expect(count).toBeGreaterThan(0);
@@ -143,18 +143,18 @@ describe("clock faults under a protocol's clock bound", () => {
 
   test('drift up to the limits of the bound', () => {
     const rates = seeds
-      .filter((seed) => drawBudget(seed, nodes, bound).keepsClocks)
-      .flatMap((seed) => drawSchedule(seed, nodes, drawBudget(seed, nodes, bound), all))
-      .flatMap(({ deed }) => (deed.type === 'drift-clock' ? [deed.rate] : []));
+      .filter((seed) => sampleFaultBudget(seed, nodes, bound).respectsClockBound)
+      .flatMap((seed) => sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes, bound), all))
+      .flatMap(({ fault }) => (fault.type === 'drift-clock' ? [fault.rate] : []));
     expect(Math.max(...rates) / Math.min(...rates)).toBeCloseTo(1.1);
   });
 
   test('exceed the bound by rate or by a jump', () => {
     const drift = { type: 'drift-clock', node: 'node1', offsetMs: 0, forMs: 1_000 } as const;
-    expect(goesBeyond({ ...drift, rate: 1.04 }, bound)).toBe(false);
-    expect(goesBeyond({ ...drift, rate: 1.06 }, bound)).toBe(true);
-    expect(goesBeyond({ ...drift, rate: 0.94 }, bound)).toBe(true);
-    expect(goesBeyond({ type: 'jump-clock', node: 'node1', byMs: 5 }, bound)).toBe(true);
-    expect(goesBeyond({ type: 'jump-clock', node: 'node1', byMs: 5 }, { ...bound, jumps: true })).toBe(false);
+    expect(exceedsClockBound({ ...drift, rate: 1.04 }, bound)).toBe(false);
+    expect(exceedsClockBound({ ...drift, rate: 1.06 }, bound)).toBe(true);
+    expect(exceedsClockBound({ ...drift, rate: 0.94 }, bound)).toBe(true);
+    expect(exceedsClockBound({ type: 'jump-clock', node: 'node1', byMs: 5 }, bound)).toBe(true);
+    expect(exceedsClockBound({ type: 'jump-clock', node: 'node1', byMs: 5 }, { ...bound, jumps: true })).toBe(false);
   });
 });

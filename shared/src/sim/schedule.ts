@@ -1,5 +1,5 @@
 import {
-  type ClockBound,
+  type ClockAssumptions,
   type NodeId,
   nextChance,
   nextInt,
@@ -8,169 +8,169 @@ import {
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import type { FaultAction, FaultDeed } from './actions.js';
+import type { FaultAction, InjectedFault } from './actions.js';
 import type { FaultBudget } from './budget.js';
-import { drawRate } from './clocks.js';
-import { acrossMagnitudes, around, between, drawHarshness } from './draw.js';
+import { sampleClockRate } from './clocks.js';
+import { sampleLogUniform, sampleExponential, sampleUniform, sampleFaultIntensity } from './draw.js';
 import { type ActionKind, actionKinds, type FaultKind } from './fault-kinds.js';
-import { drawPartition, partitionShapes } from './partitions.js';
+import { samplePartition, partitionShapes } from './partitions.js';
 
 /** Virtual time after which faults end even if steps remain. */
-export const faultyMsMax = 60_000;
+export const maxFaultyMs = 60_000;
 /** Mean time of a permanent node loss. Early enough that most runs see the consequences. */
 const goneAfterMs = 4_000;
 /** Maximum number of unacknowledged writes that survive a crash. */
-const survivingWritesMax = 4;
+const maxSurvivingWrites = 4;
 /** Minimum duration of a sleep. Sleep detection relies on it (`clockStallThresholdMs`). */
-const sleepMinMs = 300;
+const minSleepMs = 300;
 
 /**
  * For one fault kind: the probability that a run includes it, the range of its mean interval, and how to
  * sample one fault.
  */
-type Habit = {
+type FaultProfile = {
   readonly chance: number;
   readonly everyMs: readonly [min: number, max: number];
-  readonly draw: (random: RandomState, nodes: readonly NodeId[], swarm: Swarm) => FaultDeed;
+  readonly sample: (random: RandomState, nodes: readonly NodeId[], swarm: SwarmParameters) => InjectedFault;
 };
 /** Parameters shared by all fault actions of one run. */
-type Swarm = {
+type SwarmParameters = {
   readonly tornChance: number;
   readonly oneWayChance: number;
   readonly downMs: number;
   /** The bound that clock faults respect, or null if they are unrestricted. */
-  readonly clockBound: ClockBound | null;
+  readonly clockBound: ClockAssumptions | null;
 };
 
-const habits: { readonly [kind in ActionKind]: Habit } = {
+const faultProfiles: { readonly [kind in ActionKind]: FaultProfile } = {
   partitions: {
     chance: 0.6,
     everyMs: [700, 8_000],
-    draw: (random, nodes, { oneWayChance }) => {
+    sample: (random, nodes, { oneWayChance }) => {
       const shape = pick(random, partitionShapes);
       const isOneWay = nextChance(random, oneWayChance);
-      const forMs = acrossMagnitudes(random, 100, 6_000);
-      return { type: 'cut', shape, links: drawPartition(random, nodes, shape, isOneWay), forMs };
+      const forMs = sampleLogUniform(random, 100, 6_000);
+      return { type: 'cut', shape, links: samplePartition(random, nodes, shape, isOneWay), forMs };
     },
   },
   'leader-cuts': {
     chance: 0.6,
     everyMs: [1_500, 8_000],
-    draw: drawLeaderCut,
+    sample: sampleLeaderCut,
   },
   clogging: {
     chance: 0.4,
     everyMs: [300, 4_000],
-    draw: (random, nodes) => {
+    sample: (random, nodes) => {
       const from = pick(random, nodes);
       const others = nodes.filter((node) => node !== from);
       const to = others.length === 0 ? from : pick(random, others);
-      return { type: 'clog', from, to, forMs: acrossMagnitudes(random, 20, 5_000) };
+      return { type: 'clog', from, to, forMs: sampleLogUniform(random, 20, 5_000) };
     },
   },
   crashes: {
     chance: 0.6,
     everyMs: [300, 6_000],
-    draw: (random, nodes, swarm) => ({
+    sample: (random, nodes, swarm) => ({
       type: 'crash',
       node: pick(random, nodes),
-      survivingWrites: drawSurviving(random, swarm),
-      downMs: around(random, swarm.downMs),
+      survivingWrites: sampleSurvivingWrites(random, swarm),
+      downMs: sampleExponential(random, swarm.downMs),
     }),
   },
   'failed-writes': {
     chance: 0.3,
     everyMs: [500, 8_000],
-    draw: (random, nodes, swarm) => ({
+    sample: (random, nodes, swarm) => ({
       type: 'fail-write',
       node: pick(random, nodes),
-      survivingWrites: drawSurviving(random, swarm),
-      downMs: around(random, swarm.downMs),
+      survivingWrites: sampleSurvivingWrites(random, swarm),
+      downMs: sampleExponential(random, swarm.downMs),
     }),
   },
   'disk-stalls': {
     chance: 0.3,
     everyMs: [500, 5_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'stall-disk',
       node: pick(random, nodes),
-      forMs: acrossMagnitudes(random, 20, 3_000),
+      forMs: sampleLogUniform(random, 20, 3_000),
     }),
   },
   'clock-drift': {
     chance: 0.35,
     everyMs: [500, 5_000],
-    draw: (random, nodes, { clockBound }) => ({
+    sample: (random, nodes, { clockBound }) => ({
       type: 'drift-clock',
       node: pick(random, nodes),
-      rate: drawRate(random, clockBound),
-      offsetMs: acrossMagnitudes(random, 1, 100_000),
-      forMs: acrossMagnitudes(random, 500, 30_000),
+      rate: sampleClockRate(random, clockBound),
+      offsetMs: sampleLogUniform(random, 1, 100_000),
+      forMs: sampleLogUniform(random, 500, 30_000),
     }),
   },
   'clock-jumps': {
     chance: 0.3,
     everyMs: [500, 8_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'jump-clock',
       node: pick(random, nodes),
-      byMs: acrossMagnitudes(random, 5, 60_000),
+      byMs: sampleLogUniform(random, 5, 60_000),
     }),
   },
   pauses: {
     chance: 0.3,
     everyMs: [500, 8_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'pause',
       node: pick(random, nodes),
-      forMs: acrossMagnitudes(random, 20, 6_000),
+      forMs: sampleLogUniform(random, 20, 6_000),
     }),
   },
   throttling: {
     chance: 0.3,
     everyMs: [500, 8_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'throttle',
       node: pick(random, nodes),
-      everyMs: acrossMagnitudes(random, 10, 2_000),
-      forMs: acrossMagnitudes(random, 200, 8_000),
+      everyMs: sampleLogUniform(random, 10, 2_000),
+      forMs: sampleLogUniform(random, 200, 8_000),
     }),
   },
   freezing: {
     chance: 0.35,
     everyMs: [500, 8_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'freeze',
       node: pick(random, nodes),
-      forMs: acrossMagnitudes(random, 20, 10_000),
+      forMs: sampleLogUniform(random, 20, 10_000),
     }),
   },
   sleeping: {
     chance: 0.3,
     everyMs: [1_500, 8_000],
-    draw: (random, nodes) => ({
+    sample: (random, nodes) => ({
       type: 'sleep',
       node: nextChance(random, 0.5) ? pick(random, nodes) : null,
-      forMs: acrossMagnitudes(random, sleepMinMs, 10_000),
-      offlineMs: acrossMagnitudes(random, 100, 4_000),
+      forMs: sampleLogUniform(random, minSleepMs, 10_000),
+      offlineMs: sampleLogUniform(random, 100, 4_000),
     }),
   },
   controls: {
     chance: 0.4,
     everyMs: [1_000, 5_000],
-    draw: (random) => ({
+    sample: (random) => ({
       type: 'control',
       command: pick(random, ['speed', 'speed', 'speed', 'speed', 'pause', 'pause', 'stop'] as const),
       // Failover may take an election timeout at the slowest speed, which has to fit into the deadlines for progress.
       speed: pick(random, [1 / 2, 1 / 4, 1 / 10]),
-      forMs: between(random, 100, 3_000),
+      forMs: sampleUniform(random, 100, 3_000),
       seed: nextUint32(random),
     }),
   },
   lulls: {
     chance: 0.4,
     everyMs: [2_000, 10_000],
-    draw: (random) => ({ type: 'lull', seed: nextUint32(random) }),
+    sample: (random) => ({ type: 'lull', seed: nextUint32(random) }),
   },
 };
 
@@ -178,39 +178,39 @@ const habits: { readonly [kind in ActionKind]: Habit } = {
  * Samples a seed's fault actions, sorted by time. Each kind has its own generator, so an action keeps its id
  * and time when other kinds are disabled.
  */
-export function drawSchedule(
+export function sampleFaultSchedule(
   seed: number,
   nodes: readonly NodeId[],
   budget: FaultBudget,
   allowed: ReadonlySet<FaultKind>,
 ): FaultAction[] {
-  const clockBound = budget.keepsClocks ? budget.clockBound : null;
-  const swarm = { ...drawSwarm(seed, allowed), clockBound };
+  const clockBound = budget.respectsClockBound ? budget.clockBound : null;
+  const swarm = { ...sampleSwarmParameters(seed, allowed), clockBound };
   const jumps = clockBound === null || clockBound.jumps;
   const actions = actionKinds
     .filter((kind) => allowed.has(kind) && (jumps || kind !== 'clock-jumps'))
-    .flatMap((kind) => drawActions(seed, kind, nodes, swarm));
-  return [...actions, ...drawLosses(seed, budget, allowed)].sort((a, b) => a.atMs - b.atMs);
+    .flatMap((kind) => sampleActions(seed, kind, nodes, swarm));
+  return [...actions, ...sampleLosses(seed, budget, allowed)].sort((a, b) => a.atMs - b.atMs);
 }
 
-function drawSwarm(seed: number, allowed: ReadonlySet<FaultKind>): Omit<Swarm, 'clockBound'> {
+function sampleSwarmParameters(seed: number, allowed: ReadonlySet<FaultKind>): Omit<SwarmParameters, 'clockBound'> {
   const random = seedRandom(seed, 'nemesis');
-  const tornChance = nextChance(random, 0.5) ? between(random, 0, 1) : 0;
-  const oneWayChance = nextChance(random, 0.5) ? between(random, 0, 1) : 0;
-  const downMs = acrossMagnitudes(random, 50, 3_000);
+  const tornChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
+  const oneWayChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
+  const downMs = sampleLogUniform(random, 50, 3_000);
   return { tornChance: allowed.has('torn') ? tornChance : 0, oneWayChance, downMs };
 }
 
-function drawActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], swarm: Swarm): FaultAction[] {
-  const { chance, everyMs, draw } = habits[kind];
+function sampleActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], swarm: SwarmParameters): FaultAction[] {
+  const { chance, everyMs, sample } = faultProfiles[kind];
   const random = seedRandom(seed, kind);
   // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
-  const harshness = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : drawHarshness(seed);
-  if (!nextChance(random, chance * harshness)) return [];
-  const meanMs = acrossMagnitudes(random, ...everyMs);
+  const intensity = ['leader-cuts', 'sleeping', 'controls'].includes(kind) ? 1 : sampleFaultIntensity(seed);
+  if (!nextChance(random, chance * intensity)) return [];
+  const meanMs = sampleLogUniform(random, ...everyMs);
   const actions: FaultAction[] = [];
-  for (let atMs = around(random, meanMs); atMs < faultyMsMax; atMs += around(random, meanMs)) {
-    actions.push({ id: `${kind}-${actions.length + 1}`, atMs, deed: draw(random, nodes, swarm) });
+  for (let atMs = sampleExponential(random, meanMs); atMs < maxFaultyMs; atMs += sampleExponential(random, meanMs)) {
+    actions.push({ id: `${kind}-${actions.length + 1}`, atMs, fault: sample(random, nodes, swarm) });
   }
   return actions;
 }
@@ -219,8 +219,8 @@ function drawActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], s
  * Samples a plain isolation of the leader, or one during a leadership transfer, which tests leases and votes
  * while the old leader is unaware of its successor.
  */
-function drawLeaderCut(random: RandomState, nodes: readonly NodeId[]): FaultDeed {
-  const forMs = acrossMagnitudes(random, 100, 4_000);
+function sampleLeaderCut(random: RandomState, nodes: readonly NodeId[]): InjectedFault {
+  const forMs = sampleLogUniform(random, 100, 4_000);
   const to = pick(random, nodes);
   return nextChance(random, 0.5) ? { type: 'hand-over', to, forMs } : { type: 'cut-leader', forMs };
 }
@@ -229,18 +229,18 @@ function drawLeaderCut(random: RandomState, nodes: readonly NodeId[]): FaultDeed
  * Samples how many pending writes survive a crash. Always consumes the same random numbers, so that disabling
  * torn writes changes nothing else.
  */
-function drawSurviving(random: RandomState, { tornChance }: Swarm): number {
-  const count = nextInt(random, 1, survivingWritesMax);
+function sampleSurvivingWrites(random: RandomState, { tornChance }: SwarmParameters): number {
+  const count = nextInt(random, 1, maxSurvivingWrites);
   return nextChance(random, tornChance) ? count : 0;
 }
 
-function drawLosses(seed: number, { gone }: FaultBudget, allowed: ReadonlySet<FaultKind>): FaultAction[] {
+function sampleLosses(seed: number, { gone }: FaultBudget, allowed: ReadonlySet<FaultKind>): FaultAction[] {
   const random = seedRandom(seed, 'losses');
   return gone
     .map(({ node, how }, i): FaultAction & { readonly how: FaultKind } => ({
       id: `${how}-${i + 1}`,
-      atMs: around(random, goneAfterMs),
-      deed: { type: how === 'lost-disks' ? 'lose-disk' : 'leave-down', node },
+      atMs: sampleExponential(random, goneAfterMs),
+      fault: { type: how === 'lost-disks' ? 'lose-disk' : 'leave-down', node },
       how,
     }))
     .filter(({ how }) => allowed.has(how))

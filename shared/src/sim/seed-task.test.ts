@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { faultyMsMax } from './schedule.js';
-import { readSeedQuery, type SeedTask, seedQuery } from './seed-task.js';
+import { maxFaultyMs } from './schedule.js';
+import { parseSeedQuery, type SeedTask, formatSeedQuery } from './seed-task.js';
 
 const task: SeedTask = {
   protocol: 'raft',
@@ -8,24 +8,24 @@ const task: SeedTask = {
   steps: 10_000_000,
   until: 160,
   faults: new Set(['crashes', 'freezing']),
-  liars: 'drawn',
+  byzantineNodes: 'drawn',
   actions: new Set(['crashes-3']),
-  images: false,
+  checkpoints: false,
 };
 const ended = { seed: 7, hash: '68d934d3af820a72' };
 
 function readBack(query: string) {
   const params = new Map(query.split('&').map((field) => field.split('=') as [string, string]));
-  return readSeedQuery((name) => params.get(name) ?? null);
+  return parseSeedQuery((name) => params.get(name) ?? null);
 }
 
 test.each([
   ['with selected faults', task],
   ['with none', { ...task, faults: new Set<never>(), actions: new Set<string>() }],
-  ['with all sampled actions', { ...task, until: faultyMsMax, actions: null }],
-  ['with too many Byzantine nodes', { ...task, liars: 'beyond' as const }],
+  ['with all sampled actions', { ...task, until: maxFaultyMs, actions: null }],
+  ['with too many Byzantine nodes', { ...task, byzantineNodes: 'beyond' as const }],
 ])('round-trips a run %s through a query string', (_what, asked) => {
-  expect(readBack(seedQuery(asked, ended))).toMatchObject({ task: asked, ...ended });
+  expect(readBack(formatSeedQuery(asked, ended))).toMatchObject({ task: asked, ...ended });
 });
 
 test.each([

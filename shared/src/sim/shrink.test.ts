@@ -16,29 +16,29 @@ function forgetful(): AnyProtocol {
   }));
 }
 
-function fallen(): { options: SeedOptions; report: SeedReport } {
+function findViolation(): { options: SeedOptions; report: SeedReport } {
   const protocol = forgetful();
   for (let seed = 1; seed <= 60; seed++) {
     const options = { protocol, nodes: 3, seed, steps: 1_500, faults: new Set(faultKinds) };
     const report = runSeed(options);
-    if (report.rule === 'term-never-back' && report.schedule.length > 5) return { options, report };
+    if (report.rule === 'term-monotonic' && report.schedule.length > 5) return { options, report };
   }
   throw new Error('no seed detected the lost term');
 }
 
 describe('shrinking a failing seed', () => {
-  const { options, report } = fallen();
+  const { options, report } = findViolation();
   const shrunk = shrink(options, report);
   const { faults, steps, untilMs } = shrunk;
   const rerun = { ...options, faults, steps, untilMs };
 
   test('leaves only a crash and the few actions needed to expose the bug', () => {
-    const types = shrunk.actions.map(({ deed }) => deed.type);
+    const types = shrunk.actions.map(({ fault }) => fault.type);
     expect(types.some((type) => type === 'crash' || type === 'fail-write')).toBe(true);
     expect(shrunk.actions.length).toBeLessThan(4);
     for (const { id } of shrunk.actions) {
       const others = new Set(shrunk.actions.map((action) => action.id).filter((other) => other !== id));
-      expect(runSeed({ ...rerun, actions: others }).rule).not.toBe('term-never-back');
+      expect(runSeed({ ...rerun, actions: others }).rule).not.toBe('term-monotonic');
     }
   });
 
@@ -50,11 +50,11 @@ describe('shrinking a failing seed', () => {
     const actions = new Set(shrunk.actions.map(({ id }) => id));
     const again = runSeed({ ...rerun, actions });
     expect(again).toEqual(shrunk.report);
-    expect(again).toMatchObject({ verdict: 'violated', rule: 'term-never-back' });
+    expect(again).toMatchObject({ verdict: 'violated', rule: 'term-monotonic' });
   });
 
   test('ends the faults by time, just after the violation, instead of by steps', () => {
-    expect(shrunk.untilMs).toBe(Math.ceil((report.fall?.atMs ?? 0) + 1));
+    expect(shrunk.untilMs).toBe(Math.ceil((report.violation?.atMs ?? 0) + 1));
     expect(shrunk.steps).toBeGreaterThan(options.steps);
   });
 
@@ -62,7 +62,7 @@ describe('shrinking a failing seed', () => {
     const hasty = shrink(options, report, 1);
     expect(hasty.runs).toBe(1);
     expect(hasty.actions.length).toBeGreaterThan(shrunk.actions.length);
-    expect(hasty.report.rule).toBe('term-never-back');
+    expect(hasty.report.rule).toBe('term-monotonic');
   });
 
   test("throws for an action id that is not in the seed's schedule", () => {
@@ -81,9 +81,9 @@ test('shrinking keeps a hostile client that the violation needs, although it has
   }));
   const options = { protocol, nodes: 3, seed: 1, steps: 500, faults: new Set(faultKinds) };
   const seeds = Array.from({ length: 20 }, (_, seed) => ({ ...options, seed }));
-  const found = seeds.find((each) => runSeed(each).rule === 'own-code') ?? options;
+  const found = seeds.find((each) => runSeed(each).rule === 'node-assertion') ?? options;
   const { faults, actions, steps, untilMs } = shrink(found, runSeed(found));
   expect(faults).toContain('hostile-clients');
   const again = { ...found, faults, steps, untilMs, actions: new Set(actions.map(({ id }) => id)) };
-  expect(runSeed(again).rule).toBe('own-code');
+  expect(runSeed(again).rule).toBe('node-assertion');
 });

@@ -4,7 +4,7 @@ import { minimise } from './minimise.js';
 import { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
 
 /** A minimal set of faults that still reproduces a seed's violation. */
-export type Shrunk = {
+export type ShrinkResult = {
   readonly faults: ReadonlySet<FaultKind>;
   readonly actions: readonly FaultAction[];
   /** The limits on the faulty phase, as in `SeedOptions`. */
@@ -17,36 +17,36 @@ export type Shrunk = {
 };
 
 /** A few seconds of work for runs of typical length. */
-const runsMaxDefault = 300;
+const defaultMaxRuns = 300;
 /** More steps than any run takes within its time limit. */
-const stepsUnbounded = 10_000_000;
+const unboundedSteps = 10_000_000;
 
 /**
  * Searches for a minimal subset of a failing seed's faults that violates the same invariant, removing whole
  * fault kinds first and then single actions. Returns the best result found within `maxRuns` runs.
  */
-export function shrink(options: SeedOptions, report: SeedReport, runsMax = runsMaxDefault): Shrunk {
-  const shrinker = new Shrinker({ ...options, transcript: undefined }, report, runsMax);
+export function shrink(options: SeedOptions, report: SeedReport, maxRuns = defaultMaxRuns): ShrinkResult {
+  const shrinker = new Shrinker({ ...options, transcript: undefined }, report, maxRuns);
   shrinker.boundByTime();
   shrinker.withoutKinds();
   shrinker.withoutActions();
   shrinker.withoutBackground();
-  return shrinker.shrunk();
+  return shrinker.result();
 }
 
 class Shrinker {
   #options: SeedOptions;
-  readonly #runsMax: number;
+  readonly #maxRuns: number;
   #report: SeedReport;
   /** The fault kinds without scheduled actions, including Byzantine nodes and hostile clients. */
   #background: ReadonlySet<FaultKind>;
   #actions: readonly FaultAction[];
   #runs = 0;
 
-  constructor(options: SeedOptions, report: SeedReport, runsMax: number) {
+  constructor(options: SeedOptions, report: SeedReport, maxRuns: number) {
     this.#options = options;
     this.#report = report;
-    this.#runsMax = runsMax;
+    this.#maxRuns = maxRuns;
     const withActions: ReadonlySet<FaultKind> = new Set(actionKinds);
     this.#background = new Set([...options.faults].filter((kind) => !withActions.has(kind)));
     this.#actions = report.schedule;
@@ -57,10 +57,10 @@ class Shrinker {
    * nodes take more steps and would reach a step limit before the violation.
    */
   boundByTime(): void {
-    const { fall, faultyMs } = this.#report;
+    const { violation, faultyMs } = this.#report;
     const { steps, untilMs } = this.#options;
-    const endMs = Math.ceil(fall === null ? faultyMs : Math.min(fall.atMs, faultyMs) + 1);
-    this.#options = { ...this.#options, steps: stepsUnbounded, untilMs: endMs };
+    const endMs = Math.ceil(violation === null ? faultyMs : Math.min(violation.atMs, faultyMs) + 1);
+    this.#options = { ...this.#options, steps: unboundedSteps, untilMs: endMs };
     if (!this.#fails(this.#background, this.#actions)) this.#options = { ...this.#options, steps, untilMs };
   }
 
@@ -83,7 +83,7 @@ class Shrinker {
     this.#actions = minimise(this.#actions, (actions) => this.#fails(this.#background, actions));
   }
 
-  shrunk(): Shrunk {
+  result(): ShrinkResult {
     const faults = this.#faults(this.#background, this.#actions);
     const { steps, untilMs } = this.#options;
     return { faults, actions: this.#actions, steps, untilMs, report: this.#report, runs: this.#runs };
@@ -96,7 +96,7 @@ class Shrinker {
 
   /** Returns whether these faults alone violate the same invariant, and saves the report if so. */
   #fails(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): boolean {
-    if (this.#runs >= this.#runsMax) return false;
+    if (this.#runs >= this.#maxRuns) return false;
     this.#runs += 1;
     const report = runSeed({
       ...this.#options,

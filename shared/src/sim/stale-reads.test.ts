@@ -4,10 +4,10 @@ import { checkLinearizability, type OperationLine } from '../check/index.js';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import type { AnyProtocol } from '../core/index.js';
-import { decodeResult, encodeOperation, type Json, type PlainCommand } from '../store/index.js';
+import { decodeResult, encodeOperation, type Json, type BasicCommand } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
@@ -16,9 +16,9 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
  * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
  * keeps reading at the holder.
  */
-function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
+function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
   const nodes = nodeIds(5);
-  const world = new World({
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -27,12 +27,12 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
     diskLatencyMaxMs: 1,
     protocolOptions: protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 }),
     transcript: null,
-    keepsClocks: false,
+    respectsClockBound: false,
   });
   const lines: OperationLine[] = [];
   const ask = (
     node: VirtualNode,
-    command: PlainCommand,
+    command: BasicCommand,
     value: Json,
     answered = (): void => undefined,
   ): void => {
@@ -69,13 +69,13 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
   run(3_000);
   world.heal();
   run(10_000);
-  expect(world.fall).toBeNull();
+  expect(world.violation).toBeNull();
   return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
 }
 
 describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
   const stale = (rate: number): number =>
-    Array.from({ length: seeds }, (_, i) => staged(protocol, i + 1, rate)).filter(
+    Array.from({ length: seeds }, (_, i) => runScenario(protocol, i + 1, rate)).filter(
       (found) => found === 'stale',
     ).length;
 

@@ -1,5 +1,5 @@
 import { nextChance, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
-import { between, drawHarshness } from './draw.js';
+import { sampleUniform, sampleFaultIntensity } from './draw.js';
 import type { BackgroundKind, FaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
 
@@ -18,7 +18,7 @@ export type SwarmPlan = {
    * Whether each client always uses the same node, as users do, so that every side of a partition keeps some
    * clients.
    */
-  readonly staysAtHome: boolean;
+  readonly usesHomeNode: boolean;
   /**
    * Number of read-only clients. They target self-declared leaders, the oldest first, because a deposed
    * leader's answers would otherwise rarely be seen. The other clients then write elsewhere.
@@ -31,29 +31,29 @@ export type SwarmPlan = {
  * Samples a seed's plan from the allowed fault kinds. Uses the ranges of TigerBeetle's VOPR where it has
  * them.
  */
-export function drawPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPlan {
-  const harshness = drawHarshness(seed);
+export function sampleSwarmPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPlan {
+  const intensity = sampleFaultIntensity(seed);
   // Each kind has its own generator, so that disabling one does not change the others.
   const strength = (
     kind: BackgroundKind,
     chance: number,
-    draw: (random: RandomState) => number,
+    sample: (random: RandomState) => number,
     none: number,
   ): number => {
     const random = seedRandom(seed, `swarm ${kind}`);
-    return nextChance(random, chance * harshness) && allowed.has(kind) ? draw(random) : none;
+    return nextChance(random, chance * intensity) && allowed.has(kind) ? sample(random) : none;
   };
   const random = seedRandom(seed, 'swarm workload');
   return {
     network: {
-      lossChance: strength('loss', 0.6, (of) => between(of, 0, 0.3), 0),
-      duplicateChance: strength('duplication', 0.6, (of) => between(of, 0, 0.5), 0),
+      lossChance: strength('loss', 0.6, (of) => sampleUniform(of, 0, 0.3), 0),
+      duplicateChance: strength('duplication', 0.6, (of) => sampleUniform(of, 0, 0.5), 0),
       delayMinMs: perfectNetwork.delayMinMs,
-      delayMaxMs: strength('delay', 0.6, (of) => between(of, 2, 60), perfectNetwork.delayMaxMs),
-      straggleChance: strength('reordering', 0.6, (of) => between(of, 0, 0.1), 0),
+      delayMaxMs: strength('delay', 0.6, (of) => sampleUniform(of, 2, 60), perfectNetwork.delayMaxMs),
+      straggleChance: strength('reordering', 0.6, (of) => sampleUniform(of, 0, 0.1), 0),
     },
-    diskLatencyMaxMs: strength('slow-disk', 0.5, (of) => between(of, 1, 50), 1),
-    ...drawLoad(random),
+    diskLatencyMaxMs: strength('slow-disk', 0.5, (of) => sampleUniform(of, 1, 50), 1),
+    ...sampleLoad(random),
   };
 }
 
@@ -61,15 +61,15 @@ export function drawPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPl
  * Samples the client load. Half of the loads have dedicated readers, other clients that mostly write, and few
  * keys.
  */
-function drawLoad(random: RandomState): Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'> {
-  const watches = nextChance(random, 0.5);
+function sampleLoad(random: RandomState): Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'> {
+  const hasReaders = nextChance(random, 0.5);
   return {
     clients: nextInt(random, 1, 4),
-    keys: nextInt(random, 1, watches ? 2 : 5),
-    thinkMs: nextFloat(random) * (watches ? 40 : 100),
-    readChance: watches ? 0.1 : between(random, 0.1, 0.7),
-    staysAtHome: nextChance(random, 0.5),
-    readers: watches ? nextInt(random, 1, 3) : 0,
-    readerThinkMs: between(random, 5, 80),
+    keys: nextInt(random, 1, hasReaders ? 2 : 5),
+    thinkMs: nextFloat(random) * (hasReaders ? 40 : 100),
+    readChance: hasReaders ? 0.1 : sampleUniform(random, 0.1, 0.7),
+    usesHomeNode: nextChance(random, 0.5),
+    readers: hasReaders ? nextInt(random, 1, 3) : 0,
+    readerThinkMs: sampleUniform(random, 5, 80),
   };
 }

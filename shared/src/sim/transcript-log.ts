@@ -1,9 +1,9 @@
 import type { AnyProtocol } from '../core/index.js';
 import { decodeFrame } from '../wire/index.js';
-import { lineOf, messageText } from './transcript.js';
+import { formatTranscriptLine, messageText } from './transcript.js';
 
 /** Number of lines retained per run. Longer transcripts lose their oldest lines. */
-const linesMax = 500_000;
+const maxLines = 500_000;
 
 type Line = { readonly atMs: number; readonly text: string };
 
@@ -13,23 +13,23 @@ type Line = { readonly atMs: number; readonly text: string };
  */
 export class TranscriptLog {
   #lines: Line[] = [];
-  #leftOut = 0;
+  #omittedCount = 0;
 
   add(atMs: number, who: string, text: string): void {
-    this.addLine(atMs, lineOf(atMs, who, text));
+    this.addLine(atMs, formatTranscriptLine(atMs, who, text));
   }
 
   addLine(atMs: number, text: string): void {
     this.#lines.push({ atMs, text });
-    if (this.#lines.length < linesMax * 2) return;
-    this.#leftOut += linesMax;
-    this.#lines = this.#lines.slice(linesMax);
+    if (this.#lines.length < maxLines * 2) return;
+    this.#omittedCount += maxLines;
+    this.#lines = this.#lines.slice(maxLines);
   }
 
   /** Returns all lines so far, sorted by time. */
   lines(): string[] {
     const lines = this.#lines.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text);
-    return this.#leftOut === 0 ? lines : [`(${this.#leftOut} earlier lines omitted)`, ...lines];
+    return this.#omittedCount === 0 ? lines : [`(${this.#omittedCount} earlier lines omitted)`, ...lines];
   }
 }
 

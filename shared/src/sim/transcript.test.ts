@@ -5,7 +5,7 @@ import { messageText, transcriptLine, transcriptText } from './transcript.js';
 function traced(body: TraceBody, at: Partial<TraceEvent> = {}): TraceEvent {
   const stamp = {
     node: 'node1',
-    life: 1,
+    incarnation: 1,
     seq: 1,
     count: 1,
     run: 'sim',
@@ -19,7 +19,7 @@ function traced(body: TraceBody, at: Partial<TraceEvent> = {}): TraceEvent {
 
 const info = {
   kind: 'AppendEntries',
-  reign: 3,
+  epoch: 3,
   entries: 2,
   summary: { prevLogIndex: 4, leaderCommit: 0 },
 } as const;
@@ -44,7 +44,7 @@ describe('simulator transcripts', () => {
       observation,
       digest: null,
       timers: {},
-      pace: 1,
+      timeScale: 1,
       paused: false,
     } as const;
     expect(transcriptLine(traced(keyframe))).toBeNull();
@@ -59,8 +59,8 @@ describe('simulator transcripts', () => {
       { type: 'lost', message: 'node2:1:1', from: 'node2', to: 'node1', reason: 'cut' },
       'message node2:1:1 from node2 to node1 is lost: cut',
     ],
-    [{ type: 'role', role: 'leader', reign: 4, leader: 'node1' }, 'is leader in epoch 4, led by node1'],
-    [{ type: 'role', role: 'candidate', reign: 5, leader: null }, 'is candidate in epoch 5, knows no leader'],
+    [{ type: 'role', role: 'leader', epoch: 4, leader: 'node1' }, 'is leader in epoch 4, led by node1'],
+    [{ type: 'role', role: 'candidate', epoch: 5, leader: null }, 'is candidate in epoch 5, knows no leader'],
     [{ type: 'applied', first: 3, last: 3, digest: 'd' }, 'applies 3'],
     [{ type: 'applied', first: 3, last: 6, digest: 'd' }, 'applies 3 to 6'],
     [
@@ -78,7 +78,7 @@ describe('simulator transcripts', () => {
     [{ type: 'started', recovered: true }, 'recovers from its disk'],
     [{ type: 'crashed', why: 'its disk could not write' }, 'crashes: its disk could not write'],
     [{ type: 'peer', peer: 'node2', up: false }, 'link to node2 is down'],
-    [{ type: 'pace', pace: 1, paused: true }, 'is paused'],
+    [{ type: 'pace', timeScale: 1, paused: true }, 'is paused'],
     [{ type: 'gap', missing: 7, reports: 0 }, '(7 events omitted, 0 of them reports)'],
   ])('describes %j', (body, text) => {
     expect(transcriptText(body)).toBe(text);
@@ -86,8 +86,8 @@ describe('simulator transcripts', () => {
 
   test("includes a message's answer and omits empty brackets", () => {
     expect(
-      messageText({ kind: 'RequestVoteResponse', reign: 2, entries: 0, answer: 'no', summary: {} }),
+      messageText({ kind: 'RequestVoteResponse', epoch: 2, entries: 0, answer: 'no', summary: {} }),
     ).toBe('RequestVoteResponse(epoch=2 no)');
-    expect(messageText({ kind: 'Hello', reign: 0, entries: 0, summary: {} })).toBe('Hello');
+    expect(messageText({ kind: 'Hello', epoch: 0, entries: 0, summary: {} })).toBe('Hello');
   });
 });

@@ -1,4 +1,4 @@
-import { broadcastName, type MessageInfo, type NodeId, serverInstance } from '../core/index.js';
+import { formatBroadcastId, type MessageInfo, type NodeId, serverInstance } from '../core/index.js';
 import type { TraceBody, TraceEvent } from '../trace/index.js';
 
 /**
@@ -7,11 +7,11 @@ import type { TraceBody, TraceEvent } from '../trace/index.js';
  */
 export function transcriptLine(event: TraceEvent): string | null {
   const text = transcriptText(event);
-  return text === null ? null : lineOf(event.wallMs, nameOf(event.node, event.instance), text);
+  return text === null ? null : formatTranscriptLine(event.wallMs, nameOf(event.node, event.instance), text);
 }
 
 /** Formats a transcript line from a virtual time in ms, a source and a description. */
-export function lineOf(atMs: number, who: string, text: string): string {
+export function formatTranscriptLine(atMs: number, who: string, text: string): string {
   return `${atMs.toFixed(3).padStart(10)}  ${who.padEnd(12)}  ${text}`;
 }
 
@@ -43,7 +43,7 @@ export function transcriptText(event: TraceBody): string | null {
     case 'note':
       return `notes ${event.code}${fields(event.data)}`;
     default:
-      return lifeText(event);
+      return lifecycleText(event);
   }
 }
 
@@ -51,9 +51,9 @@ export function transcriptText(event: TraceBody): string | null {
  * Formats a message for a transcript: its kind, followed in brackets by its epoch, entry count, answer and
  * summary.
  */
-export function messageText({ kind, reign, entries, answer, summary }: MessageInfo): string {
+export function messageText({ kind, epoch, entries, answer, summary }: MessageInfo): string {
   const parts = [
-    ...(reign === 0 ? [] : [`epoch=${reign}`]),
+    ...(epoch === 0 ? [] : [`epoch=${epoch}`]),
     ...(entries === 0 ? [] : [`entries=${entries}`]),
     ...(answer === undefined ? [] : [answer]),
     ...Object.entries(summary).map(([name, value]) => `${name}=${value}`),
@@ -68,11 +68,11 @@ function nameOf(node: NodeId, instance: string): string {
 
 function deliveryText(event: Extract<TraceBody, { type: 'delivery' }>): string {
   const when = event.isRecovered ? 'delivered in an earlier incarnation' : 'delivers';
-  return `${when} ${broadcastName(event)}, ${event.bytes} bytes: ${event.preview}`;
+  return `${when} ${formatBroadcastId(event)}, ${event.bytes} bytes: ${event.preview}`;
 }
 
-function roleText({ role, reign, leader }: Extract<TraceBody, { type: 'role' }>): string {
-  return `is ${role} in epoch ${reign}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
+function roleText({ role, epoch, leader }: Extract<TraceBody, { type: 'role' }>): string {
+  return `is ${role} in epoch ${epoch}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
 }
 
 function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 'snapshot' }>): string {
@@ -81,7 +81,7 @@ function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 
   return `snapshot${upTo} ${phase}${who}, ${bytes} bytes`;
 }
 
-function lifeText(event: TraceBody): string | null {
+function lifecycleText(event: TraceBody): string | null {
   switch (event.type) {
     case 'started':
       return event.recovered ? 'recovers from its disk' : 'starts with an empty disk';
@@ -92,7 +92,7 @@ function lifeText(event: TraceBody): string | null {
     case 'peer':
       return `link to ${event.peer} ${event.up ? 'is up' : 'is down'}`;
     case 'pace':
-      return event.paused ? 'is paused' : `runs at speed ${event.pace}`;
+      return event.paused ? 'is paused' : `runs at speed ${event.timeScale}`;
     case 'gap':
       return `(${event.missing} events omitted, ${event.reports} of them reports)`;
     default:

@@ -16,17 +16,17 @@ export type SeedVerdict =
   | 'clean'
   | 'too-few-nodes'
   | 'beyond-clock-bound'
-  | 'too-many-liars'
+  | 'too-many-byzantine'
   | 'violated'
   | 'undecided';
 
-export type Outcome = { readonly verdict: SeedVerdict; readonly rule: string | null; readonly why: string };
+export type SeedOutcome = { readonly verdict: SeedVerdict; readonly rule: string | null; readonly why: string };
 
 /**
  * Generates the client load of one simulation and checks the results. There is one implementation per kind of
  * protocol.
  */
-export interface Trial {
+export interface Workload {
   /** Number of requests submitted. */
   readonly operations: number;
   /** Number of writes that were answered, or of broadcasts that were accepted. */
@@ -35,16 +35,16 @@ export interface Trial {
    * Submits a write and a read at this node, retrying while `isWanted` returns true. Calls `answered` once
    * both succeed.
    */
-  ask(node: VirtualNode, isWanted: () => boolean, answered: () => void): void;
+  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void;
   /** Stops submitting requests. */
   stop(): void;
   /**
    * Runs the healed simulation until its liveness properties hold or time out, and returns the outcome.
    * `done` lists the faults that were injected.
    */
-  judge(budget: FaultBudget, done: readonly FaultAction[]): Outcome;
+  check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome;
 }
 
-export function violated(rule: string, why: string): Outcome {
+export function violated(rule: string, why: string): SeedOutcome {
   return { verdict: 'violated', rule, why };
 }

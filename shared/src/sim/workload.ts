@@ -5,14 +5,14 @@ import {
   type CommandResult,
   decodeResult,
   encodeOperation,
-  isLook,
-  type PlainCommand,
+  isReadCommand,
+  type BasicCommand,
 } from '../store/index.js';
 import { WireError } from '../wire/index.js';
-import { around } from './draw.js';
+import { sampleExponential } from './draw.js';
 import type { VirtualNode } from './node.js';
 import type { SwarmPlan } from './swarm.js';
-import { simulatedRun, type World } from './world.js';
+import { simulatedRun, type SimulatedCluster } from './world.js';
 
 /**
  * Clients move to new keys after about this many operations, because checking one key's history can take
@@ -25,18 +25,18 @@ const operationsPerList = 80;
 /** Probability of a `sync`, in runs where reads may be stale. */
 const syncChance = 0.1;
 /** Number of most recently written paths that are read back at the end. */
-const readBackMax = 40;
+const maxReadBackPaths = 40;
 
-export type Load = Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'>;
+export type ClientLoad = Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'>;
 
 /**
  * Simulates store clients that submit one command at a time, at their own or a random node, and record the
  * history of requests and results.
  */
-export class Workload {
+export class StoreClients {
   readonly lines: OperationLine[] = [];
-  readonly #world: World;
-  readonly #plan: Load;
+  readonly #world: SimulatedCluster;
+  readonly #plan: ClientLoad;
   readonly #random: RandomState;
   /** Paths that clients have tried to change, newest last. */
   readonly #changed = new Set<string>();
@@ -45,11 +45,11 @@ export class Workload {
   #nextValue = 1;
   #acknowledged = 0;
 
-  constructor(world: World, plan: Load, random: RandomState) {
+  constructor(world: SimulatedCluster, plan: ClientLoad, random: RandomState) {
     this.#world = world;
     this.#plan = plan;
     this.#random = random;
-    for (let client = 0; client < plan.clients + plan.readers; client++) this.#later(client);
+    for (let client = 0; client < plan.clients + plan.readers; client++) this.#scheduleNext(client);
   }
 
   /** Number of writes that were answered. */
@@ -63,14 +63,14 @@ export class Workload {
 
   /** Submits one extra write, retrying as needed. Calls `done` once it has a result. */
   writeOnce(node: VirtualNode, done: () => void): void {
-    this.#insist(node, { op: 'put', path: '/healed', value: this.#nextValue++ }, done);
+    this.#submitUntilAnswered(node, { op: 'put', path: '/healed', value: this.#nextValue++ }, done);
   }
 
   /** Submits an extra write and then a read, retrying each while `isWanted` returns true. */
   writeAndRead(node: VirtualNode, isWanted: () => boolean, done: () => void): void {
     const path = `/lull${this.#nextValue}`;
-    const read = (): void => this.#insist(node, { op: 'get', path }, done, isWanted);
-    this.#insist(node, { op: 'put', path, value: this.#nextValue++ }, read, isWanted);
+    const read = (): void => this.#submitUntilAnswered(node, { op: 'get', path }, done, isWanted);
+    this.#submitUntilAnswered(node, { op: 'put', path, value: this.#nextValue++ }, read, isWanted);
   }
 
   /**
@@ -85,7 +85,7 @@ export class Workload {
       const own = paths.filter((_, at) => at % nodes.length === i);
       const next = (): void => {
         const path = own.shift();
-        if (path !== undefined) return this.#insist(node, { op: 'get', path }, next);
+        if (path !== undefined) return this.#submitUntilAnswered(node, { op: 'get', path }, next);
         waiting -= 1;
         if (waiting === 0) done();
       };
@@ -97,40 +97,40 @@ export class Workload {
   listUntil(
     node: VirtualNode,
     path: string,
-    isSo: (paths: readonly string[]) => boolean,
+    predicate: (paths: readonly string[]) => boolean,
     done: () => void,
   ): void {
     node.request('propose', encodeOperation({ op: 'list', path }), simulatedRun, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
-      if (result?.ok && result.op === 'list' && isSo(result.paths)) return done();
-      this.#world.scheduler.schedule(200, () => this.listUntil(node, path, isSo, done));
+      if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
+      this.#world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
     });
   }
 
   /** Retries a command until it has a result or `isWanted` returns false. */
-  #insist(node: VirtualNode, command: PlainCommand, done: () => void, isWanted = (): boolean => true): void {
+  #submitUntilAnswered(node: VirtualNode, command: BasicCommand, done: () => void, isWanted = (): boolean => true): void {
     if (!isWanted()) return;
-    this.#ask(node, command, (ok) => {
+    this.#submit(node, command, (ok) => {
       if (ok) done();
-      else this.#world.scheduler.schedule(100, () => this.#insist(node, this.#anew(command), done, isWanted));
+      else this.#world.scheduler.schedule(100, () => this.#submitUntilAnswered(node, this.#withFreshValue(command), done, isWanted));
     });
   }
 
   /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
-  #anew(command: PlainCommand): PlainCommand {
+  #withFreshValue(command: BasicCommand): BasicCommand {
     return command.op === 'put' ? { ...command, value: this.#nextValue++ } : command;
   }
 
-  #later(client: number): void {
+  #scheduleNext(client: number): void {
     const { clients, thinkMs, readerThinkMs } = this.#plan;
     const isReader = client >= clients;
-    this.#world.scheduler.schedule(around(this.#random, isReader ? readerThinkMs : thinkMs), () => {
+    this.#world.scheduler.schedule(sampleExponential(this.#random, isReader ? readerThinkMs : thinkMs), () => {
       if (!this.#active) return;
       const node = this.#nodeOf(client, isReader);
-      if (node === null) return this.#later(client);
-      const command = isReader ? this.#drawGet() : this.#draw();
-      const next = (): void => this.#later(client);
-      this.#ask(node, command, command.op === 'sync' ? () => this.#ask(node, this.#getNewest(), next) : next);
+      if (node === null) return this.#scheduleNext(client);
+      const command = isReader ? this.#sampleGet() : this.#sampleCommand();
+      const next = (): void => this.#scheduleNext(client);
+      this.#submit(node, command, command.op === 'sync' ? () => this.#submit(node, this.#getNewest(), next) : next);
     });
   }
 
@@ -138,23 +138,23 @@ export class Workload {
   #nodeOf(client: number, isReader: boolean): VirtualNode | null {
     const { nodes } = this.#world;
     const up = nodes.filter((node) => node.up);
-    const watched = this.#plan.readers > 0 ? this.#world.leaders : [];
-    if (isReader) return watched[0] ?? null;
+    const leaders = this.#plan.readers > 0 ? this.#world.leaders : [];
+    if (isReader) return leaders[0] ?? null;
     // Keep writers off the readers' nodes: a stuck write would make that client process, and the readers with
     // it, look for another leader.
-    const others = up.filter((node) => !watched.includes(node));
-    const askable = others.length > 0 ? others : up;
-    if (askable.length === 0) return null;
+    const others = up.filter((node) => !leaders.includes(node));
+    const candidates = others.length > 0 ? others : up;
+    if (candidates.length === 0) return null;
     const home = nodes[client % nodes.length];
-    const isHome = this.#plan.staysAtHome && home !== undefined && askable.includes(home);
-    return isHome ? home : pick(this.#random, askable);
+    const isHome = this.#plan.usesHomeNode && home !== undefined && candidates.includes(home);
+    return isHome ? home : pick(this.#random, candidates);
   }
 
-  #draw(): PlainCommand {
-    const path = this.#drawPath();
-    if (this.#world.clientOrder !== null && nextChance(this.#random, syncChance))
+  #sampleCommand(): BasicCommand {
+    const path = this.#samplePath();
+    if (this.#world.consistencyChecker !== null && nextChance(this.#random, syncChance))
       return { op: 'sync', path: '/' };
-    if (nextChance(this.#random, listedChance)) return this.#drawListed();
+    if (nextChance(this.#random, listedChance)) return this.#sampleListOperation();
     if (nextChance(this.#random, this.#plan.readChance)) return { op: 'get', path };
     const value = this.#nextValue++;
     switch (nextInt(this.#random, 0, 5)) {
@@ -170,20 +170,20 @@ export class Workload {
   }
 
   /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
-  #getNewest(): PlainCommand {
-    return { op: 'get', path: [...this.#changed].at(-1) ?? this.#drawPath() };
+  #getNewest(): BasicCommand {
+    return { op: 'get', path: [...this.#changed].at(-1) ?? this.#samplePath() };
   }
 
-  #drawGet(): PlainCommand {
-    return { op: 'get', path: this.#drawPath() };
+  #sampleGet(): BasicCommand {
+    return { op: 'get', path: this.#samplePath() };
   }
 
-  #drawPath(): string {
+  #samplePath(): string {
     const era = Math.floor(this.#nextOp / (operationsPerKey * this.#plan.keys));
     return `/e${era}/k${nextInt(this.#random, 1, this.#plan.keys)}`;
   }
 
-  #drawListed(): PlainCommand {
+  #sampleListOperation(): BasicCommand {
     const parent = `/l${Math.floor(this.#nextOp / operationsPerList)}`;
     const path = `${parent}/k${nextInt(this.#random, 1, 3)}`;
     switch (nextInt(this.#random, 0, 3)) {
@@ -196,13 +196,13 @@ export class Workload {
     }
   }
 
-  #ask(node: VirtualNode, command: PlainCommand, done: (ok: boolean) => void): void {
+  #submit(node: VirtualNode, command: BasicCommand, done: (ok: boolean) => void): void {
     const op = this.#nextOp++;
     const what = `${command.op} ${command.path} (operation ${op})`;
     const written =
       command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
     const line = (type: OperationLine['type'], value: OperationLine['value']): void => {
-      this.#tell(node, `${type} of ${what}: ${JSON.stringify(value)}`);
+      this.#log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
       this.lines.push({
         op,
         process: node.id,
@@ -217,9 +217,9 @@ export class Workload {
       });
     };
     line('invoke', written);
-    if (!isLook(command)) this.#noteChanged(command.path);
-    const judge = this.#world.clientOrder?.asks(node.id, command);
-    const kind = isLook(command) ? 'read' : 'propose';
+    if (!isReadCommand(command)) this.#noteChanged(command.path);
+    const checkAnswer = this.#world.consistencyChecker?.onRequest(node.id, command);
+    const kind = isReadCommand(command) ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
       if (!answer.ok) {
         line('info', written);
@@ -229,14 +229,14 @@ export class Workload {
       // Only a Byzantine node produces such bytes, and the client has accepted them.
       if (result === null) {
         line('info', written);
-        return this.#world.fell({
+        return this.#world.reportViolation({
           rule: 'linearizability',
           node: node.id,
           why: `${what} was answered with an invalid result`,
         });
       }
-      const why = judge?.(result, answer.result) ?? null;
-      if (why !== null) this.#world.fell({ rule: 'client-order', node: node.id, why: `${what} ${why}` });
+      const why = checkAnswer?.(result, answer.result) ?? null;
+      if (why !== null) this.#world.reportViolation({ rule: 'client-order', node: node.id, why: `${what} ${why}` });
       // A `full` result does not reveal whether the command's condition held.
       if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
       else if (result.op === 'get') line('ok', result.value);
@@ -254,12 +254,12 @@ export class Workload {
     this.#changed.delete(path);
     this.#changed.add(path);
     for (const oldest of this.#changed) {
-      if (this.#changed.size <= readBackMax) return;
+      if (this.#changed.size <= maxReadBackPaths) return;
       this.#changed.delete(oldest);
     }
   }
 
-  #tell(node: VirtualNode, text: string): void {
+  #log(node: VirtualNode, text: string): void {
     this.#world.transcript?.add(this.#world.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

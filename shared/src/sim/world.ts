@@ -3,7 +3,7 @@ import {
   type Effect,
   type InvariantChecker,
   type NodeId,
-  type Notice,
+  type ClientNotification,
   nextFloat,
   nextInt,
   type Observation,
@@ -13,25 +13,25 @@ import {
   serverInstance,
   type Violation,
 } from '../core/index.js';
-import type { Contradiction } from '../host/index.js';
+import type { EquivocationProof } from '../host/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import { actionText, type FaultAction } from './actions.js';
-import { ClientOrder } from './client-order.js';
-import { DurabilityWatch } from './durability.js';
-import { type Liars, nobodyLies } from './liars.js';
+import { formatFaultAction, type FaultAction } from './actions.js';
+import { SequentialConsistencyChecker } from './client-order.js';
+import { DurabilityChecker } from './durability.js';
+import { type ByzantineNodes, noByzantineNodes } from './liars.js';
 import { VirtualLinks } from './links.js';
 import { type NetworkConditions, VirtualNetwork } from './network.js';
-import { linkTryMs, specOf, VirtualNode, type VirtualNodeOptions } from './node.js';
-import type { LinkName } from './partitions.js';
-import { ReadWatch } from './reads.js';
+import { connectTimeoutMs, simulatedRunSpec, VirtualNode, type VirtualNodeOptions } from './node.js';
+import type { DirectedLink } from './partitions.js';
+import { ReadChecker } from './reads.js';
 import { Scheduler } from './scheduler.js';
 import { StoreDigestChecker } from './store-digests.js';
 import { TraceHash } from './trace-hash.js';
 import { transcriptLine } from './transcript.js';
 import { frameText, type TranscriptLog } from './transcript-log.js';
-import { type Outcome, violated } from './trial.js';
+import { type SeedOutcome, violated } from './trial.js';
 
-export type WorldOptions = {
+export type SimulatedClusterOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: readonly NodeId[];
   /** The initial voters. */
@@ -43,34 +43,34 @@ export type WorldOptions = {
   /** Receives the run's human-readable transcript. Null disables it. */
   readonly transcript: TranscriptLog | null;
   /** Also receives the runtimes' trace events. */
-  readonly onTrace?: ((events: readonly TraceEvent[], world: World) => void) | undefined;
+  readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
   /** The Byzantine nodes. By default there are none. */
-  readonly liars?: Liars;
+  readonly byzantineNodes?: ByzantineNodes;
   /** Whether a hostile client sends frames to the nodes. */
-  readonly hearsHostile?: boolean;
+  readonly expectsHostileFrames?: boolean;
   /** False if clock faults may exceed the protocol's bound, in which case reads may be stale. */
-  readonly keepsClocks?: boolean;
+  readonly respectsClockBound?: boolean;
   /**
    * If set, the run continues after other violations until one of these invariants is violated. Otherwise it
    * stops at the first.
    */
-  readonly goesOnUntil?: ReadonlySet<string> | null;
+  readonly stopOnInvariants?: ReadonlySet<string> | null;
 };
 
 export const simulatedRun = 'sim';
 
 /** One node in this many has connection attempts that fail immediately. */
-const impatientOneIn = 4;
+const failFastOneIn = 4;
 
 /** Larger than any node count, so that a guest's seed differs from every node's. */
-const nodesMax = 100;
+const guestSeedOffset = 100;
 
 /** Limits for `drainTraces`: the number of events and (below) the virtual time. */
-const hearOutMax = 10_000;
-const hearOutMs = 100;
+const maxDrainEvents = 10_000;
+const drainMs = 100;
 
 /** The violation that ended a simulation, with its time and step. A node's internal failure counts as one. */
-export type Fall = Violation & { readonly atMs: number; readonly step: number };
+export type SimulationViolation = Violation & { readonly atMs: number; readonly step: number };
 
 /** Returns the ids of a simulation's nodes: node1, node2 and so on. */
 export function nodeIds(count: number): NodeId[] {
@@ -78,51 +78,51 @@ export function nodeIds(count: number): NodeId[] {
 }
 
 /** The simulated nodes, network and time of one seed. Checks the invariants after every step. */
-export class World {
+export class SimulatedCluster {
   readonly scheduler = new Scheduler();
   readonly network: VirtualNetwork;
   readonly nodes: readonly VirtualNode[];
   readonly hash = new TraceHash();
   readonly transcript: TranscriptLog | null;
   /** Checks clients' results in runs where reads may be stale. Null if reads are linearizable. */
-  readonly clientOrder: ClientOrder | null;
+  readonly consistencyChecker: SequentialConsistencyChecker | null;
   /** Called with the notifications that clients emit for their users. */
-  onNotice: ((node: VirtualNode, notice: Notice) => void) | null = null;
+  onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, guests excepted. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
-  readonly #options: WorldOptions;
+  readonly #options: SimulatedClusterOptions;
   readonly #links: VirtualLinks;
   readonly #byId: Map<NodeId, VirtualNode>;
   /** Nodes that have links and a client but no server. */
   readonly #guests: VirtualNode[] = [];
   readonly #diskRandom: RandomState;
   readonly #checker: InvariantChecker<unknown, unknown>;
-  readonly #durability = new DurabilityWatch();
-  readonly #reads: ReadWatch | null;
-  readonly #liars: Liars;
+  readonly #durability = new DurabilityChecker();
+  readonly #reads: ReadChecker | null;
+  readonly #byzantineNodes: ByzantineNodes;
   readonly #digests = new StoreDigestChecker();
   /** Each server's state as of its last step. */
   readonly #states = new Map<NodeId, unknown>();
   /** The signers against which some node holds proof of equivocation. */
-  readonly #proven = new Set<NodeId>();
+  readonly #provenByzantine = new Set<NodeId>();
   #steps = 0;
-  #fall: Fall | null = null;
-  readonly #rulesFallen = new Set<string>();
+  #violation: SimulationViolation | null = null;
+  readonly #violatedInvariants = new Set<string>();
 
-  constructor(options: WorldOptions) {
+  constructor(options: SimulatedClusterOptions) {
     const { protocol, nodes, voters, seed, network, protocolOptions, transcript } = options;
     this.#options = options;
     this.transcript = transcript;
     this.#diskRandom = seedRandom(seed, 'disk');
-    this.#checker = protocol.rules.createChecker(voters, protocolOptions);
-    this.clientOrder = protocol.voters.observe?.(protocolOptions) ? new ClientOrder() : null;
+    this.#checker = protocol.invariants.createChecker(voters, protocolOptions);
+    this.consistencyChecker = protocol.voters.allowsObservers?.(protocolOptions) ? new SequentialConsistencyChecker() : null;
     // Reads may be stale if they are served locally or if clocks exceed their bound.
-    const mayReadOld = this.clientOrder !== null || options.keepsClocks === false;
-    this.#reads = mayReadOld ? null : new ReadWatch(protocol, protocolOptions);
-    this.#liars = options.liars ?? nobodyLies;
-    for (const [liar, { strategies }] of this.#liars) {
-      this.#checker.lies?.(liar);
-      this.#tell(liar, `is Byzantine: ${strategies.join(', ')}`);
+    const allowsStaleReads = this.consistencyChecker !== null || options.respectsClockBound === false;
+    this.#reads = allowsStaleReads ? null : new ReadChecker(protocol, protocolOptions);
+    this.#byzantineNodes = options.byzantineNodes ?? noByzantineNodes;
+    for (const [byzantineNode, { strategies }] of this.#byzantineNodes) {
+      this.#checker.markByzantine?.(byzantineNode);
+      this.#log(byzantineNode, `is Byzantine: ${strategies.join(', ')}`);
     }
     this.#links = new VirtualLinks(
       this.scheduler,
@@ -133,13 +133,13 @@ export class World {
     this.network = new VirtualNetwork({
       scheduler: this.scheduler,
       random: seedRandom(seed, 'network'),
-      besideRandom: seedRandom(seed, 'hosts'),
+      auxiliaryRandom: seedRandom(seed, 'hosts'),
       nodes,
       deliver: (from, to, frame) => this.#byId.get(to)?.receive(from, frame) ?? false,
       onCutsChange: () => this.#links.update(),
       onLoss: (from, to, frame, why) => {
         if (transcript === null) return;
-        this.#tell('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${why}`);
+        this.#log('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${why}`);
       },
     });
     this.network.conditions = network;
@@ -150,8 +150,8 @@ export class World {
   /** Adds and starts a client-only node. `send` receives its outgoing frames and may replace them. */
   addGuest(id: NodeId, send: (to: NodeId, frame: Uint8Array) => void): VirtualNode {
     const { protocol, voters, protocolOptions, seed } = this.#options;
-    const guest = this.#createNode(id, seed * 31 + nodesMax, {
-      spec: () => specOf(simulatedRun, protocol, voters, protocolOptions, false),
+    const guest = this.#createNode(id, seed * 31 + guestSeedOffset, {
+      spec: () => simulatedRunSpec(simulatedRun, protocol, voters, protocolOptions, false),
       send,
     });
     this.network.join(id);
@@ -166,23 +166,23 @@ export class World {
   }
 
   /** The violated invariants, in order of first violation. */
-  get rulesFallen(): ReadonlySet<string> {
-    return this.#rulesFallen;
+  get violatedInvariants(): ReadonlySet<string> {
+    return this.#violatedInvariants;
   }
 
-  get fall(): Fall | null {
-    return this.#fall;
+  get violation(): SimulationViolation | null {
+    return this.#violation;
   }
 
   /** The nodes against which some node holds proof of equivocation. */
-  get proven(): readonly NodeId[] {
-    return [...this.#proven].sort();
+  get provenByzantine(): readonly NodeId[] {
+    return [...this.#provenByzantine].sort();
   }
 
   /** The first violation as a run outcome, or null if there is none. */
-  get fallen(): Outcome | null {
-    if (this.#fall === null) return null;
-    const { rule, node, atMs, step, why } = this.#fall;
+  get violationOutcome(): SeedOutcome | null {
+    if (this.#violation === null) return null;
+    const { rule, node, atMs, step, why } = this.#violation;
     return violated(rule, `${rule} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${why}`);
   }
 
@@ -197,12 +197,12 @@ export class World {
   }
 
   /** The remaining nodes that are not Byzantine. */
-  get honest(): readonly VirtualNode[] {
-    return this.remaining.filter(({ id }) => !this.#liars.has(id));
+  get correctNodes(): readonly VirtualNode[] {
+    return this.remaining.filter(({ id }) => !this.#byzantineNodes.has(id));
   }
 
   /** The run's initial voters and protocol options. */
-  get begun(): Pick<WorldOptions, 'voters' | 'protocolOptions'> {
+  get initialConfig(): Pick<SimulatedClusterOptions, 'voters' | 'protocolOptions'> {
     return this.#options;
   }
 
@@ -211,9 +211,9 @@ export class World {
   }
 
   /** Whether the protocol has leader leases but no leadership transfer. */
-  get isTakenOver(): boolean {
-    const { voters, rules } = this.#options.protocol;
-    return !voters.canChange && rules.holdsLease !== undefined;
+  get hasLeasesWithoutTransfer(): boolean {
+    const { voters, invariants } = this.#options.protocol;
+    return !voters.canChange && invariants.holdsLease !== undefined;
   }
 
   /** The self-declared leader with the highest epoch, or null if there is none. */
@@ -227,10 +227,10 @@ export class World {
     const seen = this.nodes.flatMap((node) => {
       const state = this.#states.get(node.id);
       if (state === undefined || !node.up) return [];
-      const { leader, reign } = server.standing?.(state) ?? server.observe(state);
-      return leader === node.id ? [{ node, reign }] : [];
+      const { leader, epoch } = server.leadershipStatus?.(state) ?? server.observe(state);
+      return leader === node.id ? [{ node, epoch }] : [];
     });
-    return seen.sort((a, b) => a.reign - b.reign).map(({ node }) => node);
+    return seen.sort((a, b) => a.epoch - b.epoch).map(({ node }) => node);
   }
 
   /** Returns a server's observation as of its last step, or null before its first. */
@@ -254,13 +254,13 @@ export class World {
 
   /** Removes a node permanently, and erases its disk if `isDiskLost` is set. */
   remove(node: VirtualNode, isDiskLost: boolean): void {
-    node.leave(isDiskLost);
+    node.removePermanently(isDiskLost);
     this.#crashed(node.id);
   }
 
   /** Ends all faults and starts every node that was not removed permanently. */
   heal(): void {
-    this.#tell('nemesis', 'all faults end');
+    this.#log('nemesis', 'all faults end');
     this.hash.add(`heal ${this.scheduler.nowMs}`);
     this.network.heal();
     for (const node of this.nodes) node.heal();
@@ -268,21 +268,21 @@ export class World {
 
   noteAction(action: FaultAction): void {
     this.hash.add(`${action.id} ${this.scheduler.nowMs}`);
-    this.#tell('nemesis', actionText(action));
+    this.#log('nemesis', formatFaultAction(action));
   }
 
-  noteLull(members: readonly NodeId[], cuts: readonly LinkName[]): void {
+  noteStablePeriod(members: readonly NodeId[], cuts: readonly DirectedLink[]): void {
     this.hash.add(`lull ${this.scheduler.nowMs} ${members}`);
     const links = cuts.map(([from, to]) => `${from}>${to}`).join(' ');
-    this.#tell('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
+    this.#log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
 
   /**
    * Runs until `untilMs` of virtual time, `maxSteps` steps, a violation, or `done` returns true. Returns
    * whether `done` did.
    */
-  run(untilMs: number, stepsMax: number, done: () => boolean = () => false): boolean {
-    while (!this.#isOver() && this.#steps < stepsMax) {
+  run(untilMs: number, maxSteps: number, done: () => boolean = () => false): boolean {
+    while (!this.#isOver() && this.#steps < maxSteps) {
       if (done()) return true;
       if (!this.scheduler.runNext(untilMs)) return false;
     }
@@ -290,39 +290,39 @@ export class World {
   }
 
   #isOver(): boolean {
-    const { goesOnUntil } = this.#options;
-    if (this.#fall === null || !goesOnUntil) return this.#fall !== null;
-    return [...this.#rulesFallen].some((rule) => goesOnUntil.has(rule));
+    const { stopOnInvariants } = this.#options;
+    if (this.#violation === null || !stopOnInvariants) return this.#violation !== null;
+    return [...this.#violatedInvariants].some((rule) => stopOnInvariants.has(rule));
   }
 
   /** Runs briefly past the end, so that the last trace events and evidence reach the trace readers. */
-  hearOut(): void {
-    const untilMs = this.scheduler.nowMs + hearOutMs;
-    for (let turn = 0; turn < hearOutMax; turn++) if (!this.scheduler.runNext(untilMs)) return;
+  drainTraces(): void {
+    const untilMs = this.scheduler.nowMs + drainMs;
+    for (let turn = 0; turn < maxDrainEvents; turn++) if (!this.scheduler.runNext(untilMs)) return;
   }
 
-  #createNode(id: NodeId, seed: number, otherwise: Partial<VirtualNodeOptions> = {}): VirtualNode {
+  #createNode(id: NodeId, seed: number, overrides: Partial<VirtualNodeOptions> = {}): VirtualNode {
     const { protocol, voters, diskLatencyMaxMs, protocolOptions, transcript, onTrace } = this.#options;
-    const { hearsHostile = false } = this.#options;
+    const { expectsHostileFrames = false } = this.#options;
     return new VirtualNode({
       id,
       seed,
       scheduler: this.scheduler,
-      spec: () => specOf(simulatedRun, protocol, voters, protocolOptions),
-      liar: this.#liars.get(id) ?? null,
-      onLife: () => this.#links.update(),
+      spec: () => simulatedRunSpec(simulatedRun, protocol, voters, protocolOptions),
+      byzantineSpec: this.#byzantineNodes.get(id) ?? null,
+      onStartOrCrash: () => this.#links.update(),
       onNotice: (notice) => this.onNotice?.(this.node(id), notice),
       flushMs: () => 0.2 + nextFloat(this.#diskRandom) * diskLatencyMaxMs,
-      linkTryMs: nextInt(seedRandom(seed, 'link-tries'), 1, impatientOneIn) === 1 ? 0 : linkTryMs,
+      connectTimeoutMs: nextInt(seedRandom(seed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs,
       send: (to, frame) => this.#send(id, to, frame),
-      hearsHostile,
+      expectsHostileFrames,
       servers: this.#options.nodes,
       isAdministrator: (node) => !this.#isGuest(node),
       onEvidence: (node, contradiction) => this.#onEvidence(node, contradiction),
       onStep: (node, instance, state, event, effects) =>
         this.#afterStep(node, instance, state, event, effects),
       onDiskFailure: (node) => this.#crashed(node),
-      onFailure: (node, why, cause) => this.fell({ rule: 'own-code', node, why: `${why}: ${cause.stack}` }),
+      onFailure: (node, why, cause) => this.reportViolation({ rule: 'node-assertion', node, why: `${why}: ${cause.stack}` }),
       onTrace:
         transcript === null && onTrace === undefined
           ? null
@@ -333,7 +333,7 @@ export class World {
                 if (line !== null) transcript?.addLine(event.wallMs, line);
               }
             },
-      ...otherwise,
+      ...overrides,
     });
   }
 
@@ -345,12 +345,12 @@ export class World {
 
   #crashed(node: NodeId): void {
     this.hash.add(`crash ${node} ${this.scheduler.nowMs}`);
-    this.#tell(node, 'has crashed');
+    this.#log(node, 'has crashed');
     this.#checker.afterCrash(node);
     this.#reads?.afterCrash(node);
   }
 
-  #tell(who: string, text: string): void {
+  #log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
 
@@ -358,13 +358,13 @@ export class World {
    * Evidence against a correct node is a violation, because such a node never equivocates, even across
    * crashes.
    */
-  #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: Contradiction): void {
+  #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.hash.add(`evidence ${node} ${signer} ${slot}`);
-    this.#tell(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
-    this.#proven.add(signer);
-    if (this.#liars.has(signer)) return;
+    this.#log(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
+    this.#provenByzantine.add(signer);
+    if (this.#byzantineNodes.has(signer)) return;
     const why = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
-    this.fell({ rule: 'false-evidence', node, why });
+    this.reportViolation({ rule: 'false-evidence', node, why });
   }
 
   #afterStep(
@@ -376,24 +376,24 @@ export class World {
   ): void {
     this.#steps += 1;
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
-    const broken = this.#durability.afterStep(node, instance, event, effects);
-    if (broken !== null) this.fell(broken);
+    const durabilityViolation = this.#durability.afterStep(node, instance, event, effects);
+    if (durabilityViolation !== null) this.reportViolation(durabilityViolation);
     if (instance !== serverInstance) return;
     this.#states.set(node, state);
-    for (const effect of this.clientOrder === null ? [] : effects)
-      if (effect.type === 'commit') this.clientOrder?.committed(effect.entries);
+    for (const effect of this.consistencyChecker === null ? [] : effects)
+      if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);
     const violation =
       this.#checker.afterStep(node, state, event, effects) ??
-      (this.#liars.has(node) ? null : this.#digests.check(node, event));
-    if (violation !== null) this.fell(violation);
-    const unread =
+      (this.#byzantineNodes.has(node) ? null : this.#digests.check(node, event));
+    if (violation !== null) this.reportViolation(violation);
+    const readViolation =
       this.#reads?.afterStep(node, event, effects) ??
       this.#reads?.checkLeases(node, this.nodes, this.#states);
-    if (unread) this.fell(unread);
-    const asker =
-      event.type === 'deliver' ? this.#options.protocol.voters.changeAskedBy?.(event.message) : null;
-    if (typeof asker === 'string' && this.#isGuest(asker))
-      this.fell({ rule: 'administrators', node, why: `it accepted a reconfiguration from ${asker}, which is not an administrator` });
+    if (readViolation) this.reportViolation(readViolation);
+    const requester =
+      event.type === 'deliver' ? this.#options.protocol.voters.changeRequestedBy?.(event.message) : null;
+    if (typeof requester === 'string' && this.#isGuest(requester))
+      this.reportViolation({ rule: 'administrators', node, why: `it accepted a reconfiguration from ${requester}, which is not an administrator` });
   }
 
   #isGuest(node: NodeId): boolean {
@@ -401,10 +401,10 @@ export class World {
   }
 
   /** Records an invariant violation. The first one ends the run, unless `stopOnInvariants` is set. */
-  fell(violation: Violation): void {
-    this.#rulesFallen.add(violation.rule);
-    if (this.#fall !== null) return;
-    this.#fall = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
-    this.#tell(violation.node, `violates ${violation.rule}: ${violation.why}`);
+  reportViolation(violation: Violation): void {
+    this.#violatedInvariants.add(violation.rule);
+    if (this.#violation !== null) return;
+    this.#violation = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
+    this.#log(violation.node, `violates ${violation.rule}: ${violation.why}`);
   }
 }

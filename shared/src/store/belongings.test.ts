@@ -1,22 +1,22 @@
 import fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { encodeValue } from '../wire/index.js';
-import { Belongings } from './belongings.js';
-import { ephemeralsMax, watchBytesMax, watchHeadBytes } from './bounds.js';
+import { SessionResources } from './belongings.js';
+import { maxEphemeralEntries, maxWatchBytes, watchOverheadBytes } from './bounds.js';
 import {
-  type Answer,
+  type StoreAnswer,
   CommandError,
   type CommandResult,
   createStore,
   decodeAnswer,
   decodeResult,
-  encodeClaim,
+  encodeExpiryClaim,
   encodeEnvelope,
   encodeOpenSession,
   encodeOperation,
   isOwnCommand,
   isWatch,
-  renewal,
+  sessionRenewal,
   type Store,
   storeLimits,
 } from './index.js';
@@ -27,7 +27,7 @@ class Client {
   readonly session: number;
   readonly #store: () => Store;
   #sequence = 0;
-  heard = 0;
+  lastEventSeen = 0;
   events: (readonly [watch: number, index: number])[] = [];
 
   constructor(name: string, store: () => Store, nonce = 'nonce') {
@@ -37,10 +37,10 @@ class Client {
     this.session = opened.kind === 'opened' ? opened.session : 0;
   }
 
-  do(operation: Uint8Array): Answer {
+  do(operation: Uint8Array): StoreAnswer {
     this.#sequence += 1;
     const answer = this.#apply(this.#envelope(this.#sequence, operation));
-    return this.#hear(answer);
+    return this.#recordEvents(answer);
   }
 
   run(command: unknown): CommandResult {
@@ -49,25 +49,25 @@ class Client {
     return decodeResult(answer.result);
   }
 
-  look(operation: Uint8Array): Answer {
-    return this.#hear(decodeAnswer(this.#store().query(this.#envelope(1, operation))));
+  read(operation: Uint8Array): StoreAnswer {
+    return this.#recordEvents(decodeAnswer(this.#store().query(this.#envelope(1, operation))));
   }
 
   #envelope(sequence: number, operation: Uint8Array): Uint8Array {
-    const { name: client, session, heard } = this;
-    return encodeEnvelope({ client, session, sequence, firstUnanswered: sequence, heard, operation });
+    const { name: client, session, lastEventSeen } = this;
+    return encodeEnvelope({ client, session, sequence, firstUnanswered: sequence, lastEventSeen, operation });
   }
 
-  #apply(command: Uint8Array): Answer {
+  #apply(command: Uint8Array): StoreAnswer {
     const store = this.#store();
     return decodeAnswer(store.apply(store.appliedIndex + 1, command));
   }
 
-  #hear(answer: Answer): Answer {
+  #recordEvents(answer: StoreAnswer): StoreAnswer {
     if (answer.kind !== 'result') return answer;
-    for (const [number, watch, index] of answer.news?.events ?? []) {
-      if (number <= this.heard) continue;
-      this.heard = number;
+    for (const [number, watch, index] of answer.update?.events ?? []) {
+      if (number <= this.lastEventSeen) continue;
+      this.lastEventSeen = number;
       this.events.push([watch, index]);
     }
     return answer;
@@ -93,8 +93,8 @@ const indexOf = (result: CommandResult): number => ('index' in result ? result.i
 
 /** Submits a server's claim that a session has been idle since its last command. */
 function claim({ session }: Client, server = bob): void {
-  const silent = store.expiring().find((each) => each.session === session);
-  server.do(encodeClaim({ session, lastUse: silent?.lastUse ?? 1 }));
+  const expirable = store.expirableSessions().find((each) => each.session === session);
+  server.do(encodeExpiryClaim({ session, lastUse: expirable?.lastUse ?? 1 }));
 }
 
 describe('create', () => {
@@ -131,7 +131,7 @@ describe('create', () => {
   });
 
   it('fails with full when a session has the maximum number of ephemeral entries', () => {
-    for (let at = 0; at < ephemeralsMax; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
+    for (let at = 0; at < maxEphemeralEntries; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
     expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'full' });
     ann.run(remove('/a/7'));
     expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: true });
@@ -152,9 +152,9 @@ describe('a watch', () => {
     expect(set).toMatchObject({ ok: true, of: 'value', value: 1, version: 1 });
     const changed = bob.run(put('/a'));
     bob.run(put('/a'));
-    ann.do(renewal);
+    ann.do(sessionRenewal);
     expect(ann.events).toEqual([[indexOf(set), indexOf(changed)]]);
-    ann.do(renewal);
+    ann.do(sessionRenewal);
     expect(ann.events).toHaveLength(1);
   });
 
@@ -170,7 +170,7 @@ describe('a watch', () => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
     bob.run(change);
-    ann.do(renewal);
+    ann.do(sessionRenewal);
     expect(ann.events).toHaveLength(1);
   });
 
@@ -185,57 +185,57 @@ describe('a watch', () => {
     bob.run(put('/a/b'));
     ann.run(watch(path, of));
     bob.run(change);
-    ann.do(renewal);
+    ann.do(sessionRenewal);
     expect(ann.events).toEqual([]);
   });
 
   it('is reported, in order, in the next answer to a command or read', () => {
     const [first, second] = [ann.run(watch('/a')), ann.run(watch('/b'))];
     bob.run(put('/b'));
-    const answer = ann.look(encodeOperation({ op: 'get', path: '/b' }));
+    const answer = ann.read(encodeOperation({ op: 'get', path: '/b' }));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second)]);
     expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.byDefault } });
     ann.run(put('/a'));
     expect(ann.events.map(([set]) => set)).toEqual([indexOf(second), indexOf(first)]);
-    expect(ann.do(renewal)).toEqual({ kind: 'result', result: new Uint8Array() });
+    expect(ann.do(sessionRenewal)).toEqual({ kind: 'result', result: new Uint8Array() });
   });
 
   it('lists only the clients that no answer has informed for notification', () => {
     ann.run(watch('/a'));
     bob.run(watch('/a'));
     bob.run(put('/a'));
-    expect(store.takeUntold()).toEqual(['ann']);
-    expect(store.takeUntold()).toEqual([]);
+    expect(store.takeClientsToNotify()).toEqual(['ann']);
+    expect(store.takeClientsToNotify()).toEqual([]);
   });
 
   it('is rejected when the session has too many watches', () => {
     const path = `/${'x'.repeat(64)}`.repeat(16);
     const set = (): void => void ann.run(watch(path));
-    for (let at = 0; at < Math.floor(watchBytesMax / (path.length + 46)); at += 1) set();
+    for (let at = 0; at < Math.floor(maxWatchBytes / (path.length + 46)); at += 1) set();
     expect(set).toThrow('too many watches');
     bob.run(put(path));
-    ann.do(renewal);
-    ann.do(renewal);
+    ann.do(sessionRenewal);
+    ann.do(sessionRenewal);
     expect(set).not.toThrow();
   });
 });
 
 describe('a session', () => {
   it('can expire only while it has watches or ephemeral entries', () => {
-    expect(store.expiring()).toEqual([]);
+    expect(store.expirableSessions()).toEqual([]);
     ann.run(watch('/a'));
     const { session } = ann;
-    const [silent] = store.expiring();
-    expect(silent).toEqual({
+    const [expirable] = store.expirableSessions();
+    expect(expirable).toEqual({
       session,
       client: 'ann',
       lastUse: 3,
       sessionMs: storeLimits.sessionMs.byDefault,
     });
     ann.run(put('/a'));
-    expect(store.expiring()).toEqual([]);
-    bob.do(encodeClaim({ session, lastUse: 4 }));
-    expect(ann.do(renewal)).toMatchObject({ kind: 'result' });
+    expect(store.expirableSessions()).toEqual([]);
+    bob.do(encodeExpiryClaim({ session, lastUse: 4 }));
+    expect(ann.do(sessionRenewal)).toMatchObject({ kind: 'result' });
   });
 
   it('deletes its ephemeral entries on expiry and fires the watches on them', () => {
@@ -245,7 +245,7 @@ describe('a session', () => {
     claim(ann);
     expect(bob.run({ op: 'list', path: '/' })).toMatchObject({ paths: ['/kept'] });
     expect(bob.events).toHaveLength(1);
-    expect([ann.do(renewal), ann.look(renewal)]).toEqual([
+    expect([ann.do(sessionRenewal), ann.read(sessionRenewal)]).toEqual([
       { kind: 'session-expired' },
       { kind: 'session-expired' },
     ]);
@@ -253,9 +253,9 @@ describe('a session', () => {
 
   it('ignores an expiry claim that predates its last command', () => {
     ann.run(create('/a', { ephemeral: true }));
-    const [{ lastUse = 0 } = {}] = store.expiring();
-    ann.do(renewal);
-    bob.do(encodeClaim({ session: ann.session, lastUse }));
+    const [{ lastUse = 0 } = {}] = store.expirableSessions();
+    ann.do(sessionRenewal);
+    bob.do(encodeExpiryClaim({ session: ann.session, lastUse }));
     expect(list('/')).toMatchObject({ paths: ['/a'] });
   });
 
@@ -266,12 +266,12 @@ describe('a session', () => {
     ann.run(create('/a', { ephemeral: true }));
     claim(ann);
     claim(ann);
-    expect(store.expiring()).toHaveLength(1);
-    ann.do(renewal);
+    expect(store.expirableSessions()).toHaveLength(1);
+    ann.do(sessionRenewal);
     claim(ann, eve);
-    expect(store.expiring()).toHaveLength(1);
+    expect(store.expirableSessions()).toHaveLength(1);
     claim(ann);
-    expect(store.expiring()).toEqual([]);
+    expect(store.expirableSessions()).toEqual([]);
     expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ version: 0 });
   });
 
@@ -286,7 +286,7 @@ describe('a session', () => {
 describe('a store with session resources', () => {
   const paths = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
   const operations = fc.oneof(
-    fc.constant(renewal),
+    fc.constant(sessionRenewal),
     paths.map((path) => encodeOperation(put(path))),
     paths.map((path) => encodeOperation(remove(path))),
     fc
@@ -297,7 +297,7 @@ describe('a store with session resources', () => {
       .map(([path, of]) => encodeOperation(watch(path, of))),
     fc
       .tuple(fc.nat({ max: 3 }), fc.nat({ max: 40 }))
-      .map(([session, lastUse]) => encodeClaim({ session, lastUse })),
+      .map(([session, lastUse]) => encodeExpiryClaim({ session, lastUse })),
   );
   const steps = fc.array(fc.tuple(fc.boolean(), operations), { maxLength: 30 });
 
@@ -312,19 +312,19 @@ describe('a store with session resources', () => {
         restored.restore(first.snapshot());
         expect(restored.snapshot()).toEqual(first.snapshot());
         for (const [isAnn, operation] of after) {
-          const { name: client, session, heard } = isAnn ? ann : bob;
+          const { name: client, session, lastEventSeen } = isAnn ? ann : bob;
           const sequence = first.appliedIndex + 100;
           const entry = encodeEnvelope({
             client,
             session,
             sequence,
             firstUnanswered: sequence,
-            heard,
+            lastEventSeen,
             operation,
           });
           const index = first.appliedIndex + 1;
           expect(restored.apply(index, entry)).toEqual(first.apply(index, entry));
-          expect(restored.expiring()).toEqual(first.expiring());
+          expect(restored.expirableSessions()).toEqual(first.expirableSessions());
         }
         expect(restored.snapshot()).toEqual(first.snapshot());
       }),
@@ -334,37 +334,37 @@ describe('a store with session resources', () => {
 });
 
 describe('ownership', () => {
-  const by = (index: number) => ({ client: 'ann', session: 1, index });
+  const origin = (index: number) => ({ client: 'ann', session: 1, index });
   const exists = (path: string): boolean => {
     const found = bob.run({ op: 'get', path });
     return 'version' in found && found.version > 0;
   };
 
   it('limits the ephemeral entries of a session, and frees a slot on delete', () => {
-    const belongings = new Belongings();
-    const own = (path: string): boolean => belongings.own(path, by(1), undefined);
-    expect(Array.from({ length: ephemeralsMax }, (_, i) => own(`/${i}`))).not.toContain(false);
+    const resources = new SessionResources();
+    const own = (path: string): boolean => resources.addEphemeral(path, origin(1), undefined);
+    expect(Array.from({ length: maxEphemeralEntries }, (_, i) => own(`/${i}`))).not.toContain(false);
     expect(own('/more')).toBe(false);
-    belongings.disown('/0', 1);
+    resources.removeEphemeral('/0', 1);
     expect(own('/more')).toBe(true);
   });
 
   it('counts watches and unacknowledged events against the same limit', () => {
-    const belongings = new Belongings();
-    const placeOfSize = (bytes: number): string => 'x'.repeat(bytes - watchHeadBytes);
-    belongings.watch('fired', by(1), undefined);
-    belongings.fire('fired', 2);
-    expect(belongings.watch(placeOfSize(watchBytesMax - watchHeadBytes + 1), by(3), undefined)).toBe(false);
-    belongings.renew(1, 4, 1);
-    expect(belongings.watch(placeOfSize(watchBytesMax), by(4), undefined)).toBe(true);
+    const resources = new SessionResources();
+    const keyOfSize = (bytes: number): string => 'x'.repeat(bytes - watchOverheadBytes);
+    resources.watch('fired', origin(1), undefined);
+    resources.fire('fired', 2);
+    expect(resources.watch(keyOfSize(maxWatchBytes - watchOverheadBytes + 1), origin(3), undefined)).toBe(false);
+    resources.renew(1, 4, 1);
+    expect(resources.watch(keyOfSize(maxWatchBytes), origin(4), undefined)).toBe(true);
   });
 
   it('drops the watches and undelivered events of a released session', () => {
-    const belongings = new Belongings();
-    for (const [i, place] of ['fired', 'pending'].entries()) belongings.watch(place, by(i + 1), undefined);
-    belongings.fire('fired', 3);
-    belongings.release(1);
-    expect([belongings.isWatched, belongings.takeUntold()]).toEqual([false, []]);
+    const resources = new SessionResources();
+    for (const [i, place] of ['fired', 'pending'].entries()) resources.watch(place, origin(i + 1), undefined);
+    resources.fire('fired', 3);
+    resources.release(1);
+    expect([resources.hasWatches, resources.takeClientsToNotify()]).toEqual([false, []]);
   });
 
   it('does not delete a recreated entry when its former owner expires', () => {
@@ -378,7 +378,7 @@ describe('ownership', () => {
   it('does not take over an entry whose creation failed', () => {
     bob.run(create('/a'));
     ann.run(create('/a', { ephemeral: true }));
-    expect(store.expiring()).toEqual([]);
+    expect(store.expirableSessions()).toEqual([]);
   });
 
   it('removes the watches of an expired session, and keeps those of others', () => {
@@ -387,14 +387,14 @@ describe('ownership', () => {
     claim(ann);
     expect(exists('/b')).toBe(false);
     bob.run(put('/a'));
-    expect([bob.events.length, store.takeUntold()]).toEqual([1, []]);
+    expect([bob.events.length, store.takeClientsToNotify()]).toEqual([1, []]);
   });
 
   it('deletes the entries of an expired session in path order, however they were created', () => {
     for (const path of ['/b', '/a']) ann.run(create(path, { ephemeral: true }));
     const [b, a] = ['/b', '/a'].map((path) => indexOf(bob.run(watch(path))));
     claim(ann);
-    bob.do(renewal);
+    bob.do(sessionRenewal);
     expect(bob.events.map(([set]) => set)).toEqual([a, b]);
   });
 
@@ -402,26 +402,26 @@ describe('ownership', () => {
     ann.run(watch('/a'));
     bob.run(put('/a'));
     const withEvent = { update: { events: [[1, 3, 4]] } };
-    for (const answerTo of [() => ann.look(renewal), () => ann.do(renewal)]) {
-      ann.heard = 0;
+    for (const answerTo of [() => ann.read(sessionRenewal), () => ann.do(sessionRenewal)]) {
+      ann.lastEventSeen = 0;
       expect(answerTo()).toMatchObject(withEvent);
     }
-    expect(ann.look(renewal)).not.toHaveProperty('update');
+    expect(ann.read(sessionRenewal)).not.toHaveProperty('update');
   });
 
   it('is renewed neither by a read nor by another client that names the session', () => {
     ann.run(watch('/a'));
-    const before = store.expiring();
-    ann.look(renewal);
+    const before = store.expirableSessions();
+    ann.read(sessionRenewal);
     const forged = encodeEnvelope({
       client: 'bob',
       session: ann.session,
       sequence: 9,
       firstUnanswered: 9,
-      operation: renewal,
+      operation: sessionRenewal,
     });
     store.apply(store.appliedIndex + 1, forged);
-    expect(store.expiring()).toEqual(before);
+    expect(store.expirableSessions()).toEqual(before);
     expect(decodeAnswer(store.query(forged))).toEqual({ kind: 'session-expired' });
   });
 
@@ -439,7 +439,7 @@ describe('ownership', () => {
     store = createStore(2);
     store.restore(snapshot);
     claim(ann, new Client('zoe', () => store));
-    expect(store.takeUntold()).toEqual(['eve', 'bob']);
+    expect(store.takeClientsToNotify()).toEqual(['eve', 'bob']);
   });
 
   it('returns the current children when a watch is set on them', () => {
@@ -456,13 +456,13 @@ describe('an expiry claim', () => {
   ])('with %s ends no session', (_, fields) => {
     ann.run(watch('/a'));
     expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
-    expect(store.expiring()).toMatchObject([{ session: 1, lastUse: 3 }]);
+    expect(store.expirableSessions()).toMatchObject([{ session: 1, lastUse: 3 }]);
   });
 
   it("is ignored if it names an index after the session's last command", () => {
     ann.run(watch('/a'));
-    bob.do(encodeClaim({ session: ann.session, lastUse: 99 }));
-    expect(store.expiring()).toHaveLength(1);
+    bob.do(encodeExpiryClaim({ session: ann.session, lastUse: 99 }));
+    expect(store.expirableSessions()).toHaveLength(1);
   });
 
   it('counts once per server, however many sessions that server opens', () => {
@@ -471,29 +471,29 @@ describe('an expiry claim', () => {
     ann.run(watch('/a'));
     claim(ann);
     claim(ann, new Client('bob', () => store, 'another nonce'));
-    expect(store.expiring()).toHaveLength(1);
+    expect(store.expirableSessions()).toHaveLength(1);
   });
 
   it('is outdated by a retransmitted command, which shows that the client is alive', () => {
     ann.run(watch('/a'));
     const { name: client, session } = ann;
-    store.apply(4, encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, operation: renewal }));
-    bob.do(encodeClaim({ session, lastUse: 3 }));
-    expect(store.expiring()).toMatchObject([{ lastUse: 4 }]);
+    store.apply(4, encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, operation: sessionRenewal }));
+    bob.do(encodeExpiryClaim({ session, lastUse: 3 }));
+    expect(store.expirableSessions()).toMatchObject([{ lastUse: 4 }]);
   });
 
   it('that is truncated ends no session', () => {
     ann.run(watch('/a'));
-    bob.do(encodeClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
-    expect(store.expiring()).toHaveLength(1);
+    bob.do(encodeExpiryClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
+    expect(store.expirableSessions()).toHaveLength(1);
   });
 
   it('is accepted only from a client that may make one', () => {
     const entry = (operation: Uint8Array) =>
       encodeEnvelope({ client: 'ann', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    const claimed = entry(encodeClaim({ session: 2, lastUse: 3 }));
+    const claimed = entry(encodeExpiryClaim({ session: 2, lastUse: 3 }));
     expect([true, false].map((mayClaim) => isOwnCommand('ann', claimed, mayClaim))).toEqual([true, false]);
-    for (const other of [entry(renewal), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
+    for (const other of [entry(sessionRenewal), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
       expect(isOwnCommand('ann', other, false)).toBe(true);
   });
 });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { encodeSaid, saidBy } from './chat.js';
+import { encodeChatCommand, chatMessageOfEntry } from './chat.js';
 import { encodeRefusal } from './command.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
 
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
-import { renewal } from './upkeep.js';
+import { sessionRenewal } from './upkeep.js';
 
 /**
  * Creates a store with one session. Returns a function that applies an operation and returns its broadcast
  * message, if any.
  */
-function talk() {
+function setUp() {
   const store = createStore();
   store.apply(1, encodeOpenSession('n1', 'nonce'));
   return (index: number, sequence: number, operation: Uint8Array) => {
@@ -23,23 +23,23 @@ function talk() {
       firstUnanswered: sequence,
       operation,
     });
-    return saidBy(index, command, store.apply(index, command));
+    return chatMessageOfEntry(index, command, store.apply(index, command));
   };
 }
 
 describe('broadcast messages in the log', () => {
   it('are reported once even if the command is retried', () => {
-    const apply = talk();
-    const hello = encodeSaid('n1', 'hello');
-    const said = apply(2, 1, hello);
-    expect(said?.from).toBe('n1');
-    expect(decodeValue(said?.payload ?? new Uint8Array())).toBe('hello');
+    const apply = setUp();
+    const hello = encodeChatCommand('n1', 'hello');
+    const message = apply(2, 1, hello);
+    expect(message?.from).toBe('n1');
+    expect(decodeValue(message?.payload ?? new Uint8Array())).toBe('hello');
     expect(apply(3, 1, hello)).toBeNull();
     expect(apply(4, 2, hello)).not.toBeNull();
   });
 
   it('are not reported for any other command', () => {
-    const apply = talk();
+    const apply = setUp();
     const others = [
       { op: 'put', path: '/class/a', value: 'see /chat' },
       { op: 'put', path: '/class/a', value: 'see /chat/n1' },
@@ -53,35 +53,35 @@ describe('broadcast messages in the log', () => {
     others.forEach((command, i) => {
       expect(apply(i + 2, i + 1, encodeOperation(command))).toBeNull();
     });
-    expect(saidBy(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
+    expect(chatMessageOfEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
   it("are not reported for an unparsable entry or a duplicate's cached answer", () => {
     const store = createStore();
-    const tell = (entry: Uint8Array) => {
+    const applyEntry = (entry: Uint8Array) => {
       const index = store.appliedIndex + 1;
-      return saidBy(index, entry, store.apply(index, entry));
+      return chatMessageOfEntry(index, entry, store.apply(index, entry));
     };
     const letters = new TextEncoder().encode('/chat/n1');
     const entry = (operation: Uint8Array) =>
       encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    tell(encodeOpenSession('n1', 'nonce'));
-    expect(tell(letters)).toBeNull();
-    expect(tell(entry(encodeSaid('n1', 'hello')))).not.toBeNull();
-    expect(tell(entry(letters))).toBeNull();
-    expect(tell(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
+    applyEntry(encodeOpenSession('n1', 'nonce'));
+    expect(applyEntry(letters)).toBeNull();
+    expect(applyEntry(entry(encodeChatCommand('n1', 'hello')))).not.toBeNull();
+    expect(applyEntry(entry(letters))).toBeNull();
+    expect(applyEntry(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
   it('are not reported if the store rejected the command', () => {
-    const operation = encodeSaid('n1', 'hello');
+    const operation = encodeChatCommand('n1', 'hello');
     const command = encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
     const answer = encodeAnswer({ kind: 'result', result: encodeRefusal('there is too much') });
-    expect(saidBy(2, command, answer)).toBeNull();
+    expect(chatMessageOfEntry(2, command, answer)).toBeNull();
     const noResult = encodeAnswer({ kind: 'result', result: encodeValue(7) });
-    expect(saidBy(2, command, noResult)).toBeNull();
+    expect(chatMessageOfEntry(2, command, noResult)).toBeNull();
   });
 
   it('are not reported for a renewal whose sequence number happens to spell /chat/', () => {
-    expect(talk()(2, 0x2f636861742f, renewal)).toBeNull();
+    expect(setUp()(2, 0x2f636861742f, sessionRenewal)).toBeNull();
   });
 });

@@ -10,70 +10,70 @@ import {
   decodeResult,
   type Json,
 } from './command.js';
-import { decodeLogCommand, readAnswer } from './envelope.js';
+import { decodeLogCommand, tryDecodeAnswer } from './envelope.js';
 
 /**
  * The path under which clients broadcast. A `put` directly below it is delivered to all nodes in log order.
  * Each client writes only its own child path.
  */
 export const chatPath = '/chat';
-const before = `${chatPath}/`;
-const needle = Uint8Array.from(before, (letter) => letter.charCodeAt(0));
+const chatPrefix = `${chatPath}/`;
+const needle = Uint8Array.from(chatPrefix, (letter) => letter.charCodeAt(0));
 
 /** Broadcast values, each with the number of clients that sent it. */
-export type Tally = readonly (readonly [value: string, count: number])[];
+export type ValueTally = readonly (readonly [value: string, count: number])[];
 
 /**
  * A message broadcast through the log. `from` is authenticated, because the store lets only that client write
  * to its path.
  */
-export type Said = { readonly from: NodeId; readonly payload: Uint8Array };
+export type ChatMessage = { readonly from: NodeId; readonly payload: Uint8Array };
 
 /**
  * Encodes the command with which `from` broadcasts a value. Throws a `CommandError` if the value is too
  * large.
  */
-export function encodeSaid(from: NodeId, value: Json): Uint8Array {
-  return encodeValue(checkCommand({ op: 'put', path: before + from, value }));
+export function encodeChatCommand(from: NodeId, value: Json): Uint8Array {
+  return encodeValue(checkCommand({ op: 'put', path: chatPrefix + from, value }));
 }
 
 /**
  * Returns the broadcast message in an applied entry, given the store's answer to it. Returns null for other
  * entries, and for a retry of a command that an earlier entry executed.
  */
-export function saidBy(index: Index, command: Uint8Array, answer: Uint8Array): Said | null {
+export function chatMessageOfEntry(index: Index, command: Uint8Array, answer: Uint8Array): ChatMessage | null {
   // Most entries are not broadcasts, and decoding them would cost more than applying them.
-  if (!holds(command, needle)) return null;
+  if (!containsBytes(command, needle)) return null;
   // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
   // index is safe to decode.
-  const result = resultIn(answer);
+  const result = parseResult(answer);
   if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
   const entry = decodeLogCommand(command);
-  const found = entry?.kind === 'command' ? saidIn(decodeOperation(entry.operation)) : null;
-  return found === null ? null : { from: found.from, payload: encodeValue(found.said) };
+  const found = entry?.kind === 'command' ? chatMessageOfCommand(decodeOperation(entry.operation)) : null;
+  return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 
 /** Returns the sender and value of a broadcast command, or null for any other command. */
-export function saidIn(command: Command): { readonly from: NodeId; readonly said: Json } | null {
-  if (command.op !== 'put' || !command.path.startsWith(before)) return null;
-  const from = command.path.slice(before.length);
+export function chatMessageOfCommand(command: Command): { readonly from: NodeId; readonly value: Json } | null {
+  if (command.op !== 'put' || !command.path.startsWith(chatPrefix)) return null;
+  const from = command.path.slice(chatPrefix.length);
   // Other nodes would reject a trace event with a longer name.
-  return v.is(NodeNameSchema, from) && !from.includes('/') ? { from, said: command.value } : null;
+  return v.is(NodeNameSchema, from) && !from.includes('/') ? { from, value: command.value } : null;
 }
 
 /** Counts equal values. The most frequent comes first, and ties are in order of first appearance. */
-export function tallyOf(said: readonly Json[]): Tally {
+export function tallyValues(values: readonly Json[]): ValueTally {
   const counts = new Map<string, number>();
-  for (const value of said) {
-    const word = typeof value === 'string' ? value : JSON.stringify(value);
-    counts.set(word, (counts.get(word) ?? 0) + 1);
+  for (const value of values) {
+    const text = typeof value === 'string' ? value : JSON.stringify(value);
+    counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return [...counts].sort(([, one], [, other]) => other - one);
 }
 
 /** Decodes the result in an answer. Returns null if the store rejected the command or could not parse it. */
-function resultIn(answer: Uint8Array): CommandResult | null {
-  const given = readAnswer(answer);
+function parseResult(answer: Uint8Array): CommandResult | null {
+  const given = tryDecodeAnswer(answer);
   if (given?.kind !== 'result') return null;
   try {
     return decodeResult(given.result);
@@ -85,7 +85,7 @@ function resultIn(answer: Uint8Array): CommandResult | null {
   }
 }
 
-function holds(bytes: Uint8Array, part: Uint8Array): boolean {
+function containsBytes(bytes: Uint8Array, part: Uint8Array): boolean {
   for (let at = bytes.indexOf(part[0] ?? 0); at >= 0; at = bytes.indexOf(part[0] ?? 0, at + 1))
     if (part.every((byte, i) => bytes[at + i] === byte)) return true;
   return false;

@@ -8,7 +8,7 @@ import {
   decodeResult,
   encodeOperation,
   encodeRefusal,
-  isTypedPath,
+  isUserPath,
   parseCommand,
   storeLimits,
 } from './index.js';
@@ -37,7 +37,7 @@ describe('command validation', () => {
     ['short text with a byte-order mark', { op: 'put', path: '/a', value: { [marked(200)]: marked(200) } }],
     [
       'a value of the maximum size',
-      { op: 'put', path: '/a', value: 'x'.repeat(storeLimits.valueBytesMax - 3) },
+      { op: 'put', path: '/a', value: 'x'.repeat(storeLimits.maxValueBytes - 3) },
     ],
   ])('round-trips %s', (_, command) => {
     expect(decodeOperation(encodeOperation(command))).toEqual(command);
@@ -98,7 +98,7 @@ describe('command validation', () => {
     ['a gap in a list', { op: 'put', path: '/a', value: [undefined] }, 'value is JSON'],
     [
       'a value too large',
-      { op: 'put', path: '/a', value: 'x'.repeat(storeLimits.valueBytesMax) },
+      { op: 'put', path: '/a', value: 'x'.repeat(storeLimits.maxValueBytes) },
       'at most 16384 bytes',
     ],
     ['a cas without from', { op: 'cas', path: '/a', to: 1 }, 'from is missing'],
@@ -114,7 +114,7 @@ describe('command validation', () => {
   it('normalises a path to NFC and allows combining marks', () => {
     expect(parseCommand({ op: 'get', path: '/e\u0301' })).toEqual({ op: 'get', path: '/\u00e9' });
     expect(parseCommand({ op: 'get', path: '/ห้อง/कक्षा' }).path).toBe('/ห้อง/कक्षा');
-    expect(['/\u00e9', '/e\u0301'].map(isTypedPath)).toEqual([true, false]);
+    expect(['/\u00e9', '/e\u0301'].map(isUserPath)).toEqual([true, false]);
   });
 
   it('rejects a circular value', () => {

@@ -6,13 +6,13 @@ import { decodeValue, encodedLength, encodeValue, WireError } from '../wire/inde
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** What a watch observes: a path's value, or the list of its children. */
-export type Watched = 'value' | 'children';
+export type WatchKind = 'value' | 'children';
 
 /**
  * The store commands that involve no session resources. After a `sync`, a read of any path reflects every
  * write that completed before the `sync` was submitted.
  */
-export type PlainCommand =
+export type BasicCommand =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
@@ -21,9 +21,9 @@ export type PlainCommand =
   | { readonly op: 'sync'; readonly path: string };
 
 /** The read-only commands, which need no log entry. */
-export type Look = Extract<PlainCommand, { op: 'get' | 'list' | 'sync' }>;
+export type ReadCommand = Extract<BasicCommand, { op: 'get' | 'list' | 'sync' }>;
 
-export function isLook(command: Command): command is Look {
+export function isReadCommand(command: Command): command is ReadCommand {
   return command.op === 'get' || command.op === 'list' || command.op === 'sync';
 }
 
@@ -36,7 +36,7 @@ export function isLook(command: Command): command is Look {
  * `sessionMs` of cluster time.
  */
 export type Command =
-  | PlainCommand
+  | BasicCommand
   | {
       readonly op: 'create';
       readonly path: string;
@@ -48,12 +48,12 @@ export type Command =
   | {
       readonly op: 'watch';
       readonly path: string;
-      readonly of: Watched;
+      readonly of: WatchKind;
       readonly sessionMs?: number;
     };
 
 /** The session and client that own an ephemeral entry, and the session's timeout in cluster ms. */
-export type Owner = { readonly session: number; readonly client: NodeId; readonly sessionMs: number };
+export type EphemeralOwner = { readonly session: number; readonly client: NodeId; readonly sessionMs: number };
 
 /**
  * The result of a store command. `ok: false` means that the command's condition failed and nothing changed.
@@ -68,7 +68,7 @@ export type CommandResult =
       readonly value: Json;
       readonly version: number;
       /** Present for an ephemeral entry. */
-      readonly owner?: Owner;
+      readonly owner?: EphemeralOwner;
     }
   | {
       readonly ok: true;
@@ -123,22 +123,22 @@ export class CommandError extends Error {
 
 export const storeLimits = {
   /** Maximum encoded size of a value. Enough for a page of text. */
-  valueBytesMax: 16 * 1024,
+  maxValueBytes: 16 * 1024,
   /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
-  pathBytesMax: 16 * (1 + 64 * 4),
+  maxPathBytes: 16 * (1 + 64 * 4),
   /** Maximum number of paths with a value. More than a class needs, and manageable on a phone. */
-  entriesMax: 100_000,
+  maxEntries: 100_000,
   /**
    * Maximum snapshot size of all entries. Together with the cached answers it stays within what disks and
    * peers accept.
    */
-  bytesMax: 24 * 1024 * 1024,
+  maxBytes: 24 * 1024 * 1024,
   /**
    * Maximum number and total size of the paths in one `list` result. A single message may request hundreds of
    * lists.
    */
-  listPathsMax: 1_024,
-  listBytesMax: 64 * 1024,
+  maxListPaths: 1_024,
+  maxListBytes: 64 * 1024,
   /** The range of session timeouts: from about one commit in slow motion up to an hour. */
   sessionMs: { byDefault: 10_000, min: 250, max: 3_600_000 },
 } as const;
@@ -149,7 +149,7 @@ export const storeLimits = {
 export const sequenceDigits = 10;
 
 const parts = /^(\/[^/]+){1,16}$/;
-const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.pathBytesMax} bytes in all, no control characters`;
+const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;
 
 /**
  * Returns whether a replica accepts the path. The check uses no Unicode tables, which differ between browsers
@@ -157,7 +157,7 @@ const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.pathBytesMa
  */
 export function isPath(path: string): boolean {
   return (
-    parts.test(path) && utf8Length(path) <= storeLimits.pathBytesMax && isText(path) && !hasControl(path)
+    parts.test(path) && utf8Length(path) <= storeLimits.maxPathBytes && isEncodableText(path) && !hasControl(path)
   );
 }
 
@@ -186,28 +186,28 @@ const VersionSchema = v.pipe(
 );
 
 /** The codec strips a leading byte-order mark from strings longer than this. Shorter strings keep it. */
-const markedBytesMax = 200;
+const maxBomTextBytes = 200;
 
 /**
  * Returns whether text survives encoding and decoding unchanged. Lone surrogates, and a byte-order mark on a
  * long string, do not.
  */
-export function isText(text: string): boolean {
+export function isEncodableText(text: string): boolean {
   const isMarked = text.charCodeAt(0) === 0xfeff;
-  return isWellFormed(text) && !(isMarked && utf8Length(text) > markedBytesMax);
+  return isWellFormed(text) && !(isMarked && utf8Length(text) > maxBomTextBytes);
 }
 
 /** Returns whether the value is JSON that survives encoding and decoding unchanged. */
 export function isJson(value: unknown, depthLeft = 32): value is Json {
   if (value === null || typeof value === 'boolean') return true;
-  if (typeof value === 'string') return isText(value);
+  if (typeof value === 'string') return isEncodableText(value);
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || depthLeft === 0) return false;
   if (Array.isArray(value)) return value.every((item) => isJson(item, depthLeft - 1));
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return false;
   return Object.entries(value).every(
-    ([key, item]) => key !== '__proto__' && isText(key) && isJson(item, depthLeft - 1),
+    ([key, item]) => key !== '__proto__' && isEncodableText(key) && isJson(item, depthLeft - 1),
   );
 }
 
@@ -218,18 +218,18 @@ const value = (name: string) =>
       `${name} is JSON: null, true, false, a number, text, a list or an object`,
     ),
     v.check(
-      (given) => encodedLength(given) <= storeLimits.valueBytesMax,
-      `${name} is too large: at most ${storeLimits.valueBytesMax} bytes`,
+      (given) => encodedLength(given) <= storeLimits.maxValueBytes,
+      `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`,
     ),
   );
 
-const { min: sessionMsMin, max: sessionMsMax } = storeLimits.sessionMs;
-const sessionMsRule = `sessionMs is ${sessionMsMin} to ${sessionMsMax}, in ms of cluster time`;
+const { min: minSessionMs, max: maxSessionMs } = storeLimits.sessionMs;
+const sessionMsRule = `sessionMs is ${minSessionMs} to ${maxSessionMs}, in ms of cluster time`;
 const SessionMsSchema = v.pipe(
   v.number(sessionMsRule),
   v.safeInteger(sessionMsRule),
-  v.minValue(sessionMsMin, sessionMsRule),
-  v.maxValue(sessionMsMax, sessionMsRule),
+  v.minValue(minSessionMs, sessionMsRule),
+  v.maxValue(maxSessionMs, sessionMsRule),
 );
 const flag = (name: string) => v.exactOptional(v.boolean(`${name} is true or false`));
 
@@ -286,7 +286,7 @@ export function decodeOperation(bytes: Uint8Array): Command {
 }
 
 /** Decodes untrusted bytes as a command, or returns null if they are invalid. */
-export function readOperation(bytes: Uint8Array): Command | null {
+export function tryDecodeOperation(bytes: Uint8Array): Command | null {
   try {
     return decodeOperation(bytes);
   } catch (error) {
@@ -296,14 +296,14 @@ export function readOperation(bytes: Uint8Array): Command | null {
 }
 
 /** The bytes with which `encodeOperation` starts a watch, after the map header. */
-const watchHead = encodeValue({ op: 'watch' }).subarray(1);
+const watchPrefix = encodeValue({ op: 'watch' }).subarray(1);
 
 /**
  * Returns whether an operation encoded by this tab sets a watch. Checks only a prefix, because decoding every
  * command would be too costly.
  */
 export function isWatch(operation: Uint8Array): boolean {
-  return watchHead.every((byte, at) => operation[at + 1] === byte);
+  return watchPrefix.every((byte, at) => operation[at + 1] === byte);
 }
 
 export function encodeResult(result: CommandResult): Uint8Array {

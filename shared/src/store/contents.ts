@@ -1,145 +1,145 @@
 import { equalBytes, type Index, type NodeId } from '../core/index.js';
 import { encodeCanonical } from '../wire/index.js';
-import { Belongings, type By, placeOf } from './belongings.js';
+import { SessionResources, type CommandOrigin, watchKey } from './belongings.js';
 import {
   type Command,
   CommandError,
   type CommandResult,
   encodeRefusal,
   encodeResult,
-  isLook,
+  isReadCommand,
   isPath,
   type Json,
-  type Look,
+  type ReadCommand,
   sequenceDigits,
 } from './command.js';
-import { queueOf, writeRefusal } from './reserved-paths.js';
-import { pathAt, refusal, Tree } from './tree.js';
+import { queueOf, checkWritePermission } from './reserved-paths.js';
+import { pathPrefix, failedResult, KeyValueTree } from './tree.js';
 
-type Change = Exclude<Command, Look | { op: 'watch' }>;
+type Change = Exclude<Command, ReadCommand | { op: 'watch' }>;
 type Of<Op extends Command['op']> = Extract<Command, { op: Op }>;
 
 /** The data that commands read and change: the key-value tree and the sessions' resources in it. */
-export class Contents {
-  readonly tree: Tree;
-  readonly belongings: Belongings;
+export class StoreContents {
+  readonly tree: KeyValueTree;
+  readonly resources: SessionResources;
 
-  constructor(tree = new Tree(), belongings = new Belongings()) {
+  constructor(tree = new KeyValueTree(), resources = new SessionResources()) {
     this.tree = tree;
-    this.belongings = belongings;
+    this.resources = resources;
   }
 
   /**
    * Executes a command and returns its encoded result. Throws a `CommandError` if the command is invalid or
    * not permitted.
    */
-  carryOut(command: Command, by: By): Uint8Array {
-    if (isLook(command)) return this.look(command);
-    if (command.op === 'watch') return this.#watch(command, by);
-    const refused = writeRefusal(command, by.client, this.#ownerOf(command.path));
+  execute(command: Command, origin: CommandOrigin): Uint8Array {
+    if (isReadCommand(command)) return this.read(command);
+    if (command.op === 'watch') return this.#watch(command, origin);
+    const refused = checkWritePermission(command, origin.client, this.#ownerOf(command.path));
     if (refused !== null) throw new CommandError(refused);
-    return encodeResult(this.#change(command, by));
+    return encodeResult(this.#change(command, origin));
   }
 
   /** Executes a read-only command and returns its encoded result. */
-  look({ op, path }: Look): Uint8Array {
-    if (op === 'get') return encodeResult({ ok: true, op, path, ...this.#found(path) });
+  read({ op, path }: ReadCommand): Uint8Array {
+    if (op === 'get') return encodeResult({ ok: true, op, path, ...this.#lookUp(path) });
     if (op === 'sync') return encodeResult({ ok: true, op, path });
     const paths = this.tree.list(path);
-    return paths === null ? tooMuchBelow(path) : encodeResult({ ok: true, op, path, paths });
+    return paths === null ? tooManyChildren(path) : encodeResult({ ok: true, op, path, paths });
   }
 
   /** Removes an ended session's watches and deletes its ephemeral entries. */
   release(session: number, index: Index): void {
-    for (const path of this.belongings.release(session))
-      this.#changing(path, index, () => this.tree.delete(path));
+    for (const path of this.resources.release(session))
+      this.#changeAndNotify(path, index, () => this.tree.delete(path));
   }
 
   #ownerOf(path: string): NodeId | null {
     const { owner } = this.tree.get(path);
-    return owner === undefined ? null : this.belongings.owner(owner).client;
+    return owner === undefined ? null : this.resources.owner(owner).client;
   }
 
   /** A client that joins a reserved queue again, for example after a reload, gives up its earlier place. */
-  #leaveQueue(path: string, { client, index }: By): void {
+  #leaveQueue(path: string, { client, index }: CommandOrigin): void {
     const queue = queueOf(path);
     if (queue === undefined) return;
     for (const name of this.tree.childNames(queue))
       if (this.#ownerOf(`${queue}/${name}`) === client) this.#delete(`${queue}/${name}`, index);
   }
 
-  #found(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
+  #lookUp(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
     const { value, version, owner: session } = this.tree.get(path);
     if (session === undefined) return { value, version };
-    return { value, version, owner: { session, ...this.belongings.owner(session) } };
+    return { value, version, owner: { session, ...this.resources.owner(session) } };
   }
 
-  #watch({ op, path, of, sessionMs }: Of<'watch'>, by: By): Uint8Array {
+  #watch({ op, path, of, sessionMs }: Of<'watch'>, origin: CommandOrigin): Uint8Array {
     const paths = of === 'children' ? this.tree.list(path) : [];
-    if (paths === null) return tooMuchBelow(path);
-    if (!this.belongings.watch(placeOf(of, path), by, sessionMs))
+    if (paths === null) return tooManyChildren(path);
+    if (!this.resources.watch(watchKey(of, path), origin, sessionMs))
       return encodeRefusal('this client has too many watches: wait until some of them have fired');
-    const { index } = by;
+    const { index } = origin;
     if (of === 'children') return encodeResult({ ok: true, op, of, path, paths, index });
     const { value, version } = this.tree.get(path);
     return encodeResult({ ok: true, op, of, path, value, version, index });
   }
 
-  #change(command: Change, by: By): CommandResult {
+  #change(command: Change, origin: CommandOrigin): CommandResult {
     const { op, path } = command;
-    if (op === 'create') return this.#create(command, by);
-    const { index } = by;
+    if (op === 'create') return this.#create(command, origin);
+    const { index } = origin;
     const current = this.tree.get(path);
     if (op !== 'cas' && command.ifVersion !== undefined && command.ifVersion !== current.version) {
-      return refusal(op, path, 'version-mismatch', current);
+      return failedResult(op, path, 'version-mismatch', current);
     }
     if (op === 'delete') return { ok: true, op, path, existed: this.#delete(path, index), index };
     if (op === 'cas' && !areEqual(current.value, command.from))
-      return refusal(op, path, 'value-mismatch', current);
+      return failedResult(op, path, 'value-mismatch', current);
     const value = op === 'put' ? command.value : command.to;
-    const version = this.#changing(path, index, () => this.tree.put(path, value));
-    return version === null ? refusal(op, path, 'full', current) : { ok: true, op, path, version, index };
+    const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value));
+    return version === null ? failedResult(op, path, 'full', current) : { ok: true, op, path, version, index };
   }
 
-  #create(command: Of<'create'>, by: By): CommandResult {
+  #create(command: Of<'create'>, origin: CommandOrigin): CommandResult {
     const { op, value, sequential = false, ephemeral = false, sessionMs } = command;
-    const { index, session } = by;
+    const { index, session } = origin;
     const path = sequential ? sequentialPath(command.path, index) : command.path;
     const current = this.tree.get(path);
-    if (current.version > 0) return refusal(op, path, 'exists', current);
-    if (ephemeral && !this.belongings.own(path, by, sessionMs)) return refusal(op, path, 'full', current);
-    this.#leaveQueue(path, by);
+    if (current.version > 0) return failedResult(op, path, 'exists', current);
+    if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs)) return failedResult(op, path, 'full', current);
+    this.#leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
-    const version = this.#changing(path, index, () => this.tree.put(path, value, owner));
+    const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value, owner));
     if (version !== null) return { ok: true, op, path, version, index };
-    this.belongings.disown(path, session);
-    return refusal(op, path, 'full', current);
+    this.resources.removeEphemeral(path, session);
+    return failedResult(op, path, 'full', current);
   }
 
   #delete(path: string, index: Index): boolean {
     const { owner } = this.tree.get(path);
-    if (owner !== undefined) this.belongings.disown(path, owner);
-    return this.#changing(path, index, () => this.tree.delete(path));
+    if (owner !== undefined) this.resources.removeEphemeral(path, owner);
+    return this.#changeAndNotify(path, index, () => this.tree.delete(path));
   }
 
   /**
    * Makes a change at `path` and fires the affected watches: those on the path's value, and those on the
    * children of each ancestor that gained or lost a child.
    */
-  #changing<Changed>(path: string, index: Index, change: () => Changed): Changed {
-    const { tree, belongings } = this;
-    if (!belongings.isWatched) return change();
+  #changeAndNotify<Changed>(path: string, index: Index, change: () => Changed): Changed {
+    const { tree, resources } = this;
+    if (!resources.hasWatches) return change();
     const [entry, depth] = [tree.get(path), tree.depth(path)];
     const changed = change();
-    if (tree.get(path) !== entry) belongings.fire(placeOf('value', path), index);
+    if (tree.get(path) !== entry) resources.fire(watchKey('value', path), index);
     const depthNow = tree.depth(path);
     for (let at = Math.min(depth, depthNow); at < Math.max(depth, depthNow); at += 1)
-      belongings.fire(placeOf('children', pathAt(path, at)), index);
+      resources.fire(watchKey('children', pathPrefix(path, at)), index);
     return changed;
   }
 }
 
-function tooMuchBelow(path: string): Uint8Array {
+function tooManyChildren(path: string): Uint8Array {
   return encodeRefusal(`${path} has too many children to list: list a deeper path`);
 }
 

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
-import { nodeIdLengthMax } from '../core/index.js';
+import { maxNodeIdLength } from '../core/index.js';
 import { encodeValue, WireError } from '../wire/index.js';
 import {
-  type Answer,
+  type StoreAnswer,
   decodeAnswer,
   decodeLogCommand,
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
   isOwnCommand,
-  readAnswer,
+  tryDecodeAnswer,
 } from './index.js';
 
 const operation = Uint8Array.of(7);
-const name = 'x'.repeat(nodeIdLengthMax);
+const name = 'x'.repeat(maxNodeIdLength);
 const envelope = { client: name, session: 1, sequence: 1, firstUnanswered: 1, operation };
 
 test('round-trips a command envelope and a session opening', () => {
   expect(decodeLogCommand(encodeEnvelope(envelope))).toEqual({ kind: 'command', ...envelope, lastEventSeen: 0 });
-  const heard = { ...envelope, lastEventSeen: 7 };
-  expect(decodeLogCommand(encodeEnvelope(heard))).toEqual({ kind: 'command', ...heard });
+  const lastEventSeen = { ...envelope, lastEventSeen: 7 };
+  expect(decodeLogCommand(encodeEnvelope(lastEventSeen))).toEqual({ kind: 'command', ...lastEventSeen });
   expect(decodeLogCommand(encodeOpenSession(name, name))).toEqual({
     kind: 'openSession',
     client: name,
@@ -51,10 +51,10 @@ test('lets a client submit only its own commands, or bytes that are not a comman
   expect(entries.map((entry) => isOwnCommand('other', entry, true))).toEqual([false, false, true, true]);
 });
 
-test.each<Answer>([
+test.each<StoreAnswer>([
   { kind: 'opened', session: 3 },
   { kind: 'result', result: operation },
-  { kind: 'result', result: operation, news: { sessionMs: 0, events: [[1, 2, 3]] } },
+  { kind: 'result', result: operation, update: { sessionMs: 0, events: [[1, 2, 3]] } },
   { kind: 'session-expired' },
   { kind: 'bad-command', why: 'so' },
 ])('round-trips an answer of kind $kind', (answer) => {
@@ -74,10 +74,10 @@ test.each<[string, unknown]>([
   ['a refusal whose reason is bytes', [3, operation]],
 ])('rejects an invalid answer: %s', (_what, fields) => {
   expect(() => decodeAnswer(encodeValue(fields))).toThrow(TypeError);
-  expect(readAnswer(encodeValue(fields))).toBeNull();
+  expect(tryDecodeAnswer(encodeValue(fields))).toBeNull();
 });
 
 test('rejects an answer that cannot be decoded', () => {
   expect(() => decodeAnswer(Uint8Array.of(0xc1))).toThrow(WireError);
-  expect(readAnswer(Uint8Array.of(0xc1))).toBeNull();
+  expect(tryDecodeAnswer(Uint8Array.of(0xc1))).toBeNull();
 });

@@ -1,27 +1,27 @@
-import { type NodeId, nodeIdLengthMax } from '../core/index.js';
+import { type NodeId, maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import type { SessionNews } from './belongings.js';
-import { isText } from './command.js';
-import { isClaim, readFields } from './upkeep.js';
+import type { SessionUpdate } from './belongings.js';
+import { isEncodableText } from './command.js';
+import { isExpiryClaim, tryDecodeValue } from './upkeep.js';
 
 /**
  * A command within a session. `firstUnanswered` is the lowest sequence number for which the client still
  * awaits an answer. The server that appends the command must check with `isOwnCommand` that it came from
  * `client`, because only a session's opener may use it.
  */
-export type Envelope = {
+export type CommandEnvelope = {
   readonly client: NodeId;
   readonly session: number;
   readonly sequence: number;
   readonly firstUnanswered: number;
   /** The number of the last watch event that the client has received, or 0. */
-  readonly heard?: number;
+  readonly lastEventSeen?: number;
   readonly operation: Uint8Array;
 };
 
 /** The content of a log entry: a command within a session, or the opening of a session. */
 export type LogCommand =
-  | ({ readonly kind: 'command' } & Envelope)
+  | ({ readonly kind: 'command' } & CommandEnvelope)
   | {
       readonly kind: 'openSession';
       readonly client: NodeId;
@@ -29,17 +29,17 @@ export type LogCommand =
     };
 
 /** The store's answer to a log entry. */
-export type Answer =
+export type StoreAnswer =
   | { readonly kind: 'opened'; readonly session: number }
   /** `update` is present if the session has ephemeral entries, watches or unacknowledged watch events. */
-  | { readonly kind: 'result'; readonly result: Uint8Array; readonly news?: SessionNews }
+  | { readonly kind: 'result'; readonly result: Uint8Array; readonly update?: SessionUpdate }
   | { readonly kind: 'session-expired' }
   | { readonly kind: 'bad-command'; readonly why: string };
 
 /** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
 export const resultDiscarded = { kind: 'bad-command', why: 'the client has already acknowledged this answer' } as const;
 
-export function isResultDiscarded(answer: Answer | null): boolean {
+export function isResultDiscarded(answer: StoreAnswer | null): boolean {
   return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
 }
 
@@ -47,10 +47,10 @@ const commandTag = 0;
 const openTag = 1;
 const answerKinds = ['opened', 'result', 'session-expired', 'bad-command'] as const;
 
-export function encodeEnvelope(envelope: Envelope): Uint8Array {
-  const { client, session, sequence, firstUnanswered, heard = 0, operation } = envelope;
+export function encodeEnvelope(envelope: CommandEnvelope): Uint8Array {
+  const { client, session, sequence, firstUnanswered, lastEventSeen = 0, operation } = envelope;
   const fields = [commandTag, client, session, sequence, firstUnanswered, operation];
-  return encodeValue(heard === 0 ? fields : [...fields, heard]);
+  return encodeValue(lastEventSeen === 0 ? fields : [...fields, lastEventSeen]);
 }
 
 /**
@@ -63,19 +63,19 @@ export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
 
 /** Decodes a log entry's command, or returns null for any invalid bytes. */
 export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
-  const fields = readFields(bytes);
+  const fields = tryDecodeValue(bytes);
   if (!Array.isArray(fields)) return null;
-  const [tag, client, second, sequence, firstUnanswered, operation, heard = 0] = fields as readonly unknown[];
+  const [tag, client, second, sequence, firstUnanswered, operation, lastEventSeen = 0] = fields as readonly unknown[];
   if (!isName(client)) return null;
   if (tag === openTag) return isName(second) ? { kind: 'openSession', client, nonce: second } : null;
   if (tag !== commandTag || !isCount(second) || !isCount(sequence) || !isCount(firstUnanswered)) return null;
-  if (!(operation instanceof Uint8Array) || !(heard === 0 || isCount(heard))) return null;
-  return { kind: 'command', client, session: second, sequence, firstUnanswered, heard, operation };
+  if (!(operation instanceof Uint8Array) || !(lastEventSeen === 0 || isCount(lastEventSeen))) return null;
+  return { kind: 'command', client, session: second, sequence, firstUnanswered, lastEventSeen, operation };
 }
 
 /** Names are compared throughout a session's lifetime, so they must survive a snapshot unchanged. */
 const isName = (value: unknown): value is string =>
-  typeof value === 'string' && value.length <= nodeIdLengthMax && isText(value);
+  typeof value === 'string' && value.length <= maxNodeIdLength && isEncodableText(value);
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 
 /**
@@ -84,7 +84,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
  */
 export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
   const command = decodeLogCommand(bytes);
-  if (!mayClaim && command?.kind === 'command' && isClaim(command.operation)) return false;
+  if (!mayClaim && command?.kind === 'command' && isExpiryClaim(command.operation)) return false;
   return command === null || command.client === client;
 }
 
@@ -92,17 +92,17 @@ export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolea
  * Returns whether the bytes encode a list, as envelopes and answers do. User operations and their results are
  * objects.
  */
-export function isList(bytes: Uint8Array): boolean {
+export function isEncodedList(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0x90;
 }
 
-export function encodeAnswer(answer: Answer): Uint8Array {
+export function encodeAnswer(answer: StoreAnswer): Uint8Array {
   switch (answer.kind) {
     case 'opened':
       return encodeValue([0, answer.session]);
     case 'result': {
-      const { result, news } = answer;
-      return encodeValue(news === undefined ? [1, result] : [1, result, news.sessionMs, news.events]);
+      const { result, update } = answer;
+      return encodeValue(update === undefined ? [1, result] : [1, result, update.sessionMs, update.events]);
     }
     case 'session-expired':
       return encodeValue([2]);
@@ -112,7 +112,7 @@ export function encodeAnswer(answer: Answer): Uint8Array {
 }
 
 /** Decodes a store answer. Throws a `WireError` or `TypeError` if it is invalid. */
-export function decodeAnswer(bytes: Uint8Array): Answer {
+export function decodeAnswer(bytes: Uint8Array): StoreAnswer {
   const fields = decodeValue(bytes);
   if (!Array.isArray(fields)) throw new TypeError('an answer of the store is a list');
   const [tag, field, sessionMs, events] = fields as readonly unknown[];
@@ -120,14 +120,14 @@ export function decodeAnswer(bytes: Uint8Array): Answer {
   if (kind === 'opened' && typeof field === 'number') return { kind, session: field };
   if (kind === 'result' && field instanceof Uint8Array) {
     if (sessionMs === undefined) return { kind, result: field };
-    return { kind, result: field, news: { sessionMs: readCount(sessionMs), events: readEvents(events) } };
+    return { kind, result: field, update: { sessionMs: readCount(sessionMs), events: readEvents(events) } };
   }
   if (kind === 'session-expired') return { kind };
   if (kind === 'bad-command' && typeof field === 'string') return { kind, why: field };
   throw new TypeError('an answer of the store is one of its four kinds');
 }
 
-function readEvents(events: unknown): SessionNews['events'] {
+function readEvents(events: unknown): SessionUpdate['events'] {
   if (!Array.isArray(events)) throw new TypeError('events are a list');
   return events.map((event: unknown) => {
     if (!Array.isArray(event)) throw new TypeError('an event is a list');
@@ -145,7 +145,7 @@ function readCount(value: unknown): number {
  * Decodes a store answer, or returns null if it is invalid. For clients, which must not crash on a Byzantine
  * server's reply.
  */
-export function readAnswer(bytes: Uint8Array): Answer | null {
+export function tryDecodeAnswer(bytes: Uint8Array): StoreAnswer | null {
   try {
     return decodeAnswer(bytes);
   } catch (error) {

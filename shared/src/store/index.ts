@@ -1,6 +1,6 @@
-export type { SessionNews, WatchEvent } from './belongings.js';
-export { answersMax, storeSnapshotBytesMax } from './bounds.js';
-export { encodeSaid, type Said, saidBy, type Tally } from './chat.js';
+export type { SessionUpdate, WatchEvent } from './belongings.js';
+export { maxCachedAnswers, maxStoreSnapshotBytes } from './bounds.js';
+export { encodeChatCommand, type ChatMessage, chatMessageOfEntry, type ValueTally } from './chat.js';
 export {
   type Command,
   CommandError,
@@ -9,33 +9,33 @@ export {
   decodeResult,
   encodeRefusal,
   isJson,
-  isLook,
+  isReadCommand,
   isWatch,
   type Json,
-  type Look,
-  type Owner,
-  type PlainCommand,
-  readOperation,
+  type ReadCommand,
+  type EphemeralOwner,
+  type BasicCommand,
+  tryDecodeOperation,
   storeLimits,
-  type Watched,
+  type WatchKind,
 } from './command.js';
 export {
-  type Answer,
+  type StoreAnswer,
   decodeAnswer,
   decodeLogCommand,
-  type Envelope,
+  type CommandEnvelope,
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
-  isList,
+  isEncodedList,
   isOwnCommand,
   isResultDiscarded,
   type LogCommand,
-  readAnswer,
+  tryDecodeAnswer,
 } from './envelope.js';
 export { queueEntryPrefix, queuePaths } from './reserved-paths.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
-export { encodeOperation, isTypedPath, parseCommand } from './submitted.js';
-export { type ExpiryClaim, encodeClaim, isClaim, renewal } from './upkeep.js';
-export { commandText, readValue, valueText, wordsOf, writtenIn } from './words.js';
+export { encodeOperation, isUserPath, parseCommand } from './submitted.js';
+export { type ExpiryClaim, encodeExpiryClaim, isExpiryClaim, sessionRenewal } from './upkeep.js';
+export { commandText, parseValueText, valueText, entryText, describeEntry } from './words.js';

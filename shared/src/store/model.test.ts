@@ -9,7 +9,7 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Json,
-  type PlainCommand,
+  type BasicCommand,
   SnapshotError,
   type Store,
 } from './index.js';
@@ -18,7 +18,7 @@ import {
 class NaiveStore {
   readonly #entries = new Map<string, { readonly value: Json; readonly version: number }>();
 
-  run(command: PlainCommand, index: number): CommandResult {
+  run(command: BasicCommand, index: number): CommandResult {
     const { op, path } = command;
     if (op === 'sync') return { ok: true, op, path };
     const { value, version } = this.#entries.get(path) ?? { value: null, version: 0 };
@@ -65,7 +65,7 @@ const values: fc.Arbitrary<Json> = fc.oneof(
 );
 const versions = fc.option(fc.nat({ max: 3 }), { nil: undefined });
 const condition = (ifVersion: number | undefined): object => (ifVersion === undefined ? {} : { ifVersion });
-const commands: fc.Arbitrary<PlainCommand> = fc.oneof(
+const commands: fc.Arbitrary<BasicCommand> = fc.oneof(
   fc.record({ op: fc.constant('get' as const), path: paths }),
   fc.record({
     op: fc.constantFrom('list' as const, 'sync' as const),
@@ -74,10 +74,10 @@ const commands: fc.Arbitrary<PlainCommand> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), path: paths, from: values, to: values }),
   fc
     .tuple(paths, values, versions)
-    .map(([path, value, version]): PlainCommand => ({ op: 'put', path, value, ...condition(version) })),
+    .map(([path, value, version]): BasicCommand => ({ op: 'put', path, value, ...condition(version) })),
   fc
     .tuple(paths, versions)
-    .map(([path, version]): PlainCommand => ({ op: 'delete', path, ...condition(version) })),
+    .map(([path, version]): BasicCommand => ({ op: 'delete', path, ...condition(version) })),
 );
 
 const session = 1;
@@ -86,7 +86,7 @@ const opened = (): Store => {
   store.apply(1, encodeOpenSession('client', 'client'));
   return store;
 };
-const entryOf = (command: PlainCommand, sequence: number, firstUnanswered: number): Uint8Array =>
+const entryOf = (command: BasicCommand, sequence: number, firstUnanswered: number): Uint8Array =>
   encodeEnvelope({
     client: 'client',
     session,
@@ -104,10 +104,10 @@ function resultOf(answer: Uint8Array): CommandResult {
 describe('the store under random commands', () => {
   it('returns the same results as the reference model', () => {
     fc.assert(
-      fc.property(fc.array(commands, { maxLength: 40 }), (asked) => {
+      fc.property(fc.array(commands, { maxLength: 40 }), (submitted) => {
         const store = opened();
         const naive = new NaiveStore();
-        asked.forEach((command, at) => {
+        submitted.forEach((command, at) => {
           const index = store.appliedIndex + 1;
           expect(resultOf(store.apply(index, entryOf(command, at + 1, at + 1)))).toEqual(
             naive.run(command, index),
@@ -121,12 +121,12 @@ describe('the store under random commands', () => {
   it('executes each command once, regardless of duplicates and their order', () => {
     const copies = fc.array(fc.nat({ max: 9 }), { minLength: 10, maxLength: 40 });
     fc.assert(
-      fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (asked, order) => {
+      fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (submitted, order) => {
         const store = opened();
         const naive = new NaiveStore();
         const first = new Map<number, CommandResult>();
         for (const at of order) {
-          const command = asked[at];
+          const command = submitted[at];
           if (command === undefined) continue;
           const index = store.appliedIndex + 1;
           const result = resultOf(store.apply(index, entryOf(command, at + 1, 1)));
@@ -192,9 +192,9 @@ describe('the store under random commands', () => {
 describe('a corrupted snapshot', () => {
   it('either restores or throws SnapshotError and leaves the store unchanged', () => {
     fc.assert(
-      fc.property(fc.array(commands, { maxLength: 10 }), fc.nat(), fc.nat({ max: 7 }), (asked, at, bit) => {
+      fc.property(fc.array(commands, { maxLength: 10 }), fc.nat(), fc.nat({ max: 7 }), (submitted, at, bit) => {
         const store = opened();
-        asked.forEach((command, number) => {
+        submitted.forEach((command, number) => {
           store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
         });
         const bytes = store.snapshot();

@@ -8,13 +8,13 @@ import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimi
  * tab runs it.
  */
 const folders = ['store', 'consensus', 'core', 'wire'];
-const notAsked = ['store/submitted.ts', 'wire/signaling.ts'];
+const exempt = ['store/submitted.ts', 'wire/signaling.ts'];
 
 /**
  * Patterns for operations that depend on a browser's Unicode tables or locale: categories, case,
  * normalisation, collation and number formats.
  */
-const decidedByTables = [
+const localeDependent = [
   /\\[pP]\{/,
   /\/(?=\w*i)(?=\w*[uv])[dgimsuvy]{2,6}[.,;)]/,
   /\.normalize\(/,
@@ -28,7 +28,7 @@ function sources(): readonly (readonly [file: string, text: string])[] {
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true }).map((name) => `${folder}/${String(name)}`),
     )
-    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !notAsked.includes(file))
+    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !exempt.includes(file))
     .map((file) => [file, readFileSync(new URL(file, root), 'utf8')] as const);
 }
 
@@ -39,7 +39,7 @@ describe('replicas in different browsers', () => {
         .split('\n')
         // Allowed: capitalises an ASCII message type for display.
         .map((line) => line.replace('charAt(0).toUpperCase()', ''))
-        .filter((line) => decidedByTables.some((pattern) => pattern.test(line)))
+        .filter((line) => localeDependent.some((pattern) => pattern.test(line)))
         .map((line) => `${file}: ${line.trim()}`),
     );
     expect(found).toEqual([]);
@@ -47,7 +47,7 @@ describe('replicas in different browsers', () => {
 
   it('leave Unicode-dependent validation to submitted.ts', () => {
     const submitted = readFileSync(new URL('submitted.ts', import.meta.url), 'utf8');
-    expect(decidedByTables.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
+    expect(localeDependent.filter((pattern) => pattern.test(submitted))).toHaveLength(2);
   });
 
   it('do not import submitted.ts', () => {
@@ -59,7 +59,7 @@ describe('replicas in different browsers', () => {
     ['code points from a future Unicode version', '/\u{10940}\u{1ffff}'],
     ['a sign', '/☺'],
     ['another normal form', '/e\u0301'],
-    ['the maximum number of bytes', `/${'x'.repeat(storeLimits.pathBytesMax - 1)}`],
+    ['the maximum number of bytes', `/${'x'.repeat(storeLimits.maxPathBytes - 1)}`],
   ])('accept a path with %s', (_what, path) => {
     expect(put(path)).toBe('result');
   });

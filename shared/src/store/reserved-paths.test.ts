@@ -48,9 +48,9 @@ describe('below /chat', () => {
 
   test('the tally counts more senders than a list can hold', () => {
     const { store, submit } = setUp();
-    const speakers = storeLimits.listPathsMax + 1;
-    for (let i = 0; i < speakers; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));
-    expect(store.tally()).toEqual([['pizza', speakers]]);
+    const senders = storeLimits.maxListPaths + 1;
+    for (let i = 0; i < senders; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));
+    expect(store.tally()).toEqual([['pizza', senders]]);
   });
 });
 

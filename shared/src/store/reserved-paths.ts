@@ -11,7 +11,7 @@ import type { Command } from './command.js';
  * The paths of the attendance list and the lock queue. A client has at most one entry in each, created with
  * `queueEntryPrefix`.
  */
-export const queuePaths = { attendance: '/here', chalk: '/chalk' } as const;
+export const queuePaths = { attendance: '/here', lock: '/chalk' } as const;
 
 /** Returns the path to which a sequential `create` appends its number in order to join a queue. */
 export function queueEntryPrefix(queue: string): string {
@@ -24,7 +24,7 @@ export function queueOf(path: string): string | undefined {
 }
 
 /** Returns why `client` may not make this change, or null if it may. `owner` is the client that owns the entry at the path, if any. */
-export function writeRefusal(command: Command, client: NodeId, owner: NodeId | null): string | null {
+export function checkWritePermission(command: Command, client: NodeId, owner: NodeId | null): string | null {
   const { op, path } = command;
   const isSequential = op === 'create' && command.sequential === true;
   if (path.startsWith(`${chatPath}/`)) {

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { allAnswerBytesMax, answerBytesMax, answersMax, sessionsMax } from './bounds.js';
+import { maxTotalAnswerBytes, maxAnswerBytesPerSession, maxCachedAnswers, maxSessions } from './bounds.js';
 import {
-  type Answer,
+  type StoreAnswer,
   createStore,
   decodeAnswer,
   decodeResult,
@@ -13,7 +13,7 @@ import {
 
 let store: Store;
 
-function apply(command: Uint8Array): Answer {
+function apply(command: Uint8Array): StoreAnswer {
   return decodeAnswer(store.apply(store.appliedIndex + 1, command));
 }
 
@@ -103,23 +103,23 @@ describe('a session', () => {
   it('is evicted when it is the least recently used and the table is full', () => {
     const quiet = open();
     const active = open();
-    for (let others = 2; others < sessionsMax; others++) open();
+    for (let others = 2; others < maxSessions; others++) open();
     apply(entry(active, 1));
     apply(entry(quiet, 1));
     apply(entry(active, 2));
     open();
     expect(apply(entry(quiet, 2))).toMatchObject({ kind: 'result' });
-    for (let others = 1; others < sessionsMax; others++) open();
+    for (let others = 1; others < maxSessions; others++) open();
     expect(apply(entry(active, 3))).toEqual({ kind: 'session-expired' });
     expect(apply(entry(quiet, 3))).toMatchObject({ kind: 'result' });
   });
 
   it('is evicted when it has too many unacknowledged answers, so that no duplicate runs later', () => {
     const session = open();
-    for (let sequence = 1; sequence <= answersMax; sequence++) apply(entry(session, sequence));
-    expect(apply(entry(session, answersMax + 1))).toEqual({ kind: 'session-expired' });
-    expect(apply(entry(session, answersMax + 1, answersMax))).toEqual({ kind: 'session-expired' });
-    expect(version()).toBe(answersMax);
+    for (let sequence = 1; sequence <= maxCachedAnswers; sequence++) apply(entry(session, sequence));
+    expect(apply(entry(session, maxCachedAnswers + 1))).toEqual({ kind: 'session-expired' });
+    expect(apply(entry(session, maxCachedAnswers + 1, maxCachedAnswers))).toEqual({ kind: 'session-expired' });
+    expect(version()).toBe(maxCachedAnswers);
   });
 
   it('is evicted when its unacknowledged answers exceed the size limit', () => {
@@ -127,7 +127,7 @@ describe('a session', () => {
     const other = open();
     apply(entry(other, 1, 1, 'x'.repeat(16_000)));
     const operation = encodeOperation({ op: 'get', path: '/count' });
-    const looks = Math.ceil(answerBytesMax / 16_000) + 1;
+    const looks = Math.ceil(maxAnswerBytesPerSession / 16_000) + 1;
     const kinds = Array.from({ length: looks }, (_, at) =>
       apply(
         encodeEnvelope({ client: `${session}`, session, sequence: at + 1, firstUnanswered: 1, operation }),
@@ -154,7 +154,7 @@ describe('a session', () => {
 
   it('is not evicted by another client that opens many sessions', () => {
     const session = opened('honest', '');
-    const greedy = Array.from({ length: sessionsMax + 1 }, (_, at) => opened('greedy', `${at}`));
+    const greedy = Array.from({ length: maxSessions + 1 }, (_, at) => opened('greedy', `${at}`));
     expect(apply(entry(session, 1, 1, 0, 'honest'))).toMatchObject({ kind: 'result' });
     const kinds = greedy.slice(-5).map((own) => apply(entry(own, 1, 1, 0, 'greedy')).kind);
     expect(kinds).toEqual(['session-expired', 'result', 'result', 'result', 'result']);
@@ -165,8 +165,8 @@ describe('a session', () => {
     apply(entry(quiet, 1));
     const operation = encodeOperation({ op: 'get', path: '/count' });
     apply(entry(quiet, 2, 1, 'x'.repeat(16_000)));
-    const each = Math.floor(answerBytesMax / 16_100);
-    for (let loud = 0; loud < Math.ceil(allAnswerBytesMax / answerBytesMax) + 1; loud++) {
+    const each = Math.floor(maxAnswerBytesPerSession / 16_100);
+    for (let loud = 0; loud < Math.ceil(maxTotalAnswerBytes / maxAnswerBytesPerSession) + 1; loud++) {
       const session = open();
       for (let sequence = 1; sequence <= each; sequence++)
         apply(encodeEnvelope({ client: `${session}`, session, sequence, firstUnanswered: 1, operation }));

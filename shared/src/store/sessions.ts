@@ -1,13 +1,13 @@
 import type { NodeId } from '../core/index.js';
 import {
-  allAnswerBytesMax,
-  answerBytesMax,
-  answerHeadBytes,
-  answersMax,
-  sessionsMax,
-  sessionsPerClientMax,
+  maxTotalAnswerBytes,
+  maxAnswerBytesPerSession,
+  answerOverheadBytes,
+  maxCachedAnswers,
+  maxSessions,
+  maxSessionsPerClient,
 } from './bounds.js';
-import type { Envelope } from './envelope.js';
+import type { CommandEnvelope } from './envelope.js';
 
 type Session = {
   readonly client: NodeId;
@@ -18,7 +18,7 @@ type Session = {
 };
 
 function bytesOf(answer: Uint8Array): number {
-  return answer.length + answerHeadBytes;
+  return answer.length + answerOverheadBytes;
 }
 
 export type SessionState = readonly [
@@ -33,7 +33,7 @@ export type SessionState = readonly [
  * The result of `lookUp`: the client has no such session, the command is new, or it is a duplicate. A
  * duplicate comes with its original answer, or null if the client has already acknowledged that answer.
  */
-export type LookedUp =
+export type SessionLookup =
   | { readonly kind: 'unknown' | 'new' }
   | { readonly kind: 'duplicate'; readonly answer: Uint8Array | null };
 
@@ -41,7 +41,7 @@ export type LookedUp =
  * Deduplicates client commands by caching the answers in each session (Raft dissertation, section 6.3). The
  * table is derived from the log, so it is identical on all nodes.
  */
-export class Sessions {
+export class SessionTable {
   /** Ordered from least to most recently used in the log. */
   readonly #sessions = new Map<number, Session>();
   #bytes = 0;
@@ -53,9 +53,9 @@ export class Sessions {
     const known = own.find(([, session]) => session.nonce === nonce);
     if (known !== undefined) return known[0];
     const [leastUsed] = own;
-    if (leastUsed !== undefined && own.length >= sessionsPerClientMax) this.#forget(leastUsed[0]);
+    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.#evict(leastUsed[0]);
     this.#sessions.set(id, { client, nonce, firstUnanswered: 1, bytes: 0, answers: new Map() });
-    if (this.#sessions.size > sessionsMax) this.#forgetOldest();
+    if (this.#sessions.size > maxSessions) this.#evictOldest();
     return id;
   }
 
@@ -64,28 +64,28 @@ export class Sessions {
    * unacknowledged answers loses its session. Rejecting only the command would be unsafe, because a duplicate
    * could be executed once there is space again.
    */
-  lookUp({ client, session: id, sequence, firstUnanswered }: Omit<Envelope, 'operation'>): LookedUp {
+  lookUp({ client, session: id, sequence, firstUnanswered }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
     const session = this.#sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
     this.#sessions.delete(id);
     this.#sessions.set(id, session);
-    this.#forgetAnswered(session, firstUnanswered);
+    this.#discardAcknowledged(session, firstUnanswered);
     if (sequence < session.firstUnanswered) return { kind: 'duplicate', answer: null };
     const answer = session.answers.get(sequence);
     if (answer !== undefined) return { kind: 'duplicate', answer };
-    if (session.answers.size < answersMax && session.bytes <= answerBytesMax) return { kind: 'new' };
-    this.#forget(id);
+    if (session.answers.size < maxCachedAnswers && session.bytes <= maxAnswerBytesPerSession) return { kind: 'new' };
+    this.#evict(id);
     return { kind: 'unknown' };
   }
 
   /** Caches the answer to a command that `lookUp` reported as new. */
-  keep(id: number, sequence: number, answer: Uint8Array): void {
+  cacheAnswer(id: number, sequence: number, answer: Uint8Array): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
     session.answers.set(sequence, answer);
     session.bytes += bytesOf(answer);
     this.#bytes += bytesOf(answer);
-    while (this.#bytes > allAnswerBytesMax) this.#forgetLargest();
+    while (this.#bytes > maxTotalAnswerBytes) this.#evictLargest();
   }
 
   /** Returns the client that owns a session, or undefined if the session does not exist. */
@@ -95,7 +95,7 @@ export class Sessions {
 
   /** Ends a session. Its later commands are treated like those of an unknown session. */
   end(id: number): void {
-    if (this.#sessions.has(id)) this.#forget(id);
+    if (this.#sessions.has(id)) this.#evict(id);
   }
 
   /** Returns the sessions that have ended, for any reason, since the last call. */
@@ -120,8 +120,8 @@ export class Sessions {
     ]);
   }
 
-  static from(states: readonly SessionState[]): Sessions {
-    const sessions = new Sessions();
+  static from(states: readonly SessionState[]): SessionTable {
+    const sessions = new SessionTable();
     for (const [id, firstUnanswered, answers, client, nonce] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
@@ -131,7 +131,7 @@ export class Sessions {
     return sessions;
   }
 
-  #forgetAnswered(session: Session, firstUnanswered: number): void {
+  #discardAcknowledged(session: Session, firstUnanswered: number): void {
     const { answers, firstUnanswered: first } = session;
     if (firstUnanswered <= first) return;
     session.firstUnanswered = firstUnanswered;
@@ -150,22 +150,22 @@ export class Sessions {
     }
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     const [oldest] = this.#sessions.keys();
-    if (oldest !== undefined) this.#forget(oldest);
+    if (oldest !== undefined) this.#evict(oldest);
   }
 
   /**
    * Evicts the session with the most cached bytes, so that a client that hoards answers loses only its own
    * session.
    */
-  #forgetLargest(): void {
+  #evictLargest(): void {
     let [largest, most] = [0, 0];
     for (const [id, { bytes }] of this.#sessions) if (bytes > most) [largest, most] = [id, bytes];
-    this.#forget(largest);
+    this.#evict(largest);
   }
 
-  #forget(id: number): void {
+  #evict(id: number): void {
     this.#bytes -= this.#sessions.get(id)?.bytes ?? 0;
     this.#sessions.delete(id);
     this.#ended.push(id);

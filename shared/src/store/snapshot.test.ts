@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { answersMax, sessionsMax } from './bounds.js';
-import { Sessions } from './sessions.js';
+import { maxCachedAnswers, maxSessions } from './bounds.js';
+import { SessionTable } from './sessions.js';
 import { decodeSnapshot, digestBytes, encodeSnapshot, SnapshotError } from './snapshot.js';
 
 const digest = new Uint8Array(digestBytes);
@@ -120,12 +120,12 @@ describe('a store snapshot', () => {
     ['with an answer twice', [3, 9, digest, [], [session(3, 1, 1)], []], 'one answer twice'],
     [
       'with too many sessions',
-      [3, 9, digest, [], numbers(sessionsMax + 1).map((id) => session(id)), []],
+      [3, 9, digest, [], numbers(maxSessions + 1).map((id) => session(id)), []],
       'invalid store snapshot',
     ],
     [
       'with too many answers in a session',
-      [3, 9, digest, [], [session(3, ...numbers(answersMax + 1))], []],
+      [3, 9, digest, [], [session(3, ...numbers(maxCachedAnswers + 1))], []],
       'invalid store snapshot',
     ],
   ])('rejects a snapshot %s', (_what, content, why) => {
@@ -135,36 +135,36 @@ describe('a store snapshot', () => {
 });
 
 describe('cached answers', () => {
-  const keeping = (...sequences: readonly number[]): Sessions => {
-    const sessions = new Sessions();
+  const withAnswers = (...sequences: readonly number[]): SessionTable => {
+    const sessions = new SessionTable();
     sessions.open(1, 'client', '');
-    for (const sequence of sequences) sessions.keep(1, sequence, new Uint8Array(10));
+    for (const sequence of sequences) sessions.cacheAnswer(1, sequence, new Uint8Array(10));
     return sessions;
   };
-  const look = (sessions: Sessions, sequence: number, firstUnanswered: number) =>
+  const lookUp = (sessions: SessionTable, sequence: number, firstUnanswered: number) =>
     sessions.lookUp({ client: 'client', session: 1, sequence, firstUnanswered });
-  const kept = (sessions: Sessions) =>
+  const cached = (sessions: SessionTable) =>
     sessions.state().map(([id, first, answers]) => [id, first, answers.map(([sequence]) => sequence)]);
 
   it('are discarded once acknowledged, whether firstUnanswered advances a little or a lot', () => {
-    const [each] = [keeping(1).bytes];
-    const near = keeping(1, 2, 3, 4);
-    expect(look(near, 5, 3)).toEqual({ kind: 'new' });
-    expect([kept(near), near.bytes]).toEqual([[[1, 3, [3, 4]]], 2 * each]);
-    const far = keeping(1, 2, 900);
-    expect(look(far, 901, 900)).toEqual({ kind: 'new' });
-    expect([kept(far), far.bytes]).toEqual([[[1, 900, [900]]], each]);
+    const [each] = [withAnswers(1).bytes];
+    const near = withAnswers(1, 2, 3, 4);
+    expect(lookUp(near, 5, 3)).toEqual({ kind: 'new' });
+    expect([cached(near), near.bytes]).toEqual([[[1, 3, [3, 4]]], 2 * each]);
+    const far = withAnswers(1, 2, 900);
+    expect(lookUp(far, 901, 900)).toEqual({ kind: 'new' });
+    expect([cached(far), far.bytes]).toEqual([[[1, 900, [900]]], each]);
     // A late duplicate with a lower `firstUnanswered` restores nothing.
-    expect(look(far, 900, 1)).toMatchObject({ kind: 'duplicate' });
-    expect(look(far, 899, 1)).toEqual({ kind: 'duplicate', answer: null });
-    expect(kept(far)).toEqual([[1, 900, [900]]]);
+    expect(lookUp(far, 900, 1)).toMatchObject({ kind: 'duplicate' });
+    expect(lookUp(far, 899, 1)).toEqual({ kind: 'duplicate', answer: null });
+    expect(cached(far)).toEqual([[1, 900, [900]]]);
   });
 
   it('are discarded with an evicted session and never stored for an unknown one', () => {
-    const sessions = keeping(1, 2);
-    sessions.keep(7, 1, new Uint8Array(10));
-    expect(kept(sessions)).toEqual([[1, 1, [1, 2]]]);
+    const sessions = withAnswers(1, 2);
+    sessions.cacheAnswer(7, 1, new Uint8Array(10));
+    expect(cached(sessions)).toEqual([[1, 1, [1, 2]]]);
     for (const id of [2, 3, 4, 5]) sessions.open(id, 'client', `${id}`);
-    expect([kept(sessions).length, sessions.bytes]).toEqual([4, 0]);
+    expect([cached(sessions).length, sessions.bytes]).toEqual([4, 0]);
   });
 });

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { nodeIdLengthMax } from '../core/index.js';
+import { maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import { type BelongingsState, isPlace } from './belongings.js';
-import { answersMax, claimsMax, sessionsMax, watchBytesMax, watchHeadBytes } from './bounds.js';
+import { type SessionResourcesState, isWatchKey } from './belongings.js';
+import { maxCachedAnswers, maxExpiryClaims, maxSessions, maxWatchBytes, watchOverheadBytes } from './bounds.js';
 import { isJson, isPath, storeLimits } from './command.js';
 import type { SessionState } from './sessions.js';
 import type { Entry } from './tree.js';
@@ -10,7 +10,7 @@ import type { Entry } from './tree.js';
 /** The snapshot format version. Version 3 added session resources. */
 const format = 3;
 /** Entries are stored in groups of this size, because the codec limits the length of a list. */
-const groupMax = 10_000;
+const maxGroupSize = 10_000;
 export const digestBytes = 16;
 
 /** Thrown when bytes are not a valid store snapshot of this version. */
@@ -23,7 +23,7 @@ export type SnapshotContent = {
   readonly digest: Uint8Array;
   readonly entries: readonly (readonly [path: string, entry: Entry])[];
   readonly sessions: readonly SessionState[];
-  readonly belongings: readonly BelongingsState[];
+  readonly resources: readonly SessionResourcesState[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -33,7 +33,7 @@ const bytes = v.pipe(
   v.instance(Uint8Array),
   v.transform((view) => view.slice()),
 );
-const name = v.pipe(v.string(), v.maxLength(nodeIdLengthMax));
+const name = v.pipe(v.string(), v.maxLength(maxNodeIdLength));
 const PathSchema = v.pipe(v.string(), v.check(isPath, 'a path'));
 const EntrySchema = v.tuple([
   PathSchema,
@@ -43,19 +43,19 @@ const EntrySchema = v.tuple([
     owner: v.exactOptional(positive),
   }),
 ]);
-const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(answersMax));
-const watchesMax = watchBytesMax / watchHeadBytes;
+const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswers));
+const maxWatches = maxWatchBytes / watchOverheadBytes;
 const BelongingsSchema = v.tuple([
   positive,
   name,
   positive,
   positive,
-  v.pipe(v.array(name), v.maxLength(claimsMax)),
+  v.pipe(v.array(name), v.maxLength(maxExpiryClaims)),
   whole,
-  v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(watchesMax)),
+  v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(maxWatches)),
   v.pipe(
-    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isPlace, 'a place'))])),
-    v.maxLength(watchesMax),
+    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isWatchKey, 'a place'))])),
+    v.maxLength(maxWatches),
   ),
 ]);
 const SnapshotSchema = v.tuple([
@@ -66,19 +66,19 @@ const SnapshotSchema = v.tuple([
     v.check((digest) => digest.length === digestBytes, 'a digest'),
   ),
   v.pipe(
-    v.array(v.pipe(v.array(EntrySchema), v.maxLength(groupMax))),
-    v.maxLength(storeLimits.entriesMax / groupMax),
+    v.array(v.pipe(v.array(EntrySchema), v.maxLength(maxGroupSize))),
+    v.maxLength(storeLimits.maxEntries / maxGroupSize),
   ),
-  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(sessionsMax)),
-  v.pipe(v.array(BelongingsSchema), v.maxLength(sessionsMax)),
+  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(maxSessions)),
+  v.pipe(v.array(BelongingsSchema), v.maxLength(maxSessions)),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {
-  const { appliedIndex, digest, entries, sessions, belongings } = content;
+  const { appliedIndex, digest, entries, sessions, resources } = content;
   const groups: SnapshotContent['entries'][] = [];
-  for (let from = 0; from < entries.length; from += groupMax)
-    groups.push(entries.slice(from, from + groupMax));
-  return encodeValue([format, appliedIndex, digest, groups, sessions, belongings]);
+  for (let from = 0; from < entries.length; from += maxGroupSize)
+    groups.push(entries.slice(from, from + maxGroupSize));
+  return encodeValue([format, appliedIndex, digest, groups, sessions, resources]);
 }
 
 /** Decodes and validates a store snapshot. Throws a `SnapshotError` if it is invalid. */
@@ -93,43 +93,43 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
       `invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`,
     );
   }
-  const [, appliedIndex, digest, groups, sessions, belongings] = parsed.output;
+  const [, appliedIndex, digest, groups, sessions, resources] = parsed.output;
   const entries = groups.flat();
-  refuseTwice(
+  rejectDuplicates(
     'entry',
     entries.map(([path]) => path),
   );
-  refuseTwice(
+  rejectDuplicates(
     'session',
     sessions.map(([id]) => id),
   );
   for (const [, , answers] of sessions)
-    refuseTwice(
+    rejectDuplicates(
       'answer',
       answers.map(([sequence]) => sequence),
     );
-  checkOwners(entries, sessions, belongings);
-  return { appliedIndex, digest, entries, sessions, belongings };
+  checkOwners(entries, sessions, resources);
+  return { appliedIndex, digest, entries, sessions, resources };
 }
 
 /** Checks that every resource belongs to an existing session and that no watch appears twice. */
 function checkOwners(
   entries: SnapshotContent['entries'],
   sessions: readonly SessionState[],
-  belongings: readonly BelongingsState[],
+  resources: readonly SessionResourcesState[],
 ): void {
   const clients = new Map(sessions.map(([id, , , client]) => [id, client]));
-  const owners = belongings.map(([session]) => session);
-  refuseTwice('owner', owners);
-  refuseTwice(
+  const owners = resources.map(([session]) => session);
+  rejectDuplicates('owner', owners);
+  rejectDuplicates(
     'watch',
-    belongings.flatMap(([, , , , , , , watches]) => watches.map(([watch]) => watch)),
+    resources.flatMap(([, , , , , , , watches]) => watches.map(([watch]) => watch)),
   );
   const known = new Set(owners);
   const isOwned = ([, { owner }]: SnapshotContent['entries'][number]): boolean =>
     owner === undefined || known.has(owner);
-  const isSession = ([session, client]: BelongingsState): boolean => clients.get(session) === client;
-  if (!entries.every(isOwned) || !belongings.every(isSession))
+  const isSession = ([session, client]: SessionResourcesState): boolean => clients.get(session) === client;
+  if (!entries.every(isOwned) || !resources.every(isSession))
     throw new SnapshotError('a snapshot holds a resource without an owning session');
 }
 
@@ -142,6 +142,6 @@ function readValue(snapshot: Uint8Array): unknown {
   }
 }
 
-function refuseTwice(what: string, names: readonly (string | number)[]): void {
+function rejectDuplicates(what: string, names: readonly (string | number)[]): void {
   if (new Set(names).size !== names.length) throw new SnapshotError(`a snapshot holds one ${what} twice`);
 }

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { utf8Length } from '../core/index.js';
-import { encodeValue, frameBytesMax } from '../wire/index.js';
+import { encodeValue, maxFrameBytes } from '../wire/index.js';
 import {
-  type Answer,
+  type StoreAnswer,
   type CommandResult,
   createStore,
   decodeAnswer,
@@ -14,11 +14,11 @@ import {
   storeLimits,
 } from './index.js';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.js';
-import { Tree } from './tree.js';
+import { KeyValueTree } from './tree.js';
 
 let store: Store;
 
-function apply(command: Uint8Array | null, to: Store = store): Answer | null {
+function apply(command: Uint8Array | null, to: Store = store): StoreAnswer | null {
   const answer = to.apply(to.appliedIndex + 1, command);
   return answer.length === 0 ? null : decodeAnswer(answer);
 }
@@ -42,7 +42,7 @@ function run(command: unknown): CommandResult {
   return decodeResult(answer.result);
 }
 
-function look(command: unknown): CommandResult {
+function read(command: unknown): CommandResult {
   return decodeResult(store.query(encodeOperation(command)));
 }
 
@@ -50,7 +50,7 @@ const put = (path: string, value: unknown, ifVersion?: number): CommandResult =>
   run({ op: 'put', path, value, ifVersion });
 const remove = (path: string, ifVersion?: number): CommandResult => run({ op: 'delete', path, ifVersion });
 const list = (path: string): readonly string[] => {
-  const result = look({ op: 'list', path });
+  const result = read({ op: 'list', path });
   return result.ok && result.op === 'list' ? result.paths : [];
 };
 
@@ -62,7 +62,7 @@ beforeEach(() => {
 
 describe('a path', () => {
   it('stores a value and increments its version on each change', () => {
-    expect(look({ op: 'get', path: '/a' })).toEqual({
+    expect(read({ op: 'get', path: '/a' })).toEqual({
       ok: true,
       op: 'get',
       path: '/a',
@@ -77,12 +77,12 @@ describe('a path', () => {
       index: 2,
     });
     expect(put('/a', 'other')).toMatchObject({ ok: true, version: 2, index: 3 });
-    expect(look({ op: 'get', path: '/a' })).toMatchObject({ value: 'other', version: 2 });
+    expect(read({ op: 'get', path: '/a' })).toMatchObject({ value: 'other', version: 2 });
   });
 
   it('can hold null as a value', () => {
     put('/a', null);
-    expect(look({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 1 });
+    expect(read({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 1 });
     expect(list('/')).toEqual(['/a']);
   });
 
@@ -91,7 +91,7 @@ describe('a path', () => {
     put('/a', 2);
     expect(remove('/a')).toEqual({ ok: true, op: 'delete', path: '/a', existed: true, index: 4 });
     expect(remove('/a')).toMatchObject({ ok: true, existed: false });
-    expect(look({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 0 });
+    expect(read({ op: 'get', path: '/a' })).toMatchObject({ value: null, version: 0 });
     expect(put('/a', 3)).toMatchObject({ version: 1 });
   });
 
@@ -145,7 +145,7 @@ describe('a path', () => {
 describe('the tree', () => {
   it('creates missing parents without a value', () => {
     put('/class/group/a', 1);
-    expect(look({ op: 'get', path: '/class/group' })).toMatchObject({ value: null, version: 0 });
+    expect(read({ op: 'get', path: '/class/group' })).toMatchObject({ value: null, version: 0 });
     expect(list('/')).toEqual(['/class']);
     expect(list('/class')).toEqual(['/class/group']);
     expect(put('/class/group', 'now', 0)).toMatchObject({ ok: true, version: 1 });
@@ -171,7 +171,7 @@ describe('the tree', () => {
 
 describe('a full store', () => {
   it('rejects a write that would make it larger and returns the current value', () => {
-    const value = 'x'.repeat(storeLimits.bytesMax / 96 - 100);
+    const value = 'x'.repeat(storeLimits.maxBytes / 96 - 100);
     const entries = Array.from({ length: 96 }, (_, at) => [`/${at}`, { value, version: 1 }] as const);
     store.restore(encodeSnapshot({ ...decodeSnapshot(store.snapshot()), entries }));
     const refused = { ok: false, op: 'put', path: '/a', reason: 'full', value: null, version: 0 };
@@ -209,7 +209,7 @@ describe('a log entry', () => {
     ['an invalid path', encodeValue({ op: 'put', path: 'a', value: 1 })],
     [
       'a value too large',
-      encodeValue({ op: 'put', path: '/a', value: 'x'.repeat(storeLimits.valueBytesMax) }),
+      encodeValue({ op: 'put', path: '/a', value: 'x'.repeat(storeLimits.maxValueBytes) }),
     ],
     ['binary data', encodeValue({ op: 'put', path: '/a', value: new Uint8Array(3) })],
   ])('is answered with bad-command on every node if its operation is invalid: %s', (_, operation) => {
@@ -232,12 +232,12 @@ describe('a log entry', () => {
 describe('a query', () => {
   it('changes nothing, not even the digest', () => {
     const before = store.digest();
-    look({ op: 'get', path: '/a' });
+    read({ op: 'get', path: '/a' });
     expect(store.digest()).toBe(before);
   });
 
   it('is rejected if it is a write or is malformed', () => {
-    expect(() => look({ op: 'put', path: '/a', value: 1 })).toThrow('it goes through the log');
+    expect(() => read({ op: 'put', path: '/a', value: 1 })).toThrow('it goes through the log');
     expect(() => decodeResult(store.query(new Uint8Array([0xc1])))).toThrow('invalid encoded value');
     expect(list('/')).toEqual([]);
   });
@@ -247,9 +247,9 @@ describe('list', () => {
   const tooMuch = '/class has too many children to list: list a deeper path';
 
   it('fails for a path with too many children but works on deeper paths', () => {
-    const tree = new Tree();
-    for (let i = 0; i < storeLimits.listPathsMax; i++) tree.put(`/class/${i}`, i);
-    expect(tree.list('/class')).toHaveLength(storeLimits.listPathsMax);
+    const tree = new KeyValueTree();
+    for (let i = 0; i < storeLimits.maxListPaths; i++) tree.put(`/class/${i}`, i);
+    expect(tree.list('/class')).toHaveLength(storeLimits.maxListPaths);
     tree.put('/class/more/a', 1);
     expect(tree.list('/class')).toBeNull();
     expect(tree.list('/class/more')).toEqual(['/class/more/a']);
@@ -262,12 +262,12 @@ describe('list', () => {
     const path = (i: number): string => `${parent}/${name(i)}`;
     let length = 0;
     let i = 1_000;
-    for (; length + utf8Length(path(i)) <= storeLimits.listBytesMax; i++) {
+    for (; length + utf8Length(path(i)) <= storeLimits.maxListBytes; i++) {
       put(path(i), 1);
       length += utf8Length(path(i));
     }
     const answer = store.query(encodeOperation({ op: 'list', path: parent }));
-    expect(answer.length).toBeLessThan(frameBytesMax / 2);
+    expect(answer.length).toBeLessThan(maxFrameBytes / 2);
     expect(list(parent)).toHaveLength(i - 1_000);
     put(path(i), 1);
     expect(() => list(parent)).toThrow(tooMuch);

@@ -2,22 +2,22 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
-import { Belongings, type By, type SessionNews } from './belongings.js';
-import { chatPath, type Tally, tallyOf } from './chat.js';
-import { CommandError, decodeOperation, encodeRefusal, isLook, type Owner } from './command.js';
-import { Contents } from './contents.js';
+import { SessionResources, type CommandOrigin, type SessionUpdate } from './belongings.js';
+import { chatPath, type ValueTally, tallyValues } from './chat.js';
+import { CommandError, decodeOperation, encodeRefusal, isReadCommand, type EphemeralOwner } from './command.js';
+import { StoreContents } from './contents.js';
 import {
-  type Answer,
+  type StoreAnswer,
   decodeLogCommand,
-  type Envelope,
+  type CommandEnvelope,
   encodeAnswer,
-  isList,
+  isEncodedList,
   resultDiscarded,
 } from './envelope.js';
-import { Sessions } from './sessions.js';
+import { SessionTable } from './sessions.js';
 import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
-import { Tree } from './tree.js';
-import { decodeClaim, type ExpiryClaim, isClaim, isRenewal } from './upkeep.js';
+import { KeyValueTree } from './tree.js';
+import { decodeExpiryClaim, type ExpiryClaim, isExpiryClaim, isRenewal } from './upkeep.js';
 
 /**
  * The replicated state machine. Applying the same entries in the same order gives the same answers, digests
@@ -31,7 +31,7 @@ export interface Store {
    */
   apply(index: Index, command: Uint8Array | null): Uint8Array;
   /** Returns the clients whose watches have fired since the last call and that no answer has informed yet. */
-  takeUntold(): readonly NodeId[];
+  takeClientsToNotify(): readonly NodeId[];
   /**
    * Runs a read-only command and returns its encoded result or rejection (see `decodeResult`). If the command
    * is wrapped in a session's envelope, returns an answer with that session's update instead (see
@@ -39,9 +39,9 @@ export interface Store {
    */
   query(operation: Uint8Array): Uint8Array;
   /** Returns the sessions that expire when idle, each with the index of its last command. */
-  expiring(): readonly (ExpiryClaim & Owner)[];
+  expirableSessions(): readonly (ExpiryClaim & EphemeralOwner)[];
   /** Counts each client's latest broadcast value, except for clients for which `isExcluded` returns true. */
-  tally(isExcluded?: (client: NodeId) => boolean): Tally;
+  tally(isExcluded?: (client: NodeId) => boolean): ValueTally;
   /**
    * Returns a hash of all applied commands and their answers, as 32 hex digits. Equal histories give equal
    * digests.
@@ -67,8 +67,8 @@ const noAnswer = new Uint8Array(0);
 
 class TreeStore implements Store {
   readonly #claimsToExpire: number;
-  #contents = new Contents();
-  #sessions = new Sessions();
+  #contents = new StoreContents();
+  #sessions = new SessionTable();
   #appliedIndex: Index = 0;
   #digest: Uint8Array = new Uint8Array(digestBytes);
 
@@ -84,32 +84,32 @@ class TreeStore implements Store {
     assert(index === this.#appliedIndex + 1, 'entries are applied one after the other');
     this.#appliedIndex = index;
     if (command === null) {
-      this.#mix(noAnswer, noAnswer);
+      this.#updateDigest(noAnswer, noAnswer);
       return noAnswer;
     }
     const answer = this.#answer(index, command);
     for (const session of this.#sessions.takeEnded()) this.#contents.release(session, index);
-    this.#mix(command, answer);
+    this.#updateDigest(command, answer);
     return answer;
   }
 
-  takeUntold(): readonly NodeId[] {
-    return this.#contents.belongings.takeUntold();
+  takeClientsToNotify(): readonly NodeId[] {
+    return this.#contents.resources.takeClientsToNotify();
   }
 
   query(operation: Uint8Array): Uint8Array {
-    const asked = isList(operation) ? decodeLogCommand(operation) : null;
-    return asked?.kind === 'command' ? this.#lookUpFor(asked) : this.#lookUp(operation);
+    const envelope = isEncodedList(operation) ? decodeLogCommand(operation) : null;
+    return envelope?.kind === 'command' ? this.#lookUpFor(envelope) : this.#lookUp(operation);
   }
 
-  expiring(): ReturnType<Store['expiring']> {
-    return this.#contents.belongings.expiring();
+  expirableSessions(): ReturnType<Store['expirableSessions']> {
+    return this.#contents.resources.expirableSessions();
   }
 
-  tally(isExcluded: (client: NodeId) => boolean = () => false): Tally {
+  tally(isExcluded: (client: NodeId) => boolean = () => false): ValueTally {
     const { tree } = this.#contents;
-    const speakers = tree.childNames(chatPath).filter((client) => !isExcluded(client));
-    return tallyOf(speakers.map((client) => tree.get(`${chatPath}/${client}`).value));
+    const senders = tree.childNames(chatPath).filter((client) => !isExcluded(client));
+    return tallyValues(senders.map((client) => tree.get(`${chatPath}/${client}`).value));
   }
 
   digest(): string {
@@ -117,32 +117,32 @@ class TreeStore implements Store {
   }
 
   snapshot(): Uint8Array {
-    const { tree, belongings } = this.#contents;
+    const { tree, resources } = this.#contents;
     return encodeSnapshot({
       appliedIndex: this.#appliedIndex,
       digest: this.#digest,
       entries: tree.entries(),
       sessions: this.#sessions.state(),
-      belongings: belongings.state(),
+      resources: resources.state(),
     });
   }
 
   restore(snapshot: Uint8Array): void {
-    const { appliedIndex, digest, entries, sessions, belongings } = decodeSnapshot(snapshot);
-    const tree = new Tree();
+    const { appliedIndex, digest, entries, sessions, resources } = decodeSnapshot(snapshot);
+    const tree = new KeyValueTree();
     const owned: (readonly [path: string, session: number])[] = [];
     for (const [path, entry] of entries) {
       tree.restore(path, entry);
       if (entry.owner !== undefined) owned.push([path, entry.owner]);
     }
-    this.#contents = new Contents(tree, Belongings.from(belongings, owned));
-    this.#sessions = Sessions.from(sessions);
+    this.#contents = new StoreContents(tree, SessionResources.from(resources, owned));
+    this.#sessions = SessionTable.from(sessions);
     this.#appliedIndex = appliedIndex;
     this.#digest = digest;
   }
 
   /** Includes the answer in the digest, so that a node that answers differently is detected too. */
-  #mix(command: Uint8Array, answer: Uint8Array): void {
+  #updateDigest(command: Uint8Array, answer: Uint8Array): void {
     const hash = sha256.create().update(this.#digest).update(command).update(answer);
     this.#digest = hash.digest().subarray(0, digestBytes);
   }
@@ -151,76 +151,76 @@ class TreeStore implements Store {
     const command = decodeLogCommand(bytes);
     if (command === null)
       return encodeAnswer({ kind: 'bad-command', why: 'the entry is not a store command' });
-    if (command.kind === 'command') return this.#once(index, command);
+    if (command.kind === 'command') return this.#executeOnce(index, command);
     const session = this.#sessions.open(index, command.client, command.nonce);
     return encodeAnswer({ kind: 'opened', session });
   }
 
   /** Executes a command exactly once. A duplicate gets the original answer. */
-  #once(index: Index, envelope: Envelope): Uint8Array {
-    const { session, sequence, heard = 0 } = envelope;
+  #executeOnce(index: Index, envelope: CommandEnvelope): Uint8Array {
+    const { session, sequence, lastEventSeen = 0 } = envelope;
     const known = this.#sessions.lookUp(envelope);
-    if (known.kind !== 'unknown') this.#contents.belongings.renew(session, index, heard);
+    if (known.kind !== 'unknown') this.#contents.resources.renew(session, index, lastEventSeen);
     switch (known.kind) {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
       case 'duplicate':
         return known.answer ?? encodeAnswer(resultDiscarded);
       case 'new': {
-        const answer = encodeAnswer(this.#carryOut(index, envelope));
-        this.#sessions.keep(session, sequence, answer);
+        const answer = encodeAnswer(this.#execute(index, envelope));
+        this.#sessions.cacheAnswer(session, sequence, answer);
         return answer;
       }
     }
   }
 
-  #carryOut(index: Index, { client, session, operation }: Envelope): Answer {
+  #execute(index: Index, { client, session, operation }: CommandEnvelope): StoreAnswer {
     try {
       const result = this.#resultOf(operation, { client, session, index });
-      return withNews(result, this.#contents.belongings.tell(session));
+      return withUpdate(result, this.#contents.resources.takeUpdate(session));
     } catch (error) {
-      return { kind: 'bad-command', why: whyRefused(error) };
+      return { kind: 'bad-command', why: rejectionMessage(error) };
     }
   }
 
-  #resultOf(operation: Uint8Array, by: By): Uint8Array {
+  #resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
     if (isRenewal(operation)) return noAnswer;
-    if (!isClaim(operation)) return this.#contents.carryOut(decodeOperation(operation), by);
-    const claim = decodeClaim(operation);
-    const { belongings } = this.#contents;
-    if (claim !== null && belongings.claim(claim, by.client, this.#claimsToExpire))
+    if (!isExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
+    const claim = decodeExpiryClaim(operation);
+    const { resources } = this.#contents;
+    if (claim !== null && resources.claim(claim, origin.client, this.#claimsToExpire))
       this.#sessions.end(claim.session);
     return noAnswer;
   }
 
   /** Runs a read within a session and attaches the session's update. */
-  #lookUpFor({ client, session, heard = 0, operation }: Envelope): Uint8Array {
+  #lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
     if (this.#sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
     const result = isRenewal(operation) ? noAnswer : this.#lookUp(operation);
-    return encodeAnswer(withNews(result, this.#contents.belongings.news(session, heard)));
+    return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));
   }
 
   #lookUp(operation: Uint8Array): Uint8Array {
     try {
       const command = decodeOperation(operation);
-      if (!isLook(command))
+      if (!isReadCommand(command))
         throw new CommandError(`${command.op} changes the store: it goes through the log`);
-      return this.#contents.look(command);
+      return this.#contents.read(command);
     } catch (error) {
-      return encodeRefusal(whyRefused(error));
+      return encodeRefusal(rejectionMessage(error));
     }
   }
 }
 
-function withNews(result: Uint8Array, news: SessionNews | null): Answer {
-  return news === null ? { kind: 'result', result } : { kind: 'result', result, news };
+function withUpdate(result: Uint8Array, update: SessionUpdate | null): StoreAnswer {
+  return update === null ? { kind: 'result', result } : { kind: 'result', result, update };
 }
 
 /**
  * Converts a validation error into a message. Clients validate their commands, but any other entry still
  * needs the same answer on every node.
  */
-function whyRefused(error: unknown): string {
+function rejectionMessage(error: unknown): string {
   if (error instanceof CommandError || error instanceof WireError) return error.message;
   throw error;
 }

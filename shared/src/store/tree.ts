@@ -5,11 +5,11 @@ import { type CommandResult, type Json, storeLimits } from './command.js';
 /** A value with its version. `owner` is the session that owns an ephemeral entry. */
 export type Entry = { readonly value: Json; readonly version: number; readonly owner?: number };
 /** `bytes` is the entry's contribution to the tree's size limit. */
-type Branch = { entry: Entry | null; bytes: number; readonly children: Map<string, Branch> };
+type TreeNode = { entry: Entry | null; bytes: number; readonly children: Map<string, TreeNode> };
 
-const nothing: Entry = { value: null, version: 0 };
+const emptyEntry: Entry = { value: null, version: 0 };
 
-function branch(): Branch {
+function createNode(): TreeNode {
   return { entry: null, bytes: 0, children: new Map() };
 }
 
@@ -26,8 +26,8 @@ function bytesOf(path: string, { value, owner }: Omit<Entry, 'version'>): number
  * The hierarchical key-value tree. A parent need not have a value. A path with neither a value nor children
  * does not exist.
  */
-export class Tree {
-  readonly #root = branch();
+export class KeyValueTree {
+  readonly #root = createNode();
   #size = 0;
   #bytes = 0;
 
@@ -43,7 +43,7 @@ export class Tree {
 
   /** Returns the value and version at `path`, or null and 0 if it has no value. */
   get(path: string): Entry {
-    return this.#find(path)?.entry ?? nothing;
+    return this.#find(path)?.entry ?? emptyEntry;
   }
 
   /** Returns the sorted names of a path's children, without a size limit. */
@@ -55,15 +55,15 @@ export class Tree {
   list(path: string): string[] | null {
     const prefix = path === '/' ? '/' : `${path}/`;
     const segments = [...(this.#find(path)?.children.keys() ?? [])];
-    if (segments.length > storeLimits.listPathsMax) return null;
+    if (segments.length > storeLimits.maxListPaths) return null;
     const bytes = segments.reduce((sum, segment) => sum + utf8Length(segment), 0);
-    if (bytes + segments.length * utf8Length(prefix) > storeLimits.listBytesMax) return null;
+    if (bytes + segments.length * utf8Length(prefix) > storeLimits.maxListBytes) return null;
     return segments.sort().map((segment) => prefix + segment);
   }
 
   /** Returns the number of leading segments of `path` that exist in the tree. */
   depth(path: string): number {
-    let at: Branch | undefined = this.#root;
+    let at: TreeNode | undefined = this.#root;
     let depth = 0;
     for (const segment of segmentsOf(path)) {
       at = at.children.get(segment);
@@ -78,13 +78,13 @@ export class Tree {
    */
   put(path: string, value: Json, newOwner?: number): number | null {
     const at = this.#find(path);
-    const version = (at?.entry ?? nothing).version + 1;
+    const version = (at?.entry ?? emptyEntry).version + 1;
     const owner = at?.entry?.owner ?? newOwner;
     const entry: Entry = owner === undefined ? { value, version } : { value, version, owner };
     const bytes = bytesOf(path, entry);
     const size = this.#size + (version === 1 ? 1 : 0);
     const allBytes = this.#bytes - (at?.bytes ?? 0) + bytes;
-    if (size > storeLimits.entriesMax || allBytes > storeLimits.bytesMax) return null;
+    if (size > storeLimits.maxEntries || allBytes > storeLimits.maxBytes) return null;
     this.#set(path, entry, bytes);
     return version;
   }
@@ -99,7 +99,7 @@ export class Tree {
     for (const segment of segmentsOf(path)) {
       let child = at.children.get(segment);
       if (child === undefined) {
-        child = branch();
+        child = createNode();
         at.children.set(segment, child);
       }
       at = child;
@@ -112,12 +112,12 @@ export class Tree {
 
   /** Deletes a path's value and keeps its children. Returns whether it had a value. */
   delete(path: string): boolean {
-    const way: { readonly parent: Branch; readonly segment: string; readonly child: Branch }[] = [];
+    const ancestors: { readonly parent: TreeNode; readonly segment: string; readonly child: TreeNode }[] = [];
     let at = this.#root;
     for (const segment of segmentsOf(path)) {
       const child = at.children.get(segment);
       if (child === undefined) return false;
-      way.push({ parent: at, segment, child });
+      ancestors.push({ parent: at, segment, child });
       at = child;
     }
     if (at.entry === null) return false;
@@ -125,7 +125,7 @@ export class Tree {
     this.#bytes -= at.bytes;
     at.entry = null;
     at.bytes = 0;
-    for (const { parent, segment, child } of way.reverse()) {
+    for (const { parent, segment, child } of ancestors.reverse()) {
       if (child.entry !== null || child.children.size > 0) break;
       parent.children.delete(segment);
     }
@@ -135,7 +135,7 @@ export class Tree {
   /** Returns all entries in a canonical order: parents before children, and siblings sorted. */
   entries(): (readonly [path: string, entry: Entry])[] {
     const found: (readonly [string, Entry])[] = [];
-    const visit = (at: Branch, path: string): void => {
+    const visit = (at: TreeNode, path: string): void => {
       if (at.entry !== null) found.push([path, at.entry]);
       for (const segment of [...at.children.keys()].sort()) {
         const child = at.children.get(segment);
@@ -146,20 +146,20 @@ export class Tree {
     return found;
   }
 
-  #find(path: string): Branch | undefined {
-    let at: Branch | undefined = this.#root;
+  #find(path: string): TreeNode | undefined {
+    let at: TreeNode | undefined = this.#root;
     for (const segment of segmentsOf(path)) at = at?.children.get(segment);
     return at;
   }
 }
 
 /** Returns the path made of the first `depth` segments of `path`. */
-export function pathAt(path: string, depth: number): string {
+export function pathPrefix(path: string, depth: number): string {
   return `/${segmentsOf(path).slice(0, depth).join('/')}`;
 }
 
 /** Builds the result of a command whose condition failed. */
-export function refusal(
+export function failedResult(
   op: Extract<CommandResult, { ok: false }>['op'],
   path: string,
   reason: Extract<CommandResult, { ok: false }>['reason'],

@@ -7,10 +7,10 @@ import { decodeValue, encodeValue, WireError } from '../wire/index.js';
  */
 
 /** The keep-alive operation with which a client renews its session. */
-export const renewal: Uint8Array = encodeValue(['renew']);
+export const sessionRenewal: Uint8Array = encodeValue(['renew']);
 
 export function isRenewal(operation: Uint8Array): boolean {
-  return equalBytes(operation, renewal);
+  return equalBytes(operation, sessionRenewal);
 }
 
 /**
@@ -18,30 +18,30 @@ export function isRenewal(operation: Uint8Array): boolean {
  */
 export type ExpiryClaim = { readonly session: number; readonly lastUse: Index };
 
-export function encodeClaim({ session, lastUse }: ExpiryClaim): Uint8Array {
+export function encodeExpiryClaim({ session, lastUse }: ExpiryClaim): Uint8Array {
   return encodeValue(['expire', session, lastUse]);
 }
 
-const [claimHead] = encodeClaim({ session: 1, lastUse: 1 });
+const [claimPrefix] = encodeExpiryClaim({ session: 1, lastUse: 1 });
 
 /**
  * Returns whether an operation is to be treated as an expiry claim. Only servers may append these to the log.
  */
-export function isClaim(operation: Uint8Array): boolean {
-  return operation[0] === claimHead;
+export function isExpiryClaim(operation: Uint8Array): boolean {
+  return operation[0] === claimPrefix;
 }
 
 /** Decodes an expiry claim, or returns null for any other bytes. */
-export function decodeClaim(operation: Uint8Array): ExpiryClaim | null {
-  const fields = readFields(operation);
+export function decodeExpiryClaim(operation: Uint8Array): ExpiryClaim | null {
+  const fields = tryDecodeValue(operation);
   if (!Array.isArray(fields)) return null;
-  const [word, session, lastUse] = fields as readonly unknown[];
-  if (word !== 'expire' || typeof session !== 'number' || typeof lastUse !== 'number') return null;
+  const [tag, session, lastUse] = fields as readonly unknown[];
+  if (tag !== 'expire' || typeof session !== 'number' || typeof lastUse !== 'number') return null;
   return { session, lastUse };
 }
 
 /** Decodes a value, or returns null if the bytes are invalid. */
-export function readFields(bytes: Uint8Array): unknown {
+export function tryDecodeValue(bytes: Uint8Array): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {

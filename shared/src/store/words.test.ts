@@ -6,11 +6,11 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Json,
-  readValue,
-  renewal,
+  parseValueText,
+  sessionRenewal,
   valueText,
-  wordsOf,
-  writtenIn,
+  entryText,
+  describeEntry,
 } from './index.js';
 
 const entryOf = (operation: Uint8Array): Uint8Array =>
@@ -24,7 +24,7 @@ test.each<[Json, string]>([
   [null, 'null'],
   [{ a: [true] }, '{"a":[true]}'],
 ])('formats %j as %s and parses it back', (value, text) => {
-  expect([valueText(value), readValue(text)]).toEqual([text, value]);
+  expect([valueText(value), parseValueText(text)]).toEqual([text, value]);
 });
 
 test.each<[Command, string, boolean]>([
@@ -37,15 +37,15 @@ test.each<[Command, string, boolean]>([
   [{ op: 'watch', path: '/a', of: 'children' }, 'watch children /a', false],
 ])('formats %j, and attributes it to its client if it is a lasting write', (command, text, isLasting) => {
   const entry = entryOf(encodeOperation(command));
-  expect([commandText(command), wordsOf(entry)]).toEqual([text, text]);
-  expect(writtenIn(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
+  expect([commandText(command), entryText(entry)]).toEqual([text, text]);
+  expect(describeEntry(entry)).toEqual(isLasting ? { author: 'ada', text, request: '3/7' } : null);
 });
 
 test.each([
   ['the opening of a session', encodeOpenSession('ada', 'nonce')],
-  ['a renewal', entryOf(renewal)],
+  ['a renewal', entryOf(sessionRenewal)],
   ['a malformed operation', entryOf(Uint8Array.of(0xc1))],
   ['a malformed entry', Uint8Array.of(0xc1)],
 ])('has no text for %s', (_, entry) => {
-  expect([wordsOf(entry), writtenIn(entry)]).toEqual([null, null]);
+  expect([entryText(entry), describeEntry(entry)]).toEqual([null, null]);
 });

@@ -1,6 +1,6 @@
 import type { NodeId } from '../core/index.js';
-import { saidIn } from './chat.js';
-import { type Command, type Json, readOperation } from './command.js';
+import { chatMessageOfCommand } from './chat.js';
+import { type Command, type Json, tryDecodeOperation } from './command.js';
 import { decodeLogCommand } from './envelope.js';
 
 /** Formats a command as a user would type it. */
@@ -23,13 +23,13 @@ export function commandText(command: Command): string {
 
 /** Formats a value as a user would type it. */
 export function valueText(value: Json): string {
-  return typeof value === 'string' && value !== '' && readValue(value) === value
+  return typeof value === 'string' && value !== '' && parseValueText(value) === value
     ? value
     : JSON.stringify(value);
 }
 
 /** Parses a typed value as JSON, or returns it as a string if it is not valid JSON. */
-export function readValue(text: string): Json {
+export function parseValueText(text: string): Json {
   try {
     return JSON.parse(text) as Json;
   } catch (error) {
@@ -42,19 +42,19 @@ export function readValue(text: string): Json {
  * The author and text of a log entry. `request` identifies the command among the author's, and is the same
  * for retries.
  */
-export type Written = { readonly author: NodeId; readonly text: string; readonly request: string };
+export type EntryDescription = { readonly author: NodeId; readonly text: string; readonly request: string };
 
 /**
  * Returns an entry's author and text. Returns null for watches, ephemeral creates and entries that hold no
  * user command.
  */
-export function writtenIn(entry: Uint8Array): Written | null {
+export function describeEntry(entry: Uint8Array): EntryDescription | null {
   const command = decodeLogCommand(entry);
   if (command?.kind !== 'command') return null;
-  const operation = readOperation(command.operation);
+  const operation = tryDecodeOperation(command.operation);
   if (operation === null || operation.op === 'watch') return null;
   if (operation.op === 'create' && operation.ephemeral === true) return null;
-  const text = wordsOf(entry);
+  const text = entryText(entry);
   const { client: author, session, sequence } = command;
   return text === null ? null : { author, text, request: `${session}/${sequence}` };
 }
@@ -63,10 +63,10 @@ export function writtenIn(entry: Uint8Array): Written | null {
  * Formats a log entry as a user would type it, or only the value for a broadcast. Returns null if it holds no
  * user command.
  */
-export function wordsOf(entry: Uint8Array): string | null {
+export function entryText(entry: Uint8Array): string | null {
   const command = decodeLogCommand(entry);
-  const operation = command?.kind === 'command' ? readOperation(command.operation) : null;
+  const operation = command?.kind === 'command' ? tryDecodeOperation(command.operation) : null;
   if (operation === null) return null;
-  const said = saidIn(operation);
-  return said === null ? commandText(operation) : valueText(said.said);
+  const chat = chatMessageOfCommand(operation);
+  return chat === null ? commandText(operation) : valueText(chat.value);
 }

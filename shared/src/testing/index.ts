@@ -1,4 +1,4 @@
 export * from './options-table.js';
-export { bytes, delivered, Solo, sent } from './solo.js';
+export { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from './solo.js';
 export * from './spoilt.js';
 export * from './told.js';

@@ -9,7 +9,7 @@ export type OptionRow = {
   readonly max: number;
 };
 
-export function optionRows(readme: string): readonly OptionRow[] {
+export function parseOptionsTable(readme: string): readonly OptionRow[] {
   const [, table = ''] = readme.split('\n## Options\n');
   return [...table.matchAll(/^\| `(\w+)` \| (\w+) \| (?:(\d+) to (\d+))?/gm)].map(
     ([, name = '', byDefault = '', min, max]) => ({

@@ -1,5 +1,5 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type DiskOp,
   type Effect,
   emptyDisk,
@@ -16,11 +16,11 @@ type Body<Message> =
  * Runs a single Process for unit tests. Disk writes complete only on `flush`, so that tests can assert the
  * effects of each step.
  */
-export class Solo<State, Message> {
+export class ProcessHarness<State, Message> {
   readonly #process: Process<State, Message, unknown>;
   readonly #init: Parameters<Process<State, Message, unknown>['create']>[0];
   #pending: { readonly write: number; readonly ops: readonly DiskOp[] }[] = [];
-  #disk: DiskImage = emptyDisk;
+  #disk: DiskContents = emptyDisk;
   state: State;
   nowMs = 1_000;
 
@@ -40,17 +40,17 @@ export class Solo<State, Message> {
   }
 
   /** Starts the Process from its disk, completes its initial writes and connects the given peers. */
-  start(...linked: readonly string[]): Effect<Message>[] {
+  start(...peers: readonly string[]): Effect<Message>[] {
     const effects = [...this.step({ type: 'start', disk: this.#disk }), ...this.flush()];
-    for (const peer of linked) effects.push(...this.step({ type: 'peerUp', peer }));
+    for (const peer of peers) effects.push(...this.step({ type: 'peerUp', peer }));
     return effects;
   }
 
   /** Crashes the Process, losing its memory and pending writes, and starts it again from its disk. */
-  restart(...linked: readonly string[]): Effect<Message>[] {
+  restart(...peers: readonly string[]): Effect<Message>[] {
     this.#pending = [];
     this.state = this.#process.create(this.#init);
-    return this.start(...linked);
+    return this.start(...peers);
   }
 
   step(body: Body<Message>): Effect<Message>[] {
@@ -66,7 +66,7 @@ export class Solo<State, Message> {
   flush(): Effect<Message>[] {
     const effects: Effect<Message>[] = [];
     for (let next = this.#pending.shift(); next !== undefined; next = this.#pending.shift()) {
-      for (const op of next.ops) this.#disk = written(this.#disk, op);
+      for (const op of next.ops) this.#disk = applyDiskOp(this.#disk, op);
       effects.push(...this.step({ type: 'persisted', write: next.write }));
     }
     return effects;
@@ -92,14 +92,14 @@ export function bytes(text: string): Uint8Array {
 }
 
 /** Returns the messages in the effects as `[to, message]` pairs. */
-export function sent<Message>(
+export function sentMessages<Message>(
   effects: readonly Effect<Message>[],
 ): (readonly [to: string, message: Message])[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message] as const] : []));
 }
 
 /** Returns the broadcasts delivered in the effects, formatted as `origin/sequence payload`. */
-export function delivered(effects: readonly Effect<unknown>[]): string[] {
+export function deliveredBroadcasts(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type !== 'indicate' || !isDelivery(effect.output)) return [];
     const { origin, sequence, payload } = effect.output;
@@ -112,7 +112,7 @@ function copy(value: unknown): unknown {
   return decodeValue(encodeValue(value));
 }
 
-function written({ values, log, snapshot }: DiskImage, op: DiskOp): DiskImage {
+function applyDiskOp({ values, log, snapshot }: DiskContents, op: DiskOp): DiskContents {
   switch (op.kind) {
     case 'set':
       return { values: { ...values, [op.key]: copy(op.value) }, log, snapshot };

@@ -7,47 +7,47 @@ import type { DiskOp, Effect } from '../core/index.js';
  * - `write 1: proposer = 1`: that write.
  * - `ballot in 300 ms`, `no ballot`: a timer that is set, and one that is cancelled.
  */
-export function told<Message extends { readonly type: string }>(
+export function formatEffects<Message extends { readonly type: string }>(
   effects: readonly Effect<Message>[],
 ): string[] {
-  return effects.map(lineOf);
+  return effects.map(formatEffect);
 }
 
-function lineOf<Message extends { readonly type: string }>(effect: Effect<Message>): string {
+function formatEffect<Message extends { readonly type: string }>(effect: Effect<Message>): string {
   switch (effect.type) {
     case 'send': {
       const { to, message, instance, after } = effect;
-      const { type, ...said } = message;
+      const { type, ...fields } = message;
       const where = instance === undefined ? to : `${to}/${instance}`;
-      return `${where} <- ${[type, ...partsOf(said)].join(', ')}${after === undefined ? '' : ` (write ${after})`}`;
+      return `${where} <- ${[type, ...formatFields(fields)].join(', ')}${after === undefined ? '' : ` (write ${after})`}`;
     }
     case 'persist':
-      return `write ${effect.write}: ${effect.ops.map(opOf).join('; ')}`;
+      return `write ${effect.write}: ${effect.ops.map(formatDiskOp).join('; ')}`;
     case 'setTimer':
       return `${effect.timer} in ${effect.afterMs} ms`;
     case 'cancelTimer':
       return `no ${effect.timer}`;
     case 'note':
-      return [effect.code, ...partsOf(effect.data)].join(', ');
+      return [effect.code, ...formatFields(effect.data)].join(', ');
     default: {
       const { type, ...rest } = effect;
-      return [type, ...partsOf(rest)].join(', ');
+      return [type, ...formatFields(rest)].join(', ');
     }
   }
 }
 
-function opOf(op: DiskOp): string {
-  if (op.kind === 'set') return `${op.key} = ${textOf(op.value)}`;
-  return op.kind === 'append' ? `${op.index} = ${textOf(op.value)}` : `${op.kind} ${op.index}`;
+function formatDiskOp(op: DiskOp): string {
+  if (op.kind === 'set') return `${op.key} = ${formatValue(op.value)}`;
+  return op.kind === 'append' ? `${op.index} = ${formatValue(op.value)}` : `${op.kind} ${op.index}`;
 }
 
-function partsOf(value: object): string[] {
-  return Object.entries(value).map(([name, part]) => `${name} ${textOf(part)}`);
+function formatFields(value: object): string[] {
+  return Object.entries(value).map(([name, part]) => `${name} ${formatValue(part)}`);
 }
 
 /** Formats a value. Bytes are shown as text, since tests use ASCII payloads. */
-function textOf(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value instanceof Uint8Array) return JSON.stringify(String.fromCharCode(...value));
-  if (Array.isArray(value)) return `[${value.map(textOf).join(' ')}]`;
-  return typeof value === 'object' && value !== null ? `{${partsOf(value).join(', ')}}` : String(value);
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(' ')}]`;
+  return typeof value === 'object' && value !== null ? `{${formatFields(value).join(', ')}}` : String(value);
 }

@@ -8,25 +8,25 @@ export type TraceLimits = {
   readonly eventsBurst: number;
   readonly bytesPerSecond: number;
   readonly bytesBurst: number;
-  readonly piecesMax: number;
+  readonly maxMergedBatches: number;
 };
 
 /**
  * Trace limits that never drop an event. For readers in the same process, where bandwidth does not matter.
  */
-export const everything: TraceLimits = {
+export const unlimitedTrace: TraceLimits = {
   eventsPerSecond: Number.POSITIVE_INFINITY,
   eventsBurst: Number.POSITIVE_INFINITY,
   bytesPerSecond: Number.POSITIVE_INFINITY,
   bytesBurst: Number.POSITIVE_INFINITY,
-  piecesMax: 1,
+  maxMergedBatches: 1,
 };
 
 /**
  * Rate-limits trace events with two token buckets, one for events and one for bytes, which refill in real
  * time.
  */
-export class Allowance {
+export class TraceRateLimiter {
   #limits: TraceLimits;
   #events: number;
   #bytes: number;
@@ -40,8 +40,8 @@ export class Allowance {
   }
 
   /** Replaces the limits. Accumulated tokens are kept, up to the new burst sizes. */
-  limit(limits: TraceLimits, nowMs: number): void {
-    this.#fill(nowMs);
+  setLimits(limits: TraceLimits, nowMs: number): void {
+    this.#refill(nowMs);
     this.#limits = limits;
     this.#events = Math.min(this.#events, limits.eventsBurst);
     this.#bytes = Math.min(this.#bytes, limits.bytesBurst);
@@ -51,8 +51,8 @@ export class Allowance {
    * Consumes the tokens for one event, or returns false if there are too few. Calls `sizeOf` only if an event
    * token is available.
    */
-  spend(sizeOf: () => number, nowMs: number): boolean {
-    this.#fill(nowMs);
+  tryConsume(sizeOf: () => number, nowMs: number): boolean {
+    this.#refill(nowMs);
     if (this.#events < 1) return false;
     const bytes = sizeOf();
     if (this.#bytes < bytes) return false;
@@ -61,7 +61,7 @@ export class Allowance {
     return true;
   }
 
-  #fill(nowMs: number): void {
+  #refill(nowMs: number): void {
     const seconds = (nowMs - this.#atMs) / 1_000;
     // Avoid 0 * Infinity, which is NaN.
     if (seconds <= 0) return;
@@ -79,15 +79,15 @@ const envelopeBytes = 120;
  * Estimates an event's uncompressed size in bytes. Accurate enough for rate limiting, but not for sizing a
  * buffer.
  */
-export function roughBytes(body: object): number {
-  return envelopeBytes + bytesOf(body);
+export function estimateEventBytes(body: object): number {
+  return envelopeBytes + estimateBytes(body);
 }
 
-function bytesOf(value: unknown): number {
+function estimateBytes(value: unknown): number {
   if (typeof value === 'string') return value.length + 2;
   if (typeof value === 'number') return 5;
   if (typeof value !== 'object' || value === null) return 1;
   let bytes = 3;
-  for (const [key, field] of Object.entries(value)) bytes += key.length + 1 + bytesOf(field);
+  for (const [key, field] of Object.entries(value)) bytes += key.length + 1 + estimateBytes(field);
   return bytes;
 }

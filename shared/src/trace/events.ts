@@ -1,4 +1,4 @@
-import type { Index, InstanceName, MessageInfo, NodeId, Observation, Reign, RunId } from '../core/index.js';
+import type { Index, InstanceName, MessageInfo, NodeId, Observation, Epoch, RunId } from '../core/index.js';
 
 /** The reason why a sent message will not be delivered. */
 export type LossReason =
@@ -20,37 +20,37 @@ export type LossReason =
 export type MessageId = string;
 
 /** The kind of injected network fault that affected a message. */
-export type TouchedBy = 'cut' | 'drop' | 'delay' | 'duplicate';
+export type MessageFaultKind = 'cut' | 'drop' | 'delay' | 'duplicate';
 
 /** The times at which a running timer was set and is due, in ms of the node's cluster time. */
 export type RunningTimer = { readonly setAtMs: number; readonly dueAtMs: number };
 
 /** Maximum number of commit batches merged into one `applied` event. */
-export const piecesMax = 64;
+export const maxMergedBatches = 64;
 
 /** Maximum number of characters in the preview of a delivered payload. */
-export const previewMax = 64;
+export const maxPreviewLength = 64;
 
 /**
  * Maximum number of recently committed commands in a node's summary, and (below) the maximum length of each.
  */
-export const decidedMax = 3;
-export const decidedLengthMax = 48;
+export const maxRecentCommands = 3;
+export const maxCommandTextLength = 48;
 /** Maximum number of values in a summary's tally of the most frequently broadcast values. */
-export const talliedMax = 6;
+export const maxTallyEntries = 6;
 
 /** Maximum number of log entries in one `written` event. If there are more, the newest are reported. */
-export const wordsToldMax = 16;
+export const maxWrittenEntries = 16;
 
 /** Maximum number of commands in one `proposed` event. */
-export const proposedToldMax = 4;
+export const maxProposedEntries = 4;
 
 /** Maximum size of a signed statement in an `evidence` event, and (below) of its signature. */
-export const evidenceBytesMax = 2_048;
-export const evidenceSignatureBytesMax = 128;
+export const maxEvidenceBytes = 2_048;
+export const maxEvidenceSignatureBytes = 128;
 
 /** Maximum number of unsigned claims from one sender in one trace event. */
-export const sayingsMax = 32;
+export const maxClaimsPerEvent = 32;
 
 /**
  * A signed statement and its signature, both in hexadecimal, and the node from which the reporting node
@@ -69,7 +69,7 @@ export type TraceBody =
       readonly observation: Observation | null;
       readonly digest: string | null;
       readonly timers: { readonly [timer: string]: RunningTimer };
-      readonly pace: number;
+      readonly timeScale: number;
       readonly paused: boolean;
     }
   | { readonly type: 'started'; readonly recovered: boolean }
@@ -105,7 +105,7 @@ export type TraceBody =
       readonly to: NodeId;
       readonly reason: LossReason;
     }
-  | { readonly type: 'touched'; readonly message: MessageId; readonly by: TouchedBy; readonly fault: string }
+  | { readonly type: 'touched'; readonly message: MessageId; readonly by: MessageFaultKind; readonly fault: string }
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**
@@ -143,7 +143,7 @@ export type TraceBody =
    */
   | {
       readonly type: 'written';
-      readonly entries: readonly (readonly [Index, Reign, author: NodeId, text: string, request: string])[];
+      readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
     }
   /**
    * The commands that this node accepted for a sequence number, as readable text. Emitted by protocols that
@@ -153,7 +153,7 @@ export type TraceBody =
   | {
       readonly type: 'proposed';
       readonly sequence: number;
-      readonly reign: Reign;
+      readonly epoch: Epoch;
       readonly digest: string;
       readonly entries: readonly (readonly [author: NodeId, text: string, request: string])[];
     }
@@ -164,7 +164,7 @@ export type TraceBody =
   | {
       readonly type: 'delivery';
       readonly origin: NodeId;
-      readonly incarnation: number;
+      readonly originIncarnation: number;
       readonly sequence: number;
       /** Size of the payload. */
       readonly bytes: number;
@@ -176,7 +176,7 @@ export type TraceBody =
   | {
       readonly type: 'role';
       readonly role: string;
-      readonly reign: number;
+      readonly epoch: number;
       readonly leader: NodeId | null;
     }
   | {
@@ -187,7 +187,7 @@ export type TraceBody =
       readonly bytes: number;
     }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
-  | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
+  | { readonly type: 'pace'; readonly timeScale: number; readonly paused: boolean }
   /**
    * The directed links between voters that injected partitions currently block, as far as this node knows.
    */
@@ -218,7 +218,7 @@ export type TraceBody =
   | {
       readonly type: 'told';
       readonly from: NodeId;
-      readonly sayings: readonly (readonly [slot: string, value: string])[];
+      readonly claims: readonly (readonly [slot: string, value: string])[];
     }
   /**
    * The rate limit dropped `missing` events since this run's previous gap. `reports` of them could have
@@ -238,7 +238,7 @@ export type TraceBody =
  */
 export type TraceEvent = TraceBody & {
   readonly node: NodeId;
-  readonly life: number;
+  readonly incarnation: number;
   readonly seq: number;
   readonly count: number;
   readonly report?: number;

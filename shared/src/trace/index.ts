@@ -1,4 +1,4 @@
-export { everything, type TraceLimits } from './allowance.js';
+export { unlimitedTrace, type TraceLimits } from './allowance.js';
 export * from './events.js';
 export * from './kinds.js';
 export * from './recorder.js';

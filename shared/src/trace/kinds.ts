@@ -11,7 +11,7 @@ import type { TraceBody } from './events.js';
 export type EventKind = 'report' | 'picture' | 'noise';
 
 /** Returns an event's priority class, which determines whether the event may be dropped. */
-export function kindOf(body: TraceBody): EventKind {
+export function classifyEvent(body: TraceBody): EventKind {
   switch (body.type) {
     // Checks that each epoch has at most one leader.
     case 'role':
@@ -60,6 +60,6 @@ export function kindOf(body: TraceBody): EventKind {
  * Returns whether an event increases `count`. Keyframes only repeat known state and gaps only describe other
  * events, so neither does.
  */
-export function isHappening(body: TraceBody): boolean {
+export function isCountedEvent(body: TraceBody): boolean {
   return body.type !== 'keyframe' && body.type !== 'gap';
 }

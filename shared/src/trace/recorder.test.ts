@@ -1,42 +1,42 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, jumpMax } from '../core/index.js';
+import { maxCounter, maxJump } from '../core/index.js';
 import {
-  everything,
-  kindOf,
-  Recorder,
-  type RecorderOptions,
+  unlimitedTrace,
+  classifyEvent,
+  TraceRecorder,
+  type TraceRecorderOptions,
   type TraceBody,
   type TraceEvent,
 } from './index.js';
 
 const clock = { nowMs: 0 };
 
-function makeRecorder(options: Partial<RecorderOptions> = {}): Recorder {
+function makeRecorder(options: Partial<TraceRecorderOptions> = {}): TraceRecorder {
   clock.nowMs = 0;
-  const recorder = new Recorder({
+  const recorder = new TraceRecorder({
     node: 'n1',
-    life: 3,
+    incarnation: 3,
     wallMs: () => 1_000,
     nowMs: () => clock.nowMs,
-    limits: everything,
+    limits: unlimitedTrace,
     ...options,
   });
-  recorder.open('r');
+  recorder.openRun('r');
   return recorder;
 }
 
 /** Flushes the recorder until it is empty and returns the batches. */
-function batches(recorder: Recorder): (readonly TraceEvent[])[] {
+function batches(recorder: TraceRecorder): (readonly TraceEvent[])[] {
   const all: (readonly TraceEvent[])[] = [];
   do all.push(recorder.flush(9));
-  while (recorder.waits);
+  while (recorder.hasPendingEvents);
   return all;
 }
 
-const atMost = (events: number) => ({ ...everything, eventsBurst: events, eventsPerSecond: 0 });
+const atMost = (events: number) => ({ ...unlimitedTrace, eventsBurst: events, eventsPerSecond: 0 });
 
 const note: TraceBody = { type: 'note', code: 'a-note', data: {} };
-const role: TraceBody = { type: 'role', role: 'leader', reign: 1, leader: 'n1' };
+const role: TraceBody = { type: 'role', role: 'leader', epoch: 1, leader: 'n1' };
 
 describe('TraceRecorder', () => {
   it('numbers events consecutively from 1 across flushes', () => {
@@ -51,20 +51,20 @@ describe('TraceRecorder', () => {
   });
 
   it('does not merge applied events across a keyframe', () => {
-    const recorder = makeRecorder({ limits: { ...everything, piecesMax: 64 } });
+    const recorder = makeRecorder({ limits: { ...unlimitedTrace, maxMergedBatches: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });
     const keyframe: TraceBody = {
       type: 'keyframe',
       observation: null,
       timers: {},
       digest: 'd1',
-      pace: 1,
+      timeScale: 1,
       paused: false,
     };
     recorder.record('r', 'server', 1, keyframe);
     recorder.record('r', 'server', 2, { type: 'applied', first: 2, last: 2, digest: 'd2' });
-    const told = recorder.flush(3);
-    expect(told.map((event) => ('digest' in event ? event.digest : event.type))).toEqual(['d1', 'd1', 'd2']);
+    const emitted = recorder.flush(3);
+    expect(emitted.map((event) => ('digest' in event ? event.digest : event.type))).toEqual(['d1', 'd1', 'd2']);
   });
 
   it('rate-limits notes separately from other droppable events', () => {
@@ -84,7 +84,7 @@ describe('TraceRecorder', () => {
       {
         ...note,
         node: 'n1',
-        life: 3,
+        incarnation: 3,
         seq: 1,
         count: 1,
         run: 'r',
@@ -106,8 +106,8 @@ describe('TraceRecorder', () => {
 
   it('limits how far one message can advance the Lamport clock', () => {
     const recorder = makeRecorder();
-    expect(recorder.merge(counterMax)).toBe(jumpMax + 1);
-    expect(recorder.tick()).toBe(jumpMax + 2);
+    expect(recorder.merge(maxCounter)).toBe(maxJump + 1);
+    expect(recorder.tick()).toBe(maxJump + 2);
   });
 
   it('gives a receive event a higher Lamport clock than the send event', () => {
@@ -116,13 +116,13 @@ describe('TraceRecorder', () => {
     receiver.merge(sender.tick());
     receiver.record('r', 'server', 0, note);
     sender.record('r', 'server', 0, note);
-    const clockOf = (recorder: Recorder): number => recorder.flush(0)[0]?.clock ?? Number.NaN;
+    const clockOf = (recorder: TraceRecorder): number => recorder.flush(0)[0]?.clock ?? Number.NaN;
     expect(clockOf(receiver)).toBeGreaterThan(clockOf(sender));
   });
 
   it('drops noise over the rate limit and emits one gap per run at the end of the batch', () => {
     const recorder = makeRecorder({ limits: atMost(3) });
-    recorder.open('s');
+    recorder.openRun('s');
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, note);
     recorder.record('s', 'server', 5, note);
     recorder.record('a run that was never opened', 'server', 5, note);
@@ -137,24 +137,24 @@ describe('TraceRecorder', () => {
   });
 
   it('refills the rate limit in real time, up to the burst size', () => {
-    const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 10, eventsBurst: 20 } });
-    const told = (): number => {
+    const recorder = makeRecorder({ limits: { ...unlimitedTrace, eventsPerSecond: 10, eventsBurst: 20 } });
+    const emitted = (): number => {
       for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, note);
       return recorder.flush(9).filter(({ type }) => type === 'note').length;
     };
-    expect(told()).toBe(20);
+    expect(emitted()).toBe(20);
     clock.nowMs = 500;
-    expect(told()).toBe(5);
+    expect(emitted()).toBe(5);
     clock.nowMs = 1_000_000;
-    expect(told()).toBe(20);
-    recorder.limit({ ...everything, eventsPerSecond: 1, eventsBurst: 2 });
+    expect(emitted()).toBe(20);
+    recorder.setLimits({ ...unlimitedTrace, eventsPerSecond: 1, eventsBurst: 2 });
     clock.nowMs = 2_000_000;
-    expect(told()).toBe(2);
+    expect(emitted()).toBe(2);
   });
 
   it('also limits bytes per second', () => {
     const long: TraceBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
-    const recorder = makeRecorder({ limits: { ...everything, bytesPerSecond: 2_500, bytesBurst: 5_000 } });
+    const recorder = makeRecorder({ limits: { ...unlimitedTrace, bytesPerSecond: 2_500, bytesBurst: 5_000 } });
     for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, long);
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(4);
     clock.nowMs = 1_000;
@@ -163,32 +163,32 @@ describe('TraceRecorder', () => {
   });
 
   it('emits every report, numbered and in order, amid 100,000 noise events in one second', () => {
-    const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 240, eventsBurst: 240 } });
-    const told: TraceEvent[] = [];
+    const recorder = makeRecorder({ limits: { ...unlimitedTrace, eventsPerSecond: 240, eventsBurst: 240 } });
+    const emitted: TraceEvent[] = [];
     for (let i = 1; i <= 100_000; i++) {
       clock.nowMs = i / 100;
       recorder.record('r', 'server', i, note);
       if (i % 50 === 0)
         recorder.record('r', 'server', i, { type: 'applied', first: i, last: i, digest: `d${i}` });
-      if (i % 20_000 === 0) told.push(...recorder.flush(i));
+      if (i % 20_000 === 0) emitted.push(...recorder.flush(i));
     }
-    told.push(...batches(recorder).flat());
-    const reports = told.filter(({ report }) => report !== undefined);
+    emitted.push(...batches(recorder).flat());
+    const reports = emitted.filter(({ report }) => report !== undefined);
     expect(reports.map((event) => event.type === 'applied' && event.digest)).toEqual(
       Array.from({ length: 2_000 }, (_, i) => `d${(i + 1) * 50}`),
     );
     expect(reports.map(({ report }) => report)).toEqual(reports.map((_, i) => i + 1));
-    const notes = told.filter(({ type }) => type === 'note').length;
+    const notes = emitted.filter(({ type }) => type === 'note').length;
     expect(notes).toBeLessThanOrEqual(480);
-    expect(told.reduce((sum, event) => sum + (event.type === 'gap' ? event.missing : 0), 0)).toBe(
+    expect(emitted.reduce((sum, event) => sum + (event.type === 'gap' ? event.missing : 0), 0)).toBe(
       100_000 - notes,
     );
-    expect(told.at(-1)?.count).toBe(102_000);
-    expect(told.map(({ seq }) => seq)).toEqual(told.map((_, i) => i + 1));
+    expect(emitted.at(-1)?.count).toBe(102_000);
+    expect(emitted.map(({ seq }) => seq)).toEqual(emitted.map((_, i) => i + 1));
   });
 
   it('limits the reports per batch and defers the rest to later batches', () => {
-    const recorder = makeRecorder({ reportsPerFlushMax: 4 });
+    const recorder = makeRecorder({ maxReportsPerFlush: 4 });
     for (let i = 0; i < 10; i++) {
       recorder.record('r', 'server', i, role);
       recorder.record('r', 'server', i, note);
@@ -205,7 +205,7 @@ describe('TraceRecorder', () => {
       last,
       digest: `d${last}`,
     });
-    const recorder = makeRecorder({ limits: { ...everything, piecesMax: 3 } });
+    const recorder = makeRecorder({ limits: { ...unlimitedTrace, maxMergedBatches: 3 } });
     for (const body of [
       applied(1, 1),
       note,
@@ -220,8 +220,8 @@ describe('TraceRecorder', () => {
     recorder.record('r', 'server', 0, applied(8, 8));
     recorder.record('r', 'client', 0, applied(9, 9));
     recorder.record('r', 'server', 0, applied(20, 20));
-    const told = [...first, ...recorder.flush(9)];
-    expect(told).toMatchObject([
+    const emitted = [...first, ...recorder.flush(9)];
+    expect(emitted).toMatchObject([
       {
         first: 1,
         last: 5,
@@ -244,7 +244,7 @@ describe('TraceRecorder', () => {
   });
 
   it('emits a gap where reports were dropped because the buffer was full', () => {
-    const recorder = makeRecorder({ reportsPerFlushMax: 2, reportsWaitingMax: 3 });
+    const recorder = makeRecorder({ maxReportsPerFlush: 2, maxPendingReports: 3 });
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, role);
     const first = recorder.flush(9);
     recorder.record('r', 'server', 6, role);
@@ -260,9 +260,9 @@ describe('TraceRecorder', () => {
   it('counts each run separately and keeps the count when a run is reopened', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, role);
-    recorder.open('s');
+    recorder.openRun('s');
     recorder.record('s', 'server', 0, role);
-    recorder.open('r');
+    recorder.openRun('r');
     recorder.record('r', 'server', 0, role);
     expect(recorder.flush(9).map(({ run, count, report }) => `${run} ${count} ${report}`)).toEqual([
       'r 1 1',
@@ -274,7 +274,7 @@ describe('TraceRecorder', () => {
   it('emits a pending gap before a keyframe and counts neither as an event', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
-    const nothing = { observation: null, digest: null, timers: {}, pace: 1, paused: false } as const;
+    const nothing = { observation: null, digest: null, timers: {}, timeScale: 1, paused: false } as const;
     recorder.record('r', 'server', 0, { type: 'keyframe', ...nothing });
     expect(recorder.flush(9)).toMatchObject([
       { type: 'gap', missing: 1, count: 1 },
@@ -284,7 +284,7 @@ describe('TraceRecorder', () => {
 
   it('classifies each event type as report, picture or noise', () => {
     const kinds = (...types: TraceBody['type'][]): string[] =>
-      types.map((type) => kindOf({ type, reports: 0 } as TraceBody));
+      types.map((type) => classifyEvent({ type, reports: 0 } as TraceBody));
     expect(
       new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'told')),
     ).toEqual(new Set(['report']));
@@ -294,8 +294,8 @@ describe('TraceRecorder', () => {
         kinds('sent', 'arrived', 'delivered', 'touched', 'lost', 'timerFired', 'persisted', 'note', 'peer'),
       ),
     ).toEqual(new Set(['noise']));
-    expect(kindOf({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
-    expect(kindOf({ type: 'note', code: 'vote-granted', data: {}, proves: true })).toBe('report');
-    expect(kindOf({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe('report');
+    expect(classifyEvent({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
+    expect(classifyEvent({ type: 'note', code: 'vote-granted', data: {}, proves: true })).toBe('report');
+    expect(classifyEvent({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe('report');
   });
 });

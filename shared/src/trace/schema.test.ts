@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, type MessageInfo, type Observation, type SlotsShown } from '../core/index.js';
-import { readEvent, type TraceBody, type TraceEvent } from './index.js';
+import { maxCounter, type MessageInfo, type Observation, type ObservedSlots } from '../core/index.js';
+import { parseTraceEvent, type TraceBody, type TraceEvent } from './index.js';
 
 const envelope = {
   node: 'n1',
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   report: 1,
@@ -16,28 +16,28 @@ const envelope = {
 };
 const info: MessageInfo = {
   kind: 'AppendEntries',
-  reign: 1,
+  epoch: 1,
   entries: 1,
   answer: 'yes',
   summary: { term: 1 },
 };
-const slots: SlotsShown = {
+const slots: ObservedSlots = {
   low: 0,
   high: 256,
   executed: 1,
   last: 2,
   quorum: 3,
-  shown: [{ sequence: 2, phase: 'prepared', reign: 0, prepares: 3, commits: 1, digest: 'd', isNull: false }],
+  shown: [{ sequence: 2, phase: 'prepared', epoch: 0, prepares: 3, commits: 1, digest: 'd', isNull: false }],
 };
 const observation: Observation = {
   role: 'leader',
-  reign: 2,
+  epoch: 2,
   leader: 'n1',
   firstIndex: 1,
   lastIndex: 9,
   commitIndex: 9,
   appliedIndex: 9,
-  logReigns: [
+  logEpochs: [
     [1, 1],
     [5, 2],
   ],
@@ -54,7 +54,7 @@ const message = { message: 'n1:1:1', from: 'n1', info };
 
 /** One event of each type. A missing type is a compile error. */
 const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { readonly type: Type }> } = {
-  keyframe: { type: 'keyframe', observation, digest: 'd', timers, pace: 1, paused: false },
+  keyframe: { type: 'keyframe', observation, digest: 'd', timers, timeScale: 1, paused: false },
   started: { type: 'started', recovered: true },
   stopped: { type: 'stopped' },
   crashed: { type: 'crashed', why: 'the disk is full' },
@@ -71,26 +71,26 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
   proposed: {
     type: 'proposed',
     sequence: 7,
-    reign: 2,
+    epoch: 2,
     digest: 'abcd0123',
     entries: [['n2', 'put /lunch tea', '1/1']],
   },
   delivery: {
     type: 'delivery',
     origin: 'n2',
-    incarnation: 1,
+    originIncarnation: 1,
     sequence: 7,
     bytes: 5,
     digest: 'd',
     preview: 'hello',
     isRecovered: false,
   },
-  role: { type: 'role', role: 'leader', reign: 2, leader: null },
+  role: { type: 'role', role: 'leader', epoch: 2, leader: null },
   snapshot: { type: 'snapshot', phase: 'taken', index: 1, peer: null, bytes: 9 },
   peer: { type: 'peer', peer: 'n2', up: true },
-  pace: { type: 'pace', pace: 0.5, paused: true },
+  timeScale: { type: 'pace', timeScale: 0.5, paused: true },
   cuts: { type: 'cuts', links: [['n1', 'n2']] },
-  note: { type: 'note', code: 'a-note', data: { term: 1, of: 'n1', yes: true, nobody: null }, proves: true },
+  note: { type: 'note', code: 'a-note', data: { term: 1, of: 'n1', yes: true, noDevices: null }, proves: true },
   evidence: {
     type: 'evidence',
     signer: 'n2',
@@ -101,7 +101,7 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
       { bytes: '0b', signature: 'cd'.repeat(64), from: 'n3' },
     ],
   },
-  told: { type: 'told', from: 'n2', sayings: [['entry 1/7', 'abcd']] },
+  told: { type: 'told', from: 'n2', claims: [['entry 1/7', 'abcd']] },
   gap: { type: 'gap', missing: 3, reports: 1 },
 };
 
@@ -109,25 +109,25 @@ const events: readonly TraceEvent[] = Object.values(bodies).map((body) => ({ ...
 
 describe('parseTraceEvent', () => {
   it.each(events)('accepts a valid $type event unchanged', (event) => {
-    expect(readEvent(structuredClone(event))).toEqual({ kind: 'event', event });
+    expect(parseTraceEvent(structuredClone(event))).toEqual({ kind: 'event', event });
   });
 
   it('strips unknown fields', () => {
     const event = { ...bodies.gap, ...envelope };
-    expect(readEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
+    expect(parseTraceEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
   });
 
   it('accepts an epoch that a Byzantine node has raised above the counter limit', () => {
-    const event = { type: 'role', role: 'follower', reign: counterMax + 1, leader: 'n4', ...envelope };
-    expect(readEvent(event)).toEqual({ kind: 'event', event });
+    const event = { type: 'role', role: 'follower', epoch: maxCounter + 1, leader: 'n4', ...envelope };
+    expect(parseTraceEvent(event)).toEqual({ kind: 'event', event });
   });
 
   it('distinguishes an unknown event type from an invalid event', () => {
-    expect(readEvent({ type: 'suspected', ...envelope, of: 'n2' })).toEqual({
+    expect(parseTraceEvent({ type: 'suspected', ...envelope, of: 'n2' })).toEqual({
       kind: 'newer',
       event: { type: 'suspected', ...envelope },
     });
-    expect(readEvent({ type: 'suspected' })).toMatchObject({ kind: 'bad' });
+    expect(parseTraceEvent({ type: 'suspected' })).toMatchObject({ kind: 'bad' });
   });
 
   const many = (value: unknown, count: number) =>
@@ -140,10 +140,10 @@ describe('parseTraceEvent', () => {
     ['a type that is not a string', { ...envelope, type: 7 }],
     ['a type that names an Object.prototype member', { ...envelope, type: 'constructor', node: 7 }],
     ['no envelope', bodies.gap],
-    ['a clock above the counter limit', { ...bodies.gap, ...envelope, clock: counterMax + 1 }],
+    ['a clock above the counter limit', { ...bodies.gap, ...envelope, clock: maxCounter + 1 }],
     ['an odd number of hex digits', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
     ['three statements', { ...bodies.evidence, ...envelope, statements: [1, 2, 3] }],
-    ['too many claims', { ...bodies.told, ...envelope, sayings: Array(33).fill(['s', 'w']) }],
+    ['too many claims', { ...bodies.told, ...envelope, claims: Array(33).fill(['s', 'w']) }],
     ['a negative number', { ...bodies.gap, ...envelope, seq: -1 }],
     ['an infinite time', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
     ['a time that is too large', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],
@@ -155,18 +155,18 @@ describe('parseTraceEvent', () => {
     ['a timer without a time', { ...bodies.state, ...envelope, timers: { election: {} } }],
     [
       'an observation without log epochs',
-      { ...bodies.state, ...envelope, observation: { ...observation, logReigns: undefined } },
+      { ...bodies.state, ...envelope, observation: { ...observation, logEpochs: undefined } },
     ],
     [
       'a keyframe with malformed log epochs',
-      { ...bodies.keyframe, ...envelope, observation: { ...observation, logReigns: [1, 2] } },
+      { ...bodies.keyframe, ...envelope, observation: { ...observation, logEpochs: [1, 2] } },
     ],
     [
       'too many log epochs',
       {
         ...bodies.state,
         ...envelope,
-        observation: { ...observation, logReigns: new Array(5_000).fill([1, 1]) },
+        observation: { ...observation, logEpochs: new Array(5_000).fill([1, 1]) },
       },
     ],
     [
@@ -179,14 +179,14 @@ describe('parseTraceEvent', () => {
     ['a text that is too long', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
     ['a name that is too long', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
     ['a message without info', { ...bodies.sent, ...envelope, info: null }],
-    ['a time scale of zero', { ...bodies.pace, ...envelope, pace: 0 }],
+    ['a time scale of zero', { ...bodies.timeScale, ...envelope, timeScale: 0 }],
     ['an unknown loss reason', { ...bodies.lost, ...envelope, reason: 'because' }],
   ])('rejects an event with %s', (_, value) => {
-    expect(readEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });
+    expect(parseTraceEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });
   });
 
   it('names the invalid field without quoting its value', () => {
-    expect(readEvent({ ...bodies.state, ...envelope, timers: 'secret'.repeat(1_000) })).toEqual({
+    expect(parseTraceEvent({ ...bodies.state, ...envelope, timers: 'secret'.repeat(1_000) })).toEqual({
       kind: 'bad',
       why: 'state has an invalid field: timers',
     });

@@ -1,64 +1,64 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
-  counterMax,
-  detailLengthMax,
-  sayingLengthMax,
+  maxCounter,
+  maxDetailLength,
+  maxClaimLength,
   slotPhases,
-  slotsShownMax,
+  maxObservedSlots,
 } from '../core/index.js';
 import {
-  decidedLengthMax,
-  decidedMax,
-  evidenceBytesMax,
-  evidenceSignatureBytesMax,
-  piecesMax,
-  previewMax,
-  proposedToldMax,
-  sayingsMax,
+  maxCommandTextLength,
+  maxRecentCommands,
+  maxEvidenceBytes,
+  maxEvidenceSignatureBytes,
+  maxMergedBatches,
+  maxPreviewLength,
+  maxProposedEntries,
+  maxClaimsPerEvent,
   type TraceBody,
   type TraceEvent,
-  talliedMax,
-  wordsToldMax,
+  maxTallyEntries,
+  maxWrittenEntries,
 } from './events.js';
 
 /** Maximum length of ids, names, codes and digests. */
-const nameLengthMax = 128;
+const maxNameLength = 128;
 /** Maximum length of human-readable text, and of notes that list indices or nodes. */
-const textLengthMax = detailLengthMax;
+const maxTextLength = maxDetailLength;
 /** Maximum number of fields in a note or summary, and of timers or nodes in an event. */
-const fieldsMax = 256;
+const maxFields = 256;
 /** Maximum number of epoch changes in one log. Snapshots keep the log short. */
-const logReignsMax = 4_096;
+const maxLogEpochs = 4_096;
 /**
  * The largest number of voters that any protocol allows. Bounded because the screen draws one segment per
  * vote of a quorum.
  */
-const quorumMax = 16;
-const publicKeyBytesMax = 64;
+const maxQuorum = 16;
+const maxPublicKeyBytes = 64;
 
-const name = v.pipe(v.string(), v.maxLength(nameLengthMax));
-const text = v.pipe(v.string(), v.maxLength(textLengthMax));
+const name = v.pipe(v.string(), v.maxLength(maxNameLength));
+const text = v.pipe(v.string(), v.maxLength(maxTextLength));
 /** The text of a user's command. */
-const words = v.pipe(v.string(), v.maxLength(decidedLengthMax));
+const commandText = v.pipe(v.string(), v.maxLength(maxCommandTextLength));
 /**
  * A time in ms on any clock. Bounded because, with huge values, the step of a diagram's time axis rounds to
  * zero and drawing never terminates.
  */
-const ms = v.pipe(v.number(), v.minValue(-counterMax), v.maxValue(counterMax));
-const pace = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
+const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
+const timeScale = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
 /**
  * Epochs are not bounded like other counters. In a protocol without Byzantine fault tolerance, one node can
  * raise every node's epoch past that bound, and the correct nodes' events must still parse. Epochs are never
  * summed.
  */
-const reign = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const names = v.pipe(v.array(name), v.maxLength(fieldsMax));
+const epoch = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const names = v.pipe(v.array(name), v.maxLength(maxFields));
 
 function record<Value extends v.GenericSchema>(value: Value) {
   return v.pipe(
     v.record(name, value),
-    v.check((fields) => Object.keys(fields).length <= fieldsMax, 'has too many fields'),
+    v.check((fields) => Object.keys(fields).length <= maxFields, 'has too many fields'),
   );
 }
 
@@ -68,7 +68,7 @@ const timers = record(v.object({ setAtMs: ms, dueAtMs: ms }));
 const slot = v.object({
   sequence: CounterSchema,
   phase: v.picklist(slotPhases),
-  reign,
+  epoch,
   prepares: CounterSchema,
   commits: CounterSchema,
   digest: name,
@@ -80,19 +80,19 @@ const slots = v.object({
   high: CounterSchema,
   executed: CounterSchema,
   last: CounterSchema,
-  quorum: v.pipe(CounterSchema, v.maxValue(quorumMax)),
-  shown: v.pipe(v.array(slot), v.maxLength(slotsShownMax)),
+  quorum: v.pipe(CounterSchema, v.maxValue(maxQuorum)),
+  shown: v.pipe(v.array(slot), v.maxLength(maxObservedSlots)),
 });
 
 const observation = v.object({
   role: name,
-  reign,
+  epoch,
   leader: v.nullable(name),
   firstIndex: CounterSchema,
   lastIndex: CounterSchema,
   commitIndex: CounterSchema,
   appliedIndex: CounterSchema,
-  logReigns: v.pipe(v.array(v.tuple([CounterSchema, reign])), v.maxLength(logReignsMax)),
+  logEpochs: v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxLogEpochs)),
   votesNeeded: v.exactOptional(CounterSchema),
   votes: v.exactOptional(record(v.picklist(['yes', 'no']))),
   progress: v.exactOptional(record(v.object({ match: CounterSchema, next: CounterSchema }))),
@@ -100,32 +100,32 @@ const observation = v.object({
   incoming: v.exactOptional(names),
   learners: v.exactOptional(names),
   slots: v.exactOptional(slots),
-  accepted: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, reign])), v.maxLength(slotsShownMax))),
+  accepted: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxObservedSlots))),
   lease: v.exactOptional(v.object({ heldUntilMs: v.nullable(ms), grantedUntilMs: v.nullable(ms) })),
   detail: plain,
 });
 
 const info = v.object({
   kind: name,
-  reign,
+  epoch,
   entries: CounterSchema,
   answer: v.exactOptional(v.picklist(['yes', 'no'])),
   summary: plain,
 });
 
-function hex(bytesMax: number) {
-  return v.pipe(v.string(), v.maxLength(bytesMax * 2), v.regex(/^(?:[0-9a-f]{2})*$/));
+function hex(maxBytes: number) {
+  return v.pipe(v.string(), v.maxLength(maxBytes * 2), v.regex(/^(?:[0-9a-f]{2})*$/));
 }
 const signedBytes = v.object({
-  bytes: hex(evidenceBytesMax),
-  signature: hex(evidenceSignatureBytesMax),
+  bytes: hex(maxEvidenceBytes),
+  signature: hex(maxEvidenceSignatureBytes),
   from: name,
 });
-const saying = v.pipe(v.string(), v.maxLength(sayingLengthMax));
+const claim = v.pipe(v.string(), v.maxLength(maxClaimLength));
 
 const envelope = {
   node: name,
-  life: CounterSchema,
+  incarnation: CounterSchema,
   seq: CounterSchema,
   count: CounterSchema,
   report: v.exactOptional(v.pipe(CounterSchema, v.minValue(1))),
@@ -147,7 +147,7 @@ const schemas = {
     observation: v.nullable(observation),
     digest: v.nullable(name),
     timers,
-    pace,
+    timeScale,
     paused: v.boolean(),
   }),
   started: event('started', { recovered: v.boolean() }),
@@ -184,34 +184,34 @@ const schemas = {
     observation,
     timers,
     applied: v.exactOptional(v.tuple([CounterSchema, name])),
-    decided: v.exactOptional(v.pipe(v.array(words), v.maxLength(decidedMax))),
-    tally: v.exactOptional(v.pipe(v.array(v.tuple([words, CounterSchema])), v.maxLength(talliedMax))),
+    decided: v.exactOptional(v.pipe(v.array(commandText), v.maxLength(maxRecentCommands))),
+    tally: v.exactOptional(v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxTallyEntries))),
   }),
   applied: event('applied', {
     first: CounterSchema,
     last: CounterSchema,
     digest: name,
-    earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(piecesMax))),
+    earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedBatches))),
   }),
   written: event('written', {
-    entries: v.pipe(v.array(v.tuple([CounterSchema, reign, name, words, name])), v.maxLength(wordsToldMax)),
+    entries: v.pipe(v.array(v.tuple([CounterSchema, epoch, name, commandText, name])), v.maxLength(maxWrittenEntries)),
   }),
   proposed: event('proposed', {
     sequence: CounterSchema,
-    reign,
+    epoch,
     digest: name,
-    entries: v.pipe(v.array(v.tuple([name, words, name])), v.maxLength(proposedToldMax)),
+    entries: v.pipe(v.array(v.tuple([name, commandText, name])), v.maxLength(maxProposedEntries)),
   }),
   delivery: event('delivery', {
     origin: name,
-    incarnation: CounterSchema,
+    originIncarnation: CounterSchema,
     sequence: CounterSchema,
     bytes: CounterSchema,
     digest: name,
-    preview: v.pipe(v.string(), v.maxLength(previewMax)),
+    preview: v.pipe(v.string(), v.maxLength(maxPreviewLength)),
     isRecovered: v.boolean(),
   }),
-  role: event('role', { role: name, reign, leader: v.nullable(name) }),
+  role: event('role', { role: name, epoch, leader: v.nullable(name) }),
   snapshot: event('snapshot', {
     phase: v.picklist(['taken', 'sending', 'sent', 'receiving', 'installed', 'rejected']),
     index: CounterSchema,
@@ -219,18 +219,18 @@ const schemas = {
     bytes: CounterSchema,
   }),
   peer: event('peer', { peer: name, up: v.boolean() }),
-  pace: event('pace', { pace, paused: v.boolean() }),
-  cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(quorumMax * quorumMax)) }),
+  pace: event('pace', { timeScale, paused: v.boolean() }),
+  cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxQuorum * maxQuorum)) }),
   note: event('note', { code: name, data: plain, proves: v.exactOptional(v.literal(true)) }),
   evidence: event('evidence', {
     signer: name,
-    publicKey: hex(publicKeyBytesMax),
-    slot: saying,
+    publicKey: hex(maxPublicKeyBytes),
+    slot: claim,
     statements: v.tuple([signedBytes, signedBytes]),
   }),
   told: event('told', {
     from: name,
-    sayings: v.pipe(v.array(v.tuple([saying, saying])), v.maxLength(sayingsMax)),
+    claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxClaimsPerEvent)),
   }),
   gap: event('gap', { missing: CounterSchema, reports: CounterSchema }),
 } satisfies { readonly [Type in TraceBody['type']]: v.GenericSchema<unknown, Of<Type>> };
@@ -249,13 +249,13 @@ const EnvelopeSchema = v.object({ type: name, ...envelope });
  * The result of parsing another node's trace event. `newer` is an event whose type this version does not
  * know.
  */
-export type ReadEvent =
+export type ParsedTraceEvent =
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'newer'; readonly event: v.InferOutput<typeof EnvelopeSchema> }
   | { readonly kind: 'bad'; readonly why: string };
 
 /** Validates a decoded trace event from another node and strips unknown fields. */
-export function readEvent(value: unknown): ReadEvent {
+export function parseTraceEvent(value: unknown): ParsedTraceEvent {
   const type = typeof value === 'object' && value !== null && 'type' in value ? value.type : null;
   if (typeof type !== 'string') return { kind: 'bad', why: 'an event without a type' };
   if (!isKnown(type)) {
@@ -272,10 +272,10 @@ function isKnown(type: string): type is TraceBody['type'] {
   return Object.hasOwn(schemas, type);
 }
 
-function bad(what: string, [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]]): ReadEvent {
+function bad(what: string, [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]]): ParsedTraceEvent {
   // Valibot's own messages are avoided because they quote the input, however long it is.
   return {
     kind: 'bad',
-    why: `${what} has an invalid field: ${v.getDotPath(issue)?.slice(0, nameLengthMax) ?? 'form'}`,
+    why: `${what} has an invalid field: ${v.getDotPath(issue)?.slice(0, maxNameLength) ?? 'form'}`,
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deflate, inflate, plainAlwaysMax } from './deflate.js';
+import { deflate, inflate, compressionThresholdBytes } from './deflate.js';
 
 const trace = new TextEncoder().encode('{"type":"delivered","node":"n1"}'.repeat(400));
 
@@ -29,9 +29,9 @@ test('rejects data that would inflate beyond the limit', () => {
 
 test('rejects data whose inflated size differs from its length header', () => {
   for (const length of [3_000, 10_000_000]) {
-    const lying = deflate(new Uint8Array(length));
-    new DataView(lying.buffer).setUint32(1, 2_000);
-    expect(() => inflate(lying, 1_000_000)).toThrow(expect.objectContaining({ code: 'malformed' }));
+    const tampered = deflate(new Uint8Array(length));
+    new DataView(tampered.buffer).setUint32(1, 2_000);
+    expect(() => inflate(tampered, 1_000_000)).toThrow(expect.objectContaining({ code: 'malformed' }));
   }
 });
 
@@ -43,7 +43,7 @@ test('rejects an invalid or truncated stream', () => {
 });
 
 test('leaves small or incompressible data uncompressed', () => {
-  const small = trace.slice(0, plainAlwaysMax);
+  const small = trace.slice(0, compressionThresholdBytes);
   const noise = crypto.getRandomValues(new Uint8Array(65_536));
   for (const bytes of [small, noise]) {
     const plain = deflate(bytes);

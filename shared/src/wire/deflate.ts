@@ -2,29 +2,29 @@ import { deflateSync, Inflate, inflateSync } from 'fflate';
 import { WireError } from './wire-error.js';
 
 /** Inputs up to this size are not compressed, because the saving is not worth the time. */
-export const plainAlwaysMax = 256;
+export const compressionThresholdBytes = 256;
 /**
  * Compressed bytes inflated per step. One step can expand a thousandfold before the size limit is checked.
  */
-const pieceBytes = 4 * 1024;
+const chunkBytes = 4 * 1024;
 /**
  * Size of the header that holds the uncompressed length. Allocating the output once cuts the cost to a third.
  */
 const lengthBytes = 4;
 /** The fastest level, with small tables. Traces are so repetitive that they still shrink to an eighth. */
-const quick = { level: 1, mem: 4 } as const;
+const fastOptions = { level: 1, mem: 4 } as const;
 
 /** Values of the first byte, which gives the format of the rest. */
 const plain = 0;
 const deflated = 1;
-const nothing = new Uint8Array();
+const emptyDictionary = new Uint8Array();
 
 /**
  * Compresses bytes (RFC 1951) if that makes them smaller. `dictionary` holds likely content, and `inflate`
  * needs the same one.
  */
-export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<ArrayBuffer> {
-  const smaller = bytes.length <= plainAlwaysMax ? bytes : deflateSync(bytes, { ...quick, dictionary });
+export function deflate(bytes: Uint8Array, dictionary = emptyDictionary): Uint8Array<ArrayBuffer> {
+  const smaller = bytes.length <= compressionThresholdBytes ? bytes : deflateSync(bytes, { ...fastOptions, dictionary });
   const isSmaller = smaller.length + lengthBytes < bytes.length;
   const body = isSmaller ? smaller : bytes;
   const head = isSmaller ? 1 + lengthBytes : 1;
@@ -38,7 +38,7 @@ export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<Arr
 /**
  * Wraps bytes in the format that `inflate` reads, without compressing them. For readers in the same process.
  */
-export function undeflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+export function wrapUncompressed(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const marked = new Uint8Array(1 + bytes.length);
   marked[0] = plain;
   marked.set(bytes, 1);
@@ -49,17 +49,17 @@ export function undeflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
  * Decompresses the output of `deflate`. Throws a `WireError` if the input is malformed or the result exceeds
  * `maxBytes`.
  */
-export function inflate(bytes: Uint8Array, bytesMax: number, dictionary = nothing): Uint8Array {
+export function inflate(bytes: Uint8Array, maxBytes: number, dictionary = emptyDictionary): Uint8Array {
   if (bytes[0] === plain) {
-    if (bytes.length - 1 > bytesMax) throw tooLong(bytesMax);
+    if (bytes.length - 1 > maxBytes) throw tooLong(maxBytes);
     return bytes.subarray(1);
   }
   if (bytes[0] !== deflated || bytes.length <= 1 + lengthBytes) throw notDeflated();
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
-  if (length > bytesMax) throw tooLong(bytesMax);
+  if (length > maxBytes) throw tooLong(maxBytes);
   // The extra byte detects a header that understates the length.
   const inflated = new Uint8Array(length + 1);
-  if (fill(inflated, bytes.subarray(1 + lengthBytes), dictionary) === length)
+  if (inflateInto(inflated, bytes.subarray(1 + lengthBytes), dictionary) === length)
     return inflated.subarray(0, length);
   throw notDeflated();
 }
@@ -68,17 +68,17 @@ export function inflate(bytes: Uint8Array, bytesMax: number, dictionary = nothin
  * Inflates `body` into a buffer and returns the number of bytes, which differs from the declared length if
  * the header is wrong.
  */
-function fill(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): number {
+function inflateInto(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): number {
   try {
-    if (body.length <= pieceBytes) return inflateSync(body, { out: inflated, dictionary }).length;
+    if (body.length <= chunkBytes) return inflateSync(body, { out: inflated, dictionary }).length;
     let length = 0;
     const stream = new Inflate({ dictionary }, (chunk) => {
       if (length + chunk.length > inflated.length) throw notDeflated();
       inflated.set(chunk, length);
       length += chunk.length;
     });
-    for (let at = 0; at < body.length; at += pieceBytes)
-      stream.push(body.subarray(at, at + pieceBytes), at + pieceBytes >= body.length);
+    for (let at = 0; at < body.length; at += chunkBytes)
+      stream.push(body.subarray(at, at + chunkBytes), at + chunkBytes >= body.length);
     return length;
   } catch (error) {
     throw error instanceof WireError ? error : notDeflated();
@@ -89,6 +89,6 @@ function notDeflated(): WireError {
   return new WireError('malformed', 'the compressed data is invalid or truncated');
 }
 
-function tooLong(bytesMax: number): WireError {
-  return new WireError('oversized', `more than ${bytesMax} bytes when inflated`);
+function tooLong(maxBytes: number): WireError {
+  return new WireError('oversized', `more than ${maxBytes} bytes when inflated`);
 }

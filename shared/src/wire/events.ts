@@ -1,18 +1,18 @@
 import type { TraceBody, TraceEvent } from '../trace/index.js';
-import { deflate, inflate, undeflated } from './deflate.js';
+import { deflate, inflate, wrapUncompressed } from './deflate.js';
 import { decodeValue, encodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
-const info = { kind: 'appendEntries', reign: 1, entries: 0, answer: 'yes', summary: { commit: 1 } } as const;
+const info = { kind: 'appendEntries', epoch: 1, entries: 0, answer: 'yes', summary: { commit: 1 } } as const;
 const observation = {
   role: 'follower',
-  reign: 1,
+  epoch: 1,
   leader: '',
   firstIndex: 1,
   lastIndex: 1,
   commitIndex: 1,
   appliedIndex: 1,
-  logReigns: [[1, 1]],
+  logEpochs: [[1, 1]],
   votes: {},
   progress: {},
   voters: [],
@@ -25,8 +25,8 @@ const observation = {
  * Samples of the most frequent trace events, the most frequent last, from which the compression dictionary is
  * built.
  */
-const usual = [
-  { type: 'role', role: 'candidate', reign: 1, leader: null },
+const typicalEvents = [
+  { type: 'role', role: 'candidate', epoch: 1, leader: null },
   { type: 'applied', first: 1, last: 1, digest: '' },
   {
     type: 'state',
@@ -40,9 +40,9 @@ const usual = [
   { type: 'delivered', message: '', from: '', info: { ...info, kind: 'appendEntriesResponse' } },
 ] as const satisfies readonly TraceBody[];
 
-const place = {
+const envelope = {
   node: '',
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   run: '',
@@ -52,27 +52,27 @@ const place = {
   wallMs: 0,
 };
 /** The `deflate` dictionary for any data that contains trace events. */
-export const eventWords = encodeValue(usual.map((body) => ({ ...body, ...place })));
+export const traceDictionary = encodeValue(typicalEvents.map((body) => ({ ...body, ...envelope })));
 
 /** Encodes and compresses a node's trace events. */
 export function encodeEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return deflate(encodeValue(events), eventWords);
+  return deflate(encodeValue(events), traceDictionary);
 }
 
 /**
  * Encodes trace events without compression, for readers in the same process, where size costs less than
  * compressing.
  */
-export function encodeEventsHere(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return undeflated(encodeValue(events));
+export function encodeEventsUncompressed(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
+  return wrapUncompressed(encodeValue(events));
 }
 
 /**
  * Decodes a list of trace events without validating the events. Throws a `WireError` if the data is not a
  * list or exceeds `maxBytes`.
  */
-export function decodeEvents(bytes: Uint8Array, bytesMax: number): readonly unknown[] {
-  const events = decodeValue(inflate(bytes, bytesMax, eventWords));
+export function decodeEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
+  const events = decodeValue(inflate(bytes, maxBytes, traceDictionary));
   if (Array.isArray(events)) return events;
   throw new WireError('malformed', 'the trace events are not a list');
 }

@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { counterMax } from '../core/index.js';
+import { maxCounter } from '../core/index.js';
 import {
   decodeFrame,
   encodeFrame,
   encodeValue,
   type Frame,
-  frameBytesMax,
+  maxFrameBytes,
   frameVersion,
-  isBetweenHosts,
+  isRuntimeFrame,
   WireError,
 } from './index.js';
 
 const name = fc.string({ minLength: 1, maxLength: 64 });
-const whole = fc.nat({ max: counterMax });
+const counter = fc.nat({ max: maxCounter });
 const body = fc.oneof(
   fc.constant(null),
   fc.record(
-    { type: fc.string(), term: whole, entries: fc.array(fc.uint8Array({ maxLength: 100 })) },
+    { type: fc.string(), term: counter, entries: fc.array(fc.uint8Array({ maxLength: 100 })) },
     { noNullPrototype: true },
   ),
 );
@@ -27,18 +27,18 @@ const frames: fc.Arbitrary<Frame> = fc.oneof(
     run: name,
     from: name,
     to: name,
-    message: whole,
-    life: whole,
-    clock: whole,
+    message: counter,
+    incarnation: counter,
+    clock: counter,
     body,
   }),
   fc.record({
     kind: fc.constant('snapshotChunk' as const),
     run: name,
     to: name,
-    transfer: whole,
-    offset: whole,
-    total: whole,
+    transfer: counter,
+    offset: counter,
+    total: counter,
     data: fc.uint8Array({ maxLength: 2_000 }),
     announcement: body,
   }),
@@ -46,8 +46,8 @@ const frames: fc.Arbitrary<Frame> = fc.oneof(
     kind: fc.constant('snapshotAck' as const),
     run: name,
     to: name,
-    transfer: whole,
-    received: whole,
+    transfer: counter,
+    received: counter,
     ok: fc.boolean(),
   }),
   fc.record({
@@ -68,7 +68,7 @@ const message: Frame = {
   from: 'server',
   to: 'server',
   message: 1,
-  life: 1,
+  incarnation: 1,
   clock: 1,
   body: null,
 };
@@ -95,8 +95,8 @@ describe('frame encoding', () => {
   it('identifies runtime-to-runtime frames without decoding them', () => {
     fc.assert(
       fc.property(frames, (frame) => {
-        const isBeside = frame.kind === 'statementsWanted' || frame.kind === 'statements';
-        expect(isBetweenHosts(encodeFrame(frame))).toBe(isBeside);
+        const isForRuntime = frame.kind === 'statementsWanted' || frame.kind === 'statements';
+        expect(isRuntimeFrame(encodeFrame(frame))).toBe(isForRuntime);
       }),
     );
   });
@@ -131,7 +131,7 @@ describe('decoding invalid frames', () => {
   });
 
   it('rejects an oversized frame before decoding it', () => {
-    expect(errorOf(new Uint8Array(frameBytesMax + 1))).toMatchObject({ code: 'oversized' });
+    expect(errorOf(new Uint8Array(maxFrameBytes + 1))).toMatchObject({ code: 'oversized' });
   });
 
   it.each<[string, unknown]>([
@@ -143,13 +143,13 @@ describe('decoding invalid frames', () => {
     ['a negative number', [0, 'r', 'a', 'b', -1, 1, 1, null]],
     ['a fraction', [0, 'r', 'a', 'b', 0.5, 1, 1, null]],
     ['an unsafe integer', [0, 'r', 'a', 'b', 2 ** 60, 1, 1, null]],
-    ['a message number above the counter limit', [0, 'r', 'a', 'b', counterMax + 1, 1, 1, null]],
-    ['an incarnation above the counter limit', [0, 'r', 'a', 'b', 1, counterMax + 1, 1, null]],
+    ['a message number above the counter limit', [0, 'r', 'a', 'b', maxCounter + 1, 1, 1, null]],
+    ['an incarnation above the counter limit', [0, 'r', 'a', 'b', 1, maxCounter + 1, 1, null]],
     ['a clock above the counter limit', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
-    ['a transfer number above the counter limit', [1, 'r', 'a', counterMax + 1, 0, 1, new Uint8Array(1), null]],
-    ['an offset above the counter limit', [1, 'r', 'a', 1, counterMax + 1, 1, new Uint8Array(1), null]],
-    ['a total above the counter limit', [1, 'r', 'a', 1, 0, counterMax + 1, new Uint8Array(1), null]],
-    ['a received count above the counter limit', [2, 'r', 'a', 1, counterMax + 1, true]],
+    ['a transfer number above the counter limit', [1, 'r', 'a', maxCounter + 1, 0, 1, new Uint8Array(1), null]],
+    ['an offset above the counter limit', [1, 'r', 'a', 1, maxCounter + 1, 1, new Uint8Array(1), null]],
+    ['a total above the counter limit', [1, 'r', 'a', 1, 0, maxCounter + 1, new Uint8Array(1), null]],
+    ['a received count above the counter limit', [2, 'r', 'a', 1, maxCounter + 1, true]],
     ['data that is text', [1, 'r', 'a', 1, 0, 1, 'data', null]],
     ['an ok that is a number', [2, 'r', 'a', 1, 0, 1]],
   ])('rejects a frame as malformed: %s', (_, fields) => {

@@ -1,5 +1,5 @@
-import { counterMax, type InstanceName, type NodeId, type RunId } from '../core/index.js';
-import { decodeValue, encodeValueAfter } from './value.js';
+import { maxCounter, type InstanceName, type NodeId, type RunId } from '../core/index.js';
+import { decodeValue, encodeValueWithPrefix } from './value.js';
 import { WireError } from './wire-error.js';
 
 /**
@@ -17,9 +17,9 @@ export const frameVersion = 6;
  * Maximum frame size: above the largest protocol message (1 MiB of entries) and below the frame limit of a
  * link.
  */
-export const frameBytesMax = 2 * 1024 * 1024;
+export const maxFrameBytes = 2 * 1024 * 1024;
 /** Maximum length of run ids and instance names. */
-const nameLengthMax = 64;
+const maxNameLength = 64;
 
 /**
  * A data-plane frame exchanged by the nodes of a run. Every frame carries its run id. `to` and `from` are
@@ -33,7 +33,7 @@ export type Frame =
       readonly to: InstanceName;
       /** The sender's message sequence number in its current incarnation. */
       readonly message: number;
-      readonly life: number;
+      readonly incarnation: number;
       /** The sender's Lamport clock. */
       readonly clock: number;
       readonly body: unknown;
@@ -76,26 +76,26 @@ const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementsWanted: 
  * Returns whether an encoded frame is handled by the runtime itself and never reaches a `Process`. Does not
  * decode the frame: its kind is the third byte, after the version and the one-byte array header.
  */
-export function isBetweenHosts(frame: Uint8Array): boolean {
+export function isRuntimeFrame(frame: Uint8Array): boolean {
   return (frame[2] ?? 0) >= kinds.statementsWanted;
 }
 
 /** Maximum number of slots requested, or statements returned, in one frame. */
-export const statementsPerFrameMax = 4;
+export const maxStatementsPerFrame = 4;
 
 /**
  * Encodes a frame as the version byte followed by an array of its fields, which is smaller and faster than a
  * map.
  */
 export function encodeFrame(frame: Frame): Uint8Array {
-  return encodeValueAfter(frameVersion, fieldsOf(frame));
+  return encodeValueWithPrefix(frameVersion, fieldsOf(frame));
 }
 
 function fieldsOf(frame: Frame): readonly unknown[] {
   switch (frame.kind) {
     case 'message': {
-      const { run, from, to, message, life, clock, body } = frame;
-      return [kinds.message, run, from, to, message, life, clock, body];
+      const { run, from, to, message, incarnation, clock, body } = frame;
+      return [kinds.message, run, from, to, message, incarnation, clock, body];
     }
     case 'snapshotChunk': {
       const { run, to, transfer, offset, total, data, announcement } = frame;
@@ -114,10 +114,10 @@ function fieldsOf(frame: Frame): readonly unknown[] {
 
 /** Decodes a frame, or throws a `WireError`. The message body is left for the protocol to validate. */
 export function decodeFrame(bytes: Uint8Array): Frame {
-  if (bytes.length > frameBytesMax) {
+  if (bytes.length > maxFrameBytes) {
     throw new WireError(
       'oversized',
-      `a frame of ${bytes.length} bytes; at most ${frameBytesMax} are allowed`,
+      `a frame of ${bytes.length} bytes; at most ${maxFrameBytes} are allowed`,
     );
   }
   if (bytes[0] !== frameVersion) {
@@ -135,9 +135,9 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         run: name(fields[1]),
         from: name(fields[2]),
         to: name(fields[3]),
-        message: whole(fields[4]),
-        life: whole(fields[5]),
-        clock: whole(fields[6]),
+        message: counter(fields[4]),
+        incarnation: counter(fields[5]),
+        clock: counter(fields[6]),
         body: fields[7],
       };
     case kinds.snapshotChunk:
@@ -145,9 +145,9 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         kind: 'snapshotChunk',
         run: name(fields[1]),
         to: name(fields[2]),
-        transfer: whole(fields[3]),
-        offset: whole(fields[4]),
-        total: whole(fields[5]),
+        transfer: counter(fields[3]),
+        offset: counter(fields[4]),
+        total: counter(fields[5]),
         data: binary(fields[6]),
         announcement: fields[7],
       };
@@ -156,8 +156,8 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         kind: 'snapshotAck',
         run: name(fields[1]),
         to: name(fields[2]),
-        transfer: whole(fields[3]),
-        received: whole(fields[4]),
+        transfer: counter(fields[3]),
+        received: counter(fields[4]),
         ok: flag(fields[5]),
       };
     case kinds.statementsWanted:
@@ -174,13 +174,13 @@ function malformed(field: string): WireError {
 }
 
 function name(value: unknown): string {
-  if (typeof value !== 'string' || value.length === 0 || value.length > nameLengthMax)
+  if (typeof value !== 'string' || value.length === 0 || value.length > maxNameLength)
     throw malformed('name');
   return value;
 }
 
-function whole(value: unknown): number {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > counterMax)
+function counter(value: unknown): number {
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > maxCounter)
     throw malformed('number');
   return value;
 }
@@ -191,7 +191,7 @@ function binary(value: unknown): Uint8Array {
 }
 
 function pairs<Item>(value: unknown, read: (value: unknown) => Item): (readonly [Item, Item])[] {
-  if (!Array.isArray(value) || value.length > statementsPerFrameMax) throw malformed('list');
+  if (!Array.isArray(value) || value.length > maxStatementsPerFrame) throw malformed('list');
   return value.map((pair: unknown) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed('pair');
     return [read(pair[0]), read(pair[1])];

@@ -1,17 +1,17 @@
 export { deflate, inflate } from './deflate.js';
-export { decodeEvents, encodeEvents, encodeEventsHere, eventWords } from './events.js';
+export { decodeEvents, encodeEvents, encodeEventsUncompressed, traceDictionary } from './events.js';
 export {
   decodeFrame,
   encodeFrame,
   type Frame,
-  frameBytesMax,
+  maxFrameBytes,
   frameVersion,
-  isBetweenHosts,
-  statementsPerFrameMax,
+  isRuntimeFrame,
+  maxStatementsPerFrame,
 } from './frames.js';
 export { base32, nodeIdOf } from './node-id.js';
-export { previewOf, readPayload, shortened } from './preview.js';
+export { previewPayload, readPayload, truncateText } from './preview.js';
 export { valueLimits } from './shape.js';
 export * from './signaling.js';
-export { decodeOwnValue, decodeValue, encodeCanonical, encodedLength, encodeValue } from './value.js';
+export { decodeTrustedValue, decodeValue, encodeCanonical, encodedLength, encodeValue } from './value.js';
 export { WireError, type WireErrorCode } from './wire-error.js';

@@ -3,22 +3,22 @@ import { decodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
 /** Renders a user's payload, normally one encoded value, as text of at most `maxLength` characters. */
-export function previewOf(payload: Uint8Array, charactersMax: number): string {
-  const value = readPayload(payload, charactersMax);
-  return shortened((typeof value === 'string' ? value : JSON.stringify(value, shown)) ?? '', charactersMax);
+export function previewPayload(payload: Uint8Array, maxLength: number): string {
+  const value = readPayload(payload, maxLength);
+  return truncateText((typeof value === 'string' ? value : JSON.stringify(value, summariseBinary)) ?? '', maxLength);
 }
 
 /** Truncates text to `maxLength` characters, ending it with an ellipsis if anything was removed. */
-export function shortened(text: string, charactersMax: number): string {
-  if (text.length <= charactersMax) return text;
+export function truncateText(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
   // Do not split a surrogate pair.
-  return `${text.slice(0, charactersMax - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
+  return `${text.slice(0, maxLength - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
 }
 
 /**
  * JSON replacer that shows binary data as its length. Written out, it would be about twelve times its size.
  */
-function shown(_key: string, field: unknown): unknown {
+function summariseBinary(_key: string, field: unknown): unknown {
   return field instanceof Uint8Array ? `${field.length} bytes` : field;
 }
 
@@ -26,11 +26,11 @@ function shown(_key: string, field: unknown): unknown {
  * Decodes a payload. If it is not a valid value, which only a Byzantine node sends, returns its first
  * `maxDigits` hex digits.
  */
-export function readPayload(payload: Uint8Array, digitsMax: number): unknown {
+export function readPayload(payload: Uint8Array, maxDigits: number): unknown {
   try {
     return decodeValue(payload);
   } catch (error) {
-    if (error instanceof WireError) return bytesToHex(payload.subarray(0, digitsMax / 2));
+    if (error instanceof WireError) return bytesToHex(payload.subarray(0, maxDigits / 2));
     throw error;
   }
 }

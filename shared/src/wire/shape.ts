@@ -8,29 +8,29 @@ export const valueLimits = {
   /**
    * Several times the size of a command's value, and far more than an explanation or a path in a snapshot.
    */
-  stringBytesMax: 256 * 1024,
+  maxStringBytes: 256 * 1024,
   /** Fits a batch of log entries or one part of a snapshot. */
-  binaryBytesMax: 4 * 1024 * 1024,
+  maxBinaryBytes: 4 * 1024 * 1024,
   /**
    * Maximum number of items in an array or map. More than any message, or any group in a snapshot, contains.
    */
-  itemsMax: 65_536,
+  maxItems: 65_536,
   /**
    * Fits a user's value (depth 32) nested in a command, entry, message and frame, and is far below the
    * recursion limit.
    */
-  depthMax: 64,
+  maxDepth: 64,
 } as const;
 
 /** Maximum sizes of a single string, binary value and list. */
-export type SizeLimits = { readonly [Limit in 'stringBytesMax' | 'binaryBytesMax' | 'itemsMax']: number };
+export type SizeLimits = { readonly [Limit in 'maxStringBytes' | 'maxBinaryBytes' | 'maxItems']: number };
 
 /**
  * For each open nesting level: the number of items still expected, and whether it is a map, where every other
  * item is a key.
  */
-const lacking = new Int32Array(valueLimits.depthMax + 1);
-const isMap = new Uint8Array(valueLimits.depthMax + 1);
+const remainingItems = new Int32Array(valueLimits.maxDepth + 1);
+const isMap = new Uint8Array(valueLimits.maxDepth + 1);
 
 const wide = { u8: 1, u16: 2, u32: 4 } as const;
 
@@ -44,26 +44,26 @@ const wide = { u8: 1, u16: 2, u32: 4 } as const;
  * bytes differently.
  */
 export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits): void {
-  const walk = new Walk(bytes, limits);
+  const scanner = new Scanner(bytes, limits);
   let depth = 0;
-  lacking[0] = 1;
+  remainingItems[0] = 1;
   isMap[0] = 0;
   for (;;) {
-    const left = lacking[depth] ?? 0;
+    const left = remainingItems[depth] ?? 0;
     if (left === 0) {
-      if (depth === 0) return walk.end();
+      if (depth === 0) return scanner.end();
       depth -= 1;
       continue;
     }
-    lacking[depth] = left - 1;
-    const tag = walk.tag();
+    remainingItems[depth] = left - 1;
+    const tag = scanner.tag();
     if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is not a string');
-    const items = walk.pass(tag);
+    const items = scanner.skipValue(tag);
     if (items === scalar) continue;
-    if (depth === valueLimits.depthMax) throw tooLarge('nesting', depth + 1, valueLimits.depthMax);
+    if (depth === valueLimits.maxDepth) throw tooLarge('nesting', depth + 1, valueLimits.maxDepth);
     depth += 1;
     isMap[depth] = isMapTag(tag) ? 1 : 0;
-    lacking[depth] = isMapTag(tag) ? 2 * items : items;
+    remainingItems[depth] = isMapTag(tag) ? 2 * items : items;
   }
 }
 
@@ -78,9 +78,9 @@ function isMapTag(tag: number): boolean {
   return tag <= 0x8f || tag === 0xde || tag === 0xdf;
 }
 
-const brokenText = 'text that is not valid UTF-8';
+const invalidUtf8 = 'text that is not valid UTF-8';
 
-class Walk {
+class Scanner {
   readonly #bytes: Uint8Array;
   readonly #limits: SizeLimits;
   #at = 0;
@@ -101,7 +101,7 @@ class Walk {
    * Skips the value or container header that starts with `tag`. Returns the number of items that follow, or
    * `scalar`.
    */
-  pass(tag: number): number {
+  skipValue(tag: number): number {
     if (tag <= 0x7f || tag >= 0xe0 || tag === 0xc0 || tag === 0xc2 || tag === 0xc3) return scalar;
     if (tag <= 0x8f) return tag & 0x0f;
     if (tag <= 0x9f) return tag & 0x0f;
@@ -155,8 +155,8 @@ class Walk {
   }
 
   #string(length: number): number {
-    const { stringBytesMax } = this.#limits;
-    if (length > stringBytesMax) throw tooLarge('a string', length, stringBytesMax);
+    const { maxStringBytes } = this.#limits;
+    if (length > maxStringBytes) throw tooLarge('a string', length, maxStringBytes);
     return this.#text(length);
   }
 
@@ -170,23 +170,23 @@ class Walk {
     while (at < this.#at) {
       const first = this.#bytes[at] ?? 0;
       const end = at + (first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4);
-      if ((first >= 0x80 && first < 0xc2) || first > 0xf4 || end > this.#at) throw malformed(brokenText);
+      if ((first >= 0x80 && first < 0xc2) || first > 0xf4 || end > this.#at) throw malformed(invalidUtf8);
       for (at += 1; at < end; at++) {
-        if (((this.#bytes[at] ?? 0) & 0xc0) !== 0x80) throw malformed(brokenText);
+        if (((this.#bytes[at] ?? 0) & 0xc0) !== 0x80) throw malformed(invalidUtf8);
       }
     }
     return scalar;
   }
 
   #binary(length: number): number {
-    const { binaryBytesMax } = this.#limits;
-    if (length > binaryBytesMax) throw tooLarge('binary data', length, binaryBytesMax);
+    const { maxBinaryBytes } = this.#limits;
+    if (length > maxBinaryBytes) throw tooLarge('binary data', length, maxBinaryBytes);
     return this.#skip(length);
   }
 
   #items(count: number): number {
-    const { itemsMax } = this.#limits;
-    if (count > itemsMax) throw tooLarge('a list', count, itemsMax);
+    const { maxItems } = this.#limits;
+    if (count > maxItems) throw tooLarge('a list', count, maxItems);
     return count;
   }
 
@@ -201,6 +201,6 @@ function malformed(what: string): WireError {
   return new WireError('malformed', `invalid encoded value: it has ${what}`);
 }
 
-function tooLarge(what: string, size: number, sizeMax: number): WireError {
-  return new WireError('oversized', `${what} of ${size}; at most ${sizeMax} are allowed`);
+function tooLarge(what: string, size: number, maxSize: number): WireError {
+  return new WireError('oversized', `${what} of ${size}; at most ${maxSize} are allowed`);
 }

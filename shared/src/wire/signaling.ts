@@ -1,6 +1,6 @@
 import { utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { counterMax } from '../core/index.js';
+import { maxCounter } from '../core/index.js';
 
 /**
  * The protocol between a tab and the signaling server. Both sides derive their types from these schemas and
@@ -20,21 +20,21 @@ export const signalingVersion = 1;
  */
 export const signalingLimits = {
   /** Maximum size of a socket.io packet. The server drops a connection that exceeds it. */
-  packetBytesMax: 64 * 1024,
+  maxPacketBytes: 64 * 1024,
   /**
    * Maximum size of a signal's serialised `data`, leaving space for the envelope. A session description is
    * about 3 KiB.
    */
-  signalBytesMax: 48 * 1024,
+  maxSignalBytes: 48 * 1024,
   /**
    * SDP and ICE candidates are flat, so deeper nesting can only be an attack on code that traverses the data.
    */
-  signalDepthMax: 16,
+  maxSignalDepth: 16,
   /** Maximum size of a relayed packet: 16 KiB of frames plus encryption overhead. */
-  relayPacketBytesMax: 17 * 1024,
-  nameCodePointsMax: 32,
-  membersMax: 256,
-  iceServersMax: 16,
+  maxRelayPacketBytes: 17 * 1024,
+  maxNameCodePoints: 32,
+  maxMembers: 256,
+  maxIceServers: 16,
 } as const;
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
@@ -49,7 +49,7 @@ function isJson(value: unknown, depthLeft: number): value is Json {
   return Object.values(value).every((item) => isJson(item, depthLeft - 1));
 }
 
-const SerialisedSignalSchema = v.pipe(v.string(), v.maxBytes(signalingLimits.signalBytesMax));
+const SerialisedSignalSchema = v.pipe(v.string(), v.maxBytes(signalingLimits.maxSignalBytes));
 
 // All error messages are custom: valibot's would quote the input, and session descriptions must not reach
 // logs.
@@ -74,11 +74,11 @@ const leadingBlanks = /^(?:[\p{Z}\p{Cf}\p{M}\p{Default_Ignorable_Code_Point}]|\u
 /** A display name typed by a user. Parsing trims it and normalises it to NFC. */
 export const NameSchema = v.pipe(
   text(),
-  v.maxLength(16 * signalingLimits.nameCodePointsMax, 'is too long: use at most 32 characters'),
+  v.maxLength(16 * signalingLimits.maxNameCodePoints, 'is too long: use at most 32 characters'),
   v.normalize('NFC'),
   v.trim(),
   v.minLength(1, 'is empty: type 1 to 32 characters'),
-  v.maxCodePoints(signalingLimits.nameCodePointsMax, 'is too long: use at most 32 characters'),
+  v.maxCodePoints(signalingLimits.maxNameCodePoints, 'is too long: use at most 32 characters'),
   v.check((name) => !invisible.test(name), 'has control characters: use letters, digits, symbols and spaces'),
   v.transform((name) => name.replace(leadingBlanks, '')),
   v.minLength(1, 'has no visible characters: use letters, digits or symbols'),
@@ -113,7 +113,7 @@ export const IceServerSchema = v.pipe(
   v.strictObject(
     {
       urls: v.union(
-        [iceUrl, v.pipe(v.array(iceUrl), v.minLength(1), v.maxLength(signalingLimits.iceServersMax))],
+        [iceUrl, v.pipe(v.array(iceUrl), v.minLength(1), v.maxLength(signalingLimits.maxIceServers))],
         'must be an address, or a list of them, that begins with stun:, stuns:, turn: or turns:',
       ),
       username: v.exactOptional(text()),
@@ -131,7 +131,7 @@ export const IceServerSchema = v.pipe(
 
 export const IceServersSchema = v.pipe(
   v.array(IceServerSchema, 'must be a list of ICE servers'),
-  v.maxLength(signalingLimits.iceServersMax, 'has too many ICE servers: use at most 16'),
+  v.maxLength(signalingLimits.maxIceServers, 'has too many ICE servers: use at most 16'),
 );
 
 /**
@@ -170,19 +170,19 @@ const refused = v.object({ ok: v.literal(false), error: RefusalSchema });
  * replaced by a connection that also has one. This matters because node ids are public, and joining under an
  * id closes its previous connection.
  */
-export const SeatProofSchema = fields({
+export const MembershipProofSchema = fields({
   /** The Ed25519 public key in hexadecimal, from which the node id is derived. */
   publicKey: v.pipe(text(), v.regex(/^[0-9a-f]{64}$/, 'must be 32 bytes in hexadecimal')),
   /** The signature over `membershipStatement`. */
   signature: v.pipe(text(), v.regex(/^[0-9a-f]{128}$/, 'must be 64 bytes in hexadecimal')),
 });
-export type SeatProof = v.InferOutput<typeof SeatProofSchema>;
+export type MembershipProof = v.InferOutput<typeof MembershipProofSchema>;
 
 /**
  * Returns the bytes that a membership proof signs. `connection` is the unique id that the server assigned to
  * the connection.
  */
-export function seatStatement(connection: string): Uint8Array {
+export function membershipStatement(connection: string): Uint8Array {
   return utf8ToBytes(`quorate seat ${connection}`);
 }
 
@@ -190,7 +190,7 @@ export function seatStatement(connection: string): Uint8Array {
 export const OpenRequestSchema = fields({
   name: NameSchema,
   nodeId: NodeIdSchema,
-  proof: v.exactOptional(SeatProofSchema),
+  proof: v.exactOptional(MembershipProofSchema),
 });
 
 /**
@@ -204,21 +204,21 @@ export const JoinRequestSchema = fields({
   nodeId: NodeIdSchema,
   watch: v.exactOptional(flag()),
   known: v.exactOptional(flag()),
-  proof: v.exactOptional(SeatProofSchema),
+  proof: v.exactOptional(MembershipProofSchema),
 });
 
 const generation = v.pipe(
   v.number('must be a number'),
   v.safeInteger('must be a whole number'),
   v.minValue(0, 'must not be negative'),
-  v.maxValue(counterMax, 'is too large'),
+  v.maxValue(maxCounter, 'is too large'),
 );
 
 const signalData = v.pipe(
-  v.custom<Json>((value) => isJson(value, signalingLimits.signalDepthMax), 'must be plain JSON'),
+  v.custom<Json>((value) => isJson(value, signalingLimits.maxSignalDepth), 'must be plain JSON'),
   v.check(
     (value) => v.is(SerialisedSignalSchema, JSON.stringify(value)),
-    `is too large: at most ${signalingLimits.signalBytesMax} bytes of JSON`,
+    `is too large: at most ${signalingLimits.maxSignalBytes} bytes of JSON`,
   ),
 );
 
@@ -237,11 +237,11 @@ export const PingRequestSchema = LeaveRequestSchema;
 const hasRelay = v.optional(v.boolean(), false);
 
 /** The response to `open` and `join`. Lists all members in join order, including the requester. */
-export const RoomAnswerSchema = v.variant('ok', [
+export const RoomResponseSchema = v.variant('ok', [
   v.object({
     ok: v.literal(true),
     code: RoomCodeSchema,
-    members: v.pipe(v.array(MemberSchema), v.maxLength(signalingLimits.membersMax)),
+    members: v.pipe(v.array(MemberSchema), v.maxLength(signalingLimits.maxMembers)),
     iceServers: IceServersSchema,
     relay: hasRelay,
   }),
@@ -249,7 +249,7 @@ export const RoomAnswerSchema = v.variant('ok', [
 ]);
 
 /** The response to `signal`, `leave` and `ping`. */
-export const DoneAnswerSchema = v.variant('ok', [v.object({ ok: v.literal(true) }), refused]);
+export const AckResponseSchema = v.variant('ok', [v.object({ ok: v.literal(true) }), refused]);
 
 /** A signal that the server forwards from another member. The server sets `from`. */
 export const SignalEventSchema = fields({ from: NodeIdSchema, generation, data: signalData });
@@ -290,19 +290,19 @@ export type OpenRequest = v.InferOutput<typeof OpenRequestSchema>;
 export type JoinRequest = v.InferOutput<typeof JoinRequestSchema>;
 export type SignalRequest = v.InferOutput<typeof SignalRequestSchema>;
 export type LeaveRequest = v.InferOutput<typeof LeaveRequestSchema>;
-export type RoomAnswer = v.InferOutput<typeof RoomAnswerSchema>;
-export type DoneAnswer = v.InferOutput<typeof DoneAnswerSchema>;
+export type RoomResponse = v.InferOutput<typeof RoomResponseSchema>;
+export type AckResponse = v.InferOutput<typeof AckResponseSchema>;
 export type SignalEvent = v.InferOutput<typeof SignalEventSchema>;
 export type MemberLeft = v.InferOutput<typeof MemberLeftSchema>;
 export type ServerConfig = v.InferOutput<typeof ServerConfigSchema>;
 
 /** The socket.io event map for events that a tab sends to the signaling server. */
 export type ClientToServerEvents = {
-  open: (request: OpenRequest, answer: (answer: RoomAnswer) => void) => void;
-  join: (request: JoinRequest, answer: (answer: RoomAnswer) => void) => void;
-  signal: (request: SignalRequest, answer: (answer: DoneAnswer) => void) => void;
-  leave: (request: LeaveRequest, answer: (answer: DoneAnswer) => void) => void;
-  ping: (request: Record<string, never>, answer: (answer: DoneAnswer) => void) => void;
+  open: (request: OpenRequest, answer: (answer: RoomResponse) => void) => void;
+  join: (request: JoinRequest, answer: (answer: RoomResponse) => void) => void;
+  signal: (request: SignalRequest, answer: (answer: AckResponse) => void) => void;
+  leave: (request: LeaveRequest, answer: (answer: AckResponse) => void) => void;
+  ping: (request: Record<string, never>, answer: (answer: AckResponse) => void) => void;
   /**
    * Sends opaque bytes to another member of the room, without acknowledgement. The server preserves each
    * sender's order, never duplicates a packet, and silently drops packets that are undeliverable or over a
@@ -331,15 +331,15 @@ export type ServerToClientEvents = {
  * Describes the first validation issue, without a full stop and without quoting the input. `subject` names
  * the validated value.
  */
-export function describeIssues(issues: readonly v.BaseIssue<unknown>[], whole = 'it'): string {
+export function describeIssues(issues: readonly v.BaseIssue<unknown>[], subject = 'it'): string {
   const [issue] = issues;
-  if (issue === undefined) return `${whole} is malformed`;
-  const where = v.getDotPath(issue) ?? whole;
+  if (issue === undefined) return `${subject} is malformed`;
+  const where = v.getDotPath(issue) ?? subject;
   return `${where} ${issue.message}`;
 }
 
 /** Builds the refusal that is returned to the sender of an event that failed schema validation. */
-export function refusalOf(event: string, issues: readonly v.BaseIssue<unknown>[]): Refusal {
+export function refusalForIssues(event: string, issues: readonly v.BaseIssue<unknown>[]): Refusal {
   const [issue] = issues;
   const field = issue?.path?.[0]?.key;
   if (issue && field === 'name') return { code: 'bad-name', message: `The name ${issue.message}.` };

@@ -2,12 +2,12 @@ import { Decoder, Encoder } from '@msgpack/msgpack';
 import { checkShape, type SizeLimits, valueLimits } from './shape.js';
 import { WireError } from './wire-error.js';
 
-const encoderOptions = { ignoreUndefined: true, maxDepth: valueLimits.depthMax } as const;
+const encoderOptions = { ignoreUndefined: true, maxDepth: valueLimits.maxDepth } as const;
 /**
  * An encoder whose buffer grows beyond this size is replaced, so that one large snapshot does not hold memory
  * permanently.
  */
-const keptBufferBytesMax = 1024 * 1024;
+const maxRetainedBufferBytes = 1024 * 1024;
 
 let encoder = new Encoder(encoderOptions);
 let canonicalEncoder = new Encoder({ ...encoderOptions, sortKeys: true });
@@ -20,24 +20,24 @@ const decoder = new Decoder();
  */
 export function encodeValue(value: unknown): Uint8Array<ArrayBuffer> {
   const bytes = encoder.encode(value);
-  if (bytes.length > keptBufferBytesMax) encoder = new Encoder(encoderOptions);
+  if (bytes.length > maxRetainedBufferBytes) encoder = new Encoder(encoderOptions);
   return bytes;
 }
 
 /** Returns the number of bytes that `encodeValue` would produce. */
 export function encodedLength(value: unknown): number {
   const { length } = encoder.encodeSharedRef(value);
-  if (length > keptBufferBytesMax) encoder = new Encoder(encoderOptions);
+  if (length > maxRetainedBufferBytes) encoder = new Encoder(encoderOptions);
   return length;
 }
 
 /** Like `encodeValue`, but prepends the byte `first` without an extra copy. */
-export function encodeValueAfter(first: number, value: unknown): Uint8Array {
+export function encodeValueWithPrefix(first: number, value: unknown): Uint8Array {
   const shared = encoder.encodeSharedRef(value);
   const bytes = new Uint8Array(shared.length + 1);
   bytes[0] = first;
   bytes.set(shared, 1);
-  if (bytes.length > keptBufferBytesMax) encoder = new Encoder(encoderOptions);
+  if (bytes.length > maxRetainedBufferBytes) encoder = new Encoder(encoderOptions);
   return bytes;
 }
 
@@ -47,7 +47,7 @@ export function encodeValueAfter(first: number, value: unknown): Uint8Array {
  */
 export function encodeCanonical(value: unknown): Uint8Array {
   const bytes = canonicalEncoder.encode(value);
-  if (bytes.length > keptBufferBytesMax)
+  if (bytes.length > maxRetainedBufferBytes)
     canonicalEncoder = new Encoder({ ...encoderOptions, sortKeys: true });
   return bytes;
 }
@@ -56,7 +56,7 @@ export function encodeCanonical(value: unknown): Uint8Array {
  * Decodes data that this browser stored itself, without size limits. Throws the decoder's own error on
  * invalid input.
  */
-export function decodeOwnValue(bytes: Uint8Array): unknown {
+export function decodeTrustedValue(bytes: Uint8Array): unknown {
   return decoder.decode(bytes);
 }
 

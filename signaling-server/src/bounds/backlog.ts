@@ -1,5 +1,5 @@
 import type { Socket } from 'socket.io';
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 
 /** Estimated memory overhead of a queued packet, in addition to its data. */
 const packetOverheadBytes = 256;
@@ -8,7 +8,7 @@ const packetOverheadBytes = 256;
 const guaranteedBytes = 64 * 1024;
 
 /** The outgoing queue of one connection, with usage tracked per sender. */
-export type Waiting = {
+export type SendQueue = {
   /** Whether the queue is too full to accept more messages from the member `from`. */
   isBusy(from: string): boolean;
   /** Calls `send` and attributes the packets that it queues to the member `from`. */
@@ -18,19 +18,19 @@ export type Waiting = {
 /**
  * Tracks outgoing bytes that have not yet been written to the operating system, per connection and in total.
  */
-export class Backlog {
+export class SendBacklog {
   #bytes = 0;
 
-  constructor(private readonly limits: Limits) {}
+  constructor(private readonly limits: ServerLimits) {}
 
   get bytes(): number {
     return this.#bytes;
   }
 
   /** Tracks the outgoing queue of a connection until the connection closes. */
-  watch(connection: Socket['conn']): Waiting {
-    const { waitingBytesOfOneMax, waitingBytesMax, waitingBytesInAllMax } = this.limits;
-    let waiting = 0;
+  track(connection: Socket['conn']): SendQueue {
+    const { maxQueuedBytesPerSender, maxQueuedBytes, maxTotalQueuedBytes } = this.limits;
+    let queuedBytes = 0;
     /** The member to whom new packets are attributed, or an empty string for the server's own messages. */
     let sender = '';
     const bySender = new Map<string, number>();
@@ -38,10 +38,10 @@ export class Backlog {
     const add = (from: string, bytes: number) => {
       // The `close` handler has already subtracted this connection's bytes.
       if (connection.readyState === 'closed') return;
-      waiting += bytes;
+      queuedBytes += bytes;
       this.#bytes += bytes;
-      const ofSender = (bySender.get(from) ?? 0) + bytes;
-      if (ofSender > 0) bySender.set(from, ofSender);
+      const senderBytes = (bySender.get(from) ?? 0) + bytes;
+      if (senderBytes > 0) bySender.set(from, senderBytes);
       else bySender.delete(from);
     };
     connection.on('packetCreate', ({ data }: { readonly data?: string | Uint8Array }) => {
@@ -49,8 +49,8 @@ export class Backlog {
       unflushed.push([sender, bytes]);
       add(sender, bytes);
       // Replies and membership events cannot be dropped, so a client that never reads them is disconnected.
-      const isServerFull = this.#bytes > 2 * waitingBytesInAllMax;
-      if (waiting > (isServerFull ? guaranteedBytes : 2 * waitingBytesMax)) connection.close(true);
+      const isServerFull = this.#bytes > 2 * maxTotalQueuedBytes;
+      if (queuedBytes > (isServerFull ? guaranteedBytes : 2 * maxQueuedBytes)) connection.close(true);
     });
     connection.on('flush', () => {
       const flushed = unflushed;
@@ -62,14 +62,14 @@ export class Backlog {
       });
     });
     connection.once('close', () => {
-      this.#bytes -= waiting;
+      this.#bytes -= queuedBytes;
     });
     return {
       // The per-connection limit shrinks as the total grows. Clients that read promptly have almost nothing
       // queued, so they are affected last.
       isBusy: (from) =>
-        (bySender.get(from) ?? 0) > waitingBytesOfOneMax ||
-        waiting > Math.max(0, Math.min(waitingBytesMax, (waitingBytesInAllMax - this.#bytes) / 16)),
+        (bySender.get(from) ?? 0) > maxQueuedBytesPerSender ||
+        queuedBytes > Math.max(0, Math.min(maxQueuedBytes, (maxTotalQueuedBytes - this.#bytes) / 16)),
       sendFrom: (from, send) => {
         sender = from;
         send();

@@ -1,24 +1,24 @@
 import type { Server } from 'node:http';
 import type { Socket } from 'node:net';
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 
 /** Maximum number of unanswered requests on one connection. Browsers do not pipeline requests at all. */
-const pipelinedRequestsMax = 16;
+const maxPipelinedRequests = 16;
 
 /**
  * Limits the number of TCP connections and pipelined requests, and rejects upgrades to unknown paths. Call it
  * after socket.io has attached to `http`, because socket.io hides its own requests from earlier listeners.
  */
-export function limitHttpConnections(http: Server, socketPath: string, limits: Limits): void {
+export function limitHttpConnections(http: Server, socketPath: string, limits: ServerLimits): void {
   // Long polling takes two connections per tab. The rest are for page loads.
-  http.maxConnections = 2 * limits.connectionsMax + 4096;
+  http.maxConnections = 2 * limits.maxConnections + 4096;
 
   const unanswered = new WeakMap<Socket, number>();
   http.prependListener('request', ({ socket }, response) => {
     const count = (unanswered.get(socket) ?? 0) + 1;
     unanswered.set(socket, count);
     response.once('finish', () => unanswered.set(socket, (unanswered.get(socket) ?? 1) - 1));
-    if (count > pipelinedRequestsMax) socket.destroy();
+    if (count > maxPipelinedRequests) socket.destroy();
   });
 
   http.on('upgrade', ({ url = '' }, socket) => {

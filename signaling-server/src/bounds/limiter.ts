@@ -4,19 +4,19 @@ import { RateLimiterMemory, RateLimiterRes } from 'rate-limiter-flexible';
  * Describes an exceeded rate limit: how long to wait, and how many points have been used in the current
  * window.
  */
-export type Overdrawn = { readonly retryAfterMs: number; readonly pointsUsed: number };
+export type RateLimitExceeded = { readonly retryAfterMs: number; readonly pointsUsed: number };
 
 /**
  * An in-memory, fixed-window rate limiter that counts points per key. A key expires at the end of its window.
  */
-export class Limiter {
+export class RateLimiter {
   readonly #points: RateLimiterMemory;
 
-  constructor(pointsMax: number, windowMs: number) {
-    this.#points = new RateLimiterMemory({ points: pointsMax, duration: windowMs / 1000 });
+  constructor(maxPoints: number, windowMs: number) {
+    this.#points = new RateLimiterMemory({ points: maxPoints, duration: windowMs / 1000 });
   }
 
-  async pay(key: string, points: number): Promise<Overdrawn | undefined> {
+  async consume(key: string, points: number): Promise<RateLimitExceeded | undefined> {
     try {
       await this.#points.consume(key, points);
       return undefined;
@@ -30,7 +30,7 @@ export class Limiter {
     }
   }
 
-  async fine(key: string, points: number): Promise<void> {
+  async penalise(key: string, points: number): Promise<void> {
     await this.#points.penalty(key, points);
   }
 

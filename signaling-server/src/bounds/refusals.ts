@@ -1,10 +1,10 @@
 import type { RefusalCode } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
-import type { Limits } from '../limits.js';
-import { Limiter } from './limiter.js';
+import type { ServerLimits } from '../limits.js';
+import { RateLimiter } from './limiter.js';
 
 /** The loggable details of a refusal. They must not include user names, room codes or IP addresses. */
-export type Reason = {
+export type RefusalReason = {
   readonly code: RefusalCode | 'oversized' | 'flood' | 'foreign-origin';
   readonly message: string;
   readonly socket?: string;
@@ -15,15 +15,15 @@ export type Reason = {
  * Counts and logs refusals. A limited number per IP address and window are logged as warnings, and the rest
  * at debug level.
  */
-export class Refusals {
-  readonly #counts = new Map<Reason['code'], number>();
-  readonly #lines: Limiter;
+export class RefusalLog {
+  readonly #counts = new Map<RefusalReason['code'], number>();
+  readonly #warningLimiter: RateLimiter;
 
   constructor(
-    limits: Limits,
+    limits: ServerLimits,
     private readonly log: Logger,
   ) {
-    this.#lines = new Limiter(limits.refusalLinesMax, limits.refusalLinesWindowMs);
+    this.#warningLimiter = new RateLimiter(limits.maxRefusalWarnings, limits.refusalWarningWindowMs);
   }
 
   get counts(): ReadonlyMap<string, number> {
@@ -31,10 +31,10 @@ export class Refusals {
   }
 
   /** Counts and logs one refusal. `address` is used only to rate-limit the warnings and is never logged. */
-  note(address: string, reason: Reason): void {
+  record(address: string, reason: RefusalReason): void {
     this.#counts.set(reason.code, (this.#counts.get(reason.code) ?? 0) + 1);
-    this.#lines.pay(address, 1).then(
-      (overdrawn) => this.log[overdrawn ? 'debug' : 'warn'](reason, 'refused'),
+    this.#warningLimiter.consume(address, 1).then(
+      (exceeded) => this.log[exceeded ? 'debug' : 'warn'](reason, 'refused'),
       (error: unknown) => this.log.error({ err: error }, 'could not log a refusal'),
     );
   }

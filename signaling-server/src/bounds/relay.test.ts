@@ -1,34 +1,34 @@
 import { signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
-import { defaultLimits } from '../limits.js';
+import { defaultServerLimits } from '../limits.js';
 import {
   eventually,
-  metric,
-  nodeIdOf,
+  readMetric,
+  testNodeId,
   openRoom,
   openTab,
-  settled,
-  stall,
+  flushServerEvents,
+  pauseReading,
   startServer,
 } from '../testing/tabs.js';
-import { Meter, packetCostBytes, Relay } from './relay.js';
+import { RateMeter, relayPacketOverheadBytes, RelayLimiter } from './relay.js';
 
-const largest = Buffer.alloc(signalingLimits.relayPacketBytesMax, 7);
-const unbounded = { relayTabRateMax: 1e12, relayRoomRateMax: 1e12, relayRateMax: 1e12 };
+const largest = Buffer.alloc(signalingLimits.maxRelayPacketBytes, 7);
+const unbounded = { maxRelayRatePerTab: 1e12, maxRelayRatePerRoom: 1e12, maxRelayRate: 1e12 };
 
 describe('packet relay', () => {
   it('forwards packets in order to their recipient only, without charging the message rate limit', async () => {
-    const server = await startServer({ limits: { messagePointsMax: 20 } });
+    const server = await startServer({ limits: { maxMessagePoints: 20 } });
     const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
     const packets = [largest, ...Array.from({ length: 200 }, (_, i) => Buffer.from([i]))];
-    for (const packet of packets) ann?.socket.emit('relay', nodeIdOf('ben'), packet);
-    expect(await ann?.say('ping', {})).toEqual({ ok: true });
+    for (const packet of packets) ann?.socket.emit('relay', testNodeId('ben'), packet);
+    expect(await ann?.request('ping', {})).toEqual({ ok: true });
     await eventually(() => expect(ben?.packets).toHaveLength(packets.length));
     expect(ben?.packets).toEqual(packets.map((packet) => ({ from: ann?.nodeId, packet })));
-    if (eve) await settled(eve);
+    if (eve) await flushServerEvents(eve);
     expect(eve?.packets).toEqual([]);
-    expect(await metric(server, 'quorate_relay_packets_total')).toBe(201);
-    expect(await metric(server, 'quorate_relay_bytes_total')).toBe(largest.length + 200);
+    expect(await readMetric(server, 'quorate_relay_packets_total')).toBe(201);
+    expect(await readMetric(server, 'quorate_relay_bytes_total')).toBe(largest.length + 200);
   });
 
   it('silently drops and counts packets sent to another room, to the sender itself or from outside a room', async () => {
@@ -37,27 +37,27 @@ describe('packet relay', () => {
     const [eve] = (await openRoom(server, 'eve')).tabs;
     const stranger = await openTab(server, 'stranger');
     for (const tab of [stranger, eve, ann]) {
-      tab?.socket.emit('relay', nodeIdOf('ann'), largest);
-      await tab?.say('ping', {});
+      tab?.socket.emit('relay', testNodeId('ann'), largest);
+      await tab?.request('ping', {});
       expect([tab?.refused, tab?.packets]).toEqual([[], []]);
     }
-    expect(await metric(server, 'quorate_relay_dropped_total{reason="no-member"}')).toBe(3);
+    expect(await readMetric(server, 'quorate_relay_dropped_total{reason="no-member"}')).toBe(3);
   });
 
   it('forwards no packets when the relay is disabled, and reports that setting to clients', async () => {
     const server = await startServer({ relay: false });
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
-    ann?.socket.emit('relay', nodeIdOf('ben'), largest);
-    expect(await ann?.say('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ relay: false });
+    ann?.socket.emit('relay', testNodeId('ben'), largest);
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ relay: false });
     expect(await (await fetch(`${server.url}/config.json`)).json()).toMatchObject({ relay: false });
-    if (ben) await settled(ben);
+    if (ben) await flushServerEvents(ben);
     expect(ben?.packets).toEqual([]);
   });
 
   it('rejects malformed relay packets with bad-message', async () => {
     const [ann, ben] = (await openRoom(await startServer(), 'ann', 'ben')).tabs;
-    const to = nodeIdOf('ben');
+    const to = testNodeId('ben');
     for (const args of [
       [to, 'text'],
       [to, Buffer.alloc(largest.length + 1)],
@@ -65,59 +65,59 @@ describe('packet relay', () => {
       [to],
       [to, largest, 1],
     ])
-      expect(await ann?.say('relay', ...args)).toMatchObject({ error: { code: 'bad-message' } });
-    if (ben) await settled(ben);
+      expect(await ann?.request('relay', ...args)).toMatchObject({ error: { code: 'bad-message' } });
+    if (ben) await flushServerEvents(ben);
     expect(ben?.packets).toEqual([]);
   });
 
   it('disconnects only the sender of a packet flood', async () => {
-    const server = await startServer({ limits: { relayTabRateMax: 40_000 } });
+    const server = await startServer({ limits: { maxRelayRatePerTab: 40_000 } });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
-    for (let i = 0; i < 100; i++) ann?.socket.emit('relay', nodeIdOf('ben'), largest);
+    for (let i = 0; i < 100; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
     await eventually(() => expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]));
-    expect(await metric(server, 'quorate_relay_dropped_total{reason="over-rate"}')).toBeGreaterThan(0);
-    expect(await metric(server, 'quorate_refusals_total{reason="flood"}')).toBe(1);
+    expect(await readMetric(server, 'quorate_relay_dropped_total{reason="over-rate"}')).toBeGreaterThan(0);
+    expect(await readMetric(server, 'quorate_refusals_total{reason="flood"}')).toBe(1);
   });
 });
 
 describe('a member that stops reading', () => {
   it.each([
-    ['per connection', { waitingBytesMax: 200_000 }],
-    ['in total', { waitingBytesInAllMax: 17 * 200_000 }],
+    ['per connection', { maxQueuedBytes: 200_000 }],
+    ['in total', { maxTotalQueuedBytes: 17 * 200_000 }],
   ])(
     'limits the bytes queued for a stalled member (%s), serves other members, and recovers afterwards',
     async (_, bound) => {
       const server = await startServer({ limits: { ...unbounded, ...bound } });
       const [ann, ben, eve] = (await openRoom(server, 'ann', 'ben', 'eve')).tabs;
-      const resume = stall(ben);
+      const resume = pauseReading(ben);
       // The kernel's socket buffers fill up first.
-      while ((await metric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
-        for (let i = 0; i < 50; i++) ann?.socket.emit('relay', nodeIdOf('ben'), largest);
-        await ann?.say('ping', {});
+      while ((await readMetric(server, 'quorate_relay_dropped_total{reason="member-busy"}')) < 100) {
+        for (let i = 0; i < 50; i++) ann?.socket.emit('relay', testNodeId('ben'), largest);
+        await ann?.request('ping', {});
       }
-      expect(await metric(server, 'quorate_waiting_bytes')).toBeLessThan(200_000 + 2 * largest.length);
-      ann?.socket.emit('relay', nodeIdOf('eve'), largest);
+      expect(await readMetric(server, 'quorate_waiting_bytes')).toBeLessThan(200_000 + 2 * largest.length);
+      ann?.socket.emit('relay', testNodeId('eve'), largest);
       await eventually(() => expect(eve?.packets).toHaveLength(1));
       resume();
-      await eventually(async () => expect(await metric(server, 'quorate_waiting_bytes')).toBe(0));
-      expect(await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+      await eventually(async () => expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0));
+      expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
     },
   );
 
   it('disconnects a stalled member that keeps sending requests, and releases its queued bytes', async () => {
     const server = await startServer({
-      limits: { ...unbounded, waitingBytesMax: 50_000, messagePointsMax: 1e9 },
+      limits: { ...unbounded, maxQueuedBytes: 50_000, maxMessagePoints: 1e9 },
     });
     const [ann, ben] = (await openRoom(server, 'ann', 'ben')).tabs;
-    stall(ben);
+    pauseReading(ben);
     while (ann?.left.length === 0) {
       for (let i = 0; i < 50; i++) {
-        ann.socket.emit('relay', nodeIdOf('ben'), largest);
+        ann.socket.emit('relay', testNodeId('ben'), largest);
         ben?.socket.emit('ping', {}, () => undefined);
       }
-      await ann.say('ping', {});
+      await ann.request('ping', {});
     }
-    await eventually(async () => expect(await metric(server, 'quorate_waiting_bytes')).toBe(0));
+    await eventually(async () => expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0));
   });
 });
 
@@ -131,18 +131,18 @@ describe('default relay rate limits', () => {
    * five.
    */
   function shares(senders: readonly Sender[]): number[] {
-    const relay = new Relay(defaultLimits, true);
-    const rooms = new Map<number, Meter>();
-    const books = senders.map((sender) => {
-      const meter = rooms.get(sender.room) ?? new Meter();
+    const relay = new RelayLimiter(defaultServerLimits, true);
+    const rooms = new Map<number, RateMeter>();
+    const accounts = senders.map((sender) => {
+      const meter = rooms.get(sender.room) ?? new RateMeter();
       rooms.set(sender.room, meter);
-      return { ...sender, tab: new Meter(), meter, passed: 0 };
+      return { ...sender, tab: new RateMeter(), meter, passed: 0 };
     });
     for (let nowMs = 0; nowMs < 10_000; nowMs += 10)
-      for (const book of books)
-        for (let i = 0; i < book.perSecond / 100; i++)
-          if (relay.admit(book.tab, book.meter, book.bytes, nowMs) && nowMs >= 5000) book.passed += 1;
-    return books.map(({ passed, perSecond }) => passed / (5 * perSecond));
+      for (const account of accounts)
+        for (let i = 0; i < account.perSecond / 100; i++)
+          if (relay.admit(account.tab, account.meter, account.bytes, nowMs) && nowMs >= 5000) account.passed += 1;
+    return accounts.map(({ passed, perSecond }) => passed / (5 * perSecond));
   }
 
   it('admit 40 tabs at 300 packets per second each, or five tabs at 3 MB per second each', () => {
@@ -151,13 +151,13 @@ describe('default relay rate limits', () => {
   });
 
   it.each([
-    ['a tab', [greedy(0)], defaultLimits.relayTabRateMax],
-    ['a room', tabs(20, greedy(0)), defaultLimits.relayRoomRateMax],
-    ['the server', Array.from({ length: 20 }, (_, room) => greedy(room)), defaultLimits.relayRateMax],
-  ])('cap the relay throughput of %s', (_, senders, rateMax) => {
-    const rate = shares(senders).reduce((sum, share) => sum + share * 1000 * (16_384 + packetCostBytes), 0);
-    expect(rate / rateMax).toBeGreaterThan(0.8);
-    expect(rate / rateMax).toBeLessThan(1.02);
+    ['a tab', [greedy(0)], defaultServerLimits.maxRelayRatePerTab],
+    ['a room', tabs(20, greedy(0)), defaultServerLimits.maxRelayRatePerRoom],
+    ['the server', Array.from({ length: 20 }, (_, room) => greedy(room)), defaultServerLimits.maxRelayRate],
+  ])('cap the relay throughput of %s', (_, senders, maxRate) => {
+    const rate = shares(senders).reduce((sum, share) => sum + share * 1000 * (16_384 + relayPacketOverheadBytes), 0);
+    expect(rate / maxRate).toBeGreaterThan(0.8);
+    expect(rate / maxRate).toBeLessThan(1.02);
   });
 
   it('do not throttle light senders that share a room or the server with heavy senders', () => {

@@ -1,16 +1,16 @@
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 
 /** The reason why a relay packet was dropped. */
-export type Drop = 'off' | 'no-member' | 'over-rate' | 'member-busy';
+export type RelayDropReason = 'off' | 'no-member' | 'over-rate' | 'member-busy';
 
 /**
  * Fixed cost added to each packet's size for rate limiting. Even tiny packets use CPU time, and this cost
  * limits a room to about 16,000 packets per second.
  */
-export const packetCostBytes = 2048;
+export const relayPacketOverheadBytes = 2048;
 
 /** Measures a rate per second as an exponential moving average with a time constant of one second. */
-export class Meter {
+export class RateMeter {
   #rate = 0;
   #atMs = 0;
 
@@ -30,14 +30,14 @@ export class Meter {
  * Enforces the relay's rate limits and counts forwarded and dropped packets. The packets are end-to-end
  * encrypted, and the server never inspects them.
  */
-export class Relay {
-  readonly passed = { packets: 0, bytes: 0 };
-  readonly dropped = new Map<Drop, number>();
-  readonly #all = new Meter();
+export class RelayLimiter {
+  readonly forwarded = { packets: 0, bytes: 0 };
+  readonly dropped = new Map<RelayDropReason, number>();
+  readonly #all = new RateMeter();
 
   constructor(
-    private readonly limits: Limits,
-    readonly isOn: boolean,
+    private readonly limits: ServerLimits,
+    readonly isEnabled: boolean,
   ) {}
 
   /**
@@ -47,23 +47,23 @@ export class Relay {
    * dynamic thresholds in a shared-buffer switch). Heavy senders therefore throttle each other, while light
    * senders are unaffected.
    */
-  admit(tab: Meter, room: Meter, bytes: number, nowMs: number): boolean {
-    const { relayTabRateMax, relayRoomRateMax, relayRateMax } = this.limits;
-    const cost = bytes + packetCostBytes;
-    const leftOfRoom = Math.min(relayRoomRateMax, relayRateMax - this.#all.read(nowMs)) - room.read(nowMs);
-    if (tab.read(nowMs) + cost > Math.min(relayTabRateMax, leftOfRoom)) return false;
+  admit(tab: RateMeter, room: RateMeter, bytes: number, nowMs: number): boolean {
+    const { maxRelayRatePerTab, maxRelayRatePerRoom, maxRelayRate } = this.limits;
+    const cost = bytes + relayPacketOverheadBytes;
+    const roomHeadroom = Math.min(maxRelayRatePerRoom, maxRelayRate - this.#all.read(nowMs)) - room.read(nowMs);
+    if (tab.read(nowMs) + cost > Math.min(maxRelayRatePerTab, roomHeadroom)) return false;
     tab.add(cost, nowMs);
     room.add(cost, nowMs);
     this.#all.add(cost, nowMs);
     return true;
   }
 
-  notePassed(bytes: number): void {
-    this.passed.packets += 1;
-    this.passed.bytes += bytes;
+  recordForwarded(bytes: number): void {
+    this.forwarded.packets += 1;
+    this.forwarded.bytes += bytes;
   }
 
-  noteDropped(reason: Drop): void {
+  recordDropped(reason: RelayDropReason): void {
     this.dropped.set(reason, (this.dropped.get(reason) ?? 0) + 1);
   }
 }

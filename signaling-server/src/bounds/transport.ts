@@ -34,11 +34,11 @@ const transientPacket = /^(?:[23]\d*\[|1$)/;
 const retainedPacket = /^(?:0(?:\{|$)|51-\d*\[)/;
 
 /** Maximum length of a retained packet. Parsed JSON can take twenty times the memory of its text. */
-const retainedPacketLengthMax = 1024;
+const maxRetainedPacketLength = 1024;
 
 function isSupported(data: unknown): boolean {
   if (typeof data !== 'string') return data instanceof Uint8Array;
-  return transientPacket.test(data) || (retainedPacket.test(data) && data.length <= retainedPacketLengthMax);
+  return transientPacket.test(data) || (retainedPacket.test(data) && data.length <= maxRetainedPacketLength);
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Server } from 'socket.io';
 export type RedisLink = {
   readonly isUp: () => boolean;
   /** Returns the number of bytes buffered for sending to Redis. */
-  readonly waitingBytes: () => number;
+  readonly queuedBytes: () => number;
   readonly close: () => void;
 };
 
@@ -28,7 +28,7 @@ const clientOptions = {
  * Extracts a loggable code from an error. The messages of system errors contain addresses, so only `code` is
  * used. Redis errors start with their code.
  */
-function codeOf(error: Error): string {
+function errorCode(error: Error): string {
   return 'code' in error ? String(error.code) : (/^[A-Z]{3,}/.exec(error.message)?.[0] ?? 'no answer');
 }
 
@@ -41,10 +41,10 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
   if (!URL.canParse(url) || !/^rediss?:$/.test(new URL(url).protocol))
     throw new Error('The Redis URL must look like redis://:PASSWORD@HOST:6379.');
   const clients: Redis[] = [];
-  let trouble: string | undefined;
+  let lastErrorCode: string | undefined;
   const report = (error: Error) => {
-    if (codeOf(error) !== trouble) log.error({ code: codeOf(error) }, 'Redis connection failed');
-    trouble = codeOf(error);
+    if (errorCode(error) !== lastErrorCode) log.error({ code: errorCode(error) }, 'Redis connection failed');
+    lastErrorCode = errorCode(error);
   };
   const isUp = () => clients.every(({ status }) => status === 'ready');
 
@@ -71,8 +71,8 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
     clients.push(client);
     client.on('error', (error) => onError(error));
     client.on('ready', () => {
-      if (trouble === undefined || !isUp()) return;
-      trouble = undefined;
+      if (lastErrorCode === undefined || !isUp()) return;
+      lastErrorCode = undefined;
       log.warn('Redis connection restored');
     });
     return client;
@@ -101,10 +101,10 @@ export async function connectRedis(io: Server, url: string, log: Logger): Promis
     await Promise.all(clients.slice(1).map((client) => once(client, 'ready')));
     await subscribed;
     onError = report;
-    return { isUp, waitingBytes: () => redis.stream.writableLength, close };
+    return { isUp, queuedBytes: () => redis.stream.writableLength, close };
   } catch (error) {
     close();
-    const code = error instanceof Error ? codeOf(error) : 'unknown';
+    const code = error instanceof Error ? errorCode(error) : 'unknown';
     throw new Error(
       `Cannot use Redis (${code}). Check that it is running and that the address and password in --redis are correct.`,
     );

@@ -8,17 +8,17 @@ export type Certificate = {
   readonly key: string;
 };
 
-function attempt<Result>(run: () => Result, whatToDo: string): Result {
+function withErrorMessage<Result>(run: () => Result, message: string): Result {
   try {
     return run();
   } catch (cause) {
-    throw new Error(whatToDo, { cause });
+    throw new Error(message, { cause });
   }
 }
 
 function read(option: string, file: string | undefined): string {
   if (file === undefined) throw new Error(`HTTPS requires a certificate and its private key. Add ${option}.`);
-  return attempt(() => readFileSync(file, 'utf8'), `${option} ${file} cannot be read. Check the path and permissions.`);
+  return withErrorMessage(() => readFileSync(file, 'utf8'), `${option} ${file} cannot be read. Check the path and permissions.`);
 }
 
 /**
@@ -28,9 +28,9 @@ function read(option: string, file: string | undefined): string {
 export function readCertificate(certFile: string | undefined, keyFile: string | undefined): Certificate {
   const cert = read('--cert', certFile);
   const key = read('--key', keyFile);
-  const certificate = attempt(() => new X509Certificate(cert), `${certFile} contains no certificate in PEM format.`);
+  const certificate = withErrorMessage(() => new X509Certificate(cert), `${certFile} contains no certificate in PEM format.`);
   const hint = `${keyFile} contains no private key in PEM format, or the key is encrypted. Provide an unencrypted key.`;
-  const privateKey = attempt(() => createPrivateKey(key), hint);
+  const privateKey = withErrorMessage(() => createPrivateKey(key), hint);
   // Node would accept a key of a different type and then fail every TLS handshake.
   if (!certificate.checkPrivateKey(privateKey))
     throw new Error(
@@ -42,7 +42,7 @@ export function readCertificate(certFile: string | undefined, keyFile: string | 
 /**
  * Returns the DNS names in a certificate. Wildcard names are omitted, because they cannot be shown as a URL.
  */
-export function namesOf({ cert }: Certificate): string[] {
+export function certificateDnsNames({ cert }: Certificate): string[] {
   const { subjectAltName = '' } = new X509Certificate(cert);
   return [...subjectAltName.matchAll(/DNS:([\w.-]+)(?=,|$)/g)].map(([, name = '']) => name);
 }

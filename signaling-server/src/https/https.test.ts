@@ -7,12 +7,12 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../testing/tabs.js';
-import { namesOf, readCertificate } from './certificate.js';
-import { keptCertificate } from './kept-certificate.js';
-import { makeCertificate } from './self-signed.js';
+import { certificateDnsNames, readCertificate } from './certificate.js';
+import { loadOrCreateCertificate } from './kept-certificate.js';
+import { createSelfSignedCertificate } from './self-signed.js';
 
 /** Fetches a URL as text, trusting only the certificate `ca`. */
-function textOf(url: string, ca: string): Promise<string> {
+function fetchText(url: string, ca: string): Promise<string> {
   return new Promise((resolve, reject) => {
     get(url, { ca }, (response) => {
       let text = '';
@@ -25,15 +25,15 @@ function textOf(url: string, ca: string): Promise<string> {
 }
 
 it('serves HTTPS to a client that trusts the certificate', async () => {
-  const certificate = makeCertificate();
+  const certificate = createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   expect(url).toMatch(/^https:\/\/localhost:\d+$/);
-  expect(await textOf(`${url}/healthz`, certificate.cert)).toBe('ok\n');
-  await expect(textOf(`${url}/healthz`, makeCertificate().cert)).rejects.toThrow('self-signed');
+  expect(await fetchText(`${url}/healthz`, certificate.cert)).toBe('ok\n');
+  await expect(fetchText(`${url}/healthz`, createSelfSignedCertificate().cert)).rejects.toThrow('self-signed');
 });
 
 it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport', async (transport) => {
-  const certificate = makeCertificate();
+  const certificate = createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   const socket = io(url, {
     ca: certificate.cert,
@@ -56,12 +56,12 @@ it('reads a certificate and its key, and rejects invalid files with an actionabl
   const [cert, key, otherKey, nowhere] = ['cert', 'key', 'other-key', 'nowhere'].map((name) =>
     path.join(folder, `${name}.pem`),
   ) as [string, string, string, string];
-  const made = makeCertificate();
+  const made = createSelfSignedCertificate();
   await writeFile(cert, made.cert);
   await writeFile(key, made.key);
-  await writeFile(otherKey, makeCertificate().key);
+  await writeFile(otherKey, createSelfSignedCertificate().key);
   expect(readCertificate(cert, key)).toEqual(made);
-  expect(namesOf(made)).toEqual(['localhost']);
+  expect(certificateDnsNames(made)).toEqual(['localhost']);
   expect(() => readCertificate(cert, undefined)).toThrow('Add --key.');
   expect(() => readCertificate(undefined, key)).toThrow('Add --cert.');
   expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} cannot be read.`);
@@ -74,10 +74,10 @@ it('reuses the self-signed certificate across restarts until it is about to expi
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-https-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = path.join(folder, 'new/https.pem');
-  const after = (days: number) => keptCertificate(file, Date.now() + days * 86_400_000);
+  const after = (days: number) => loadOrCreateCertificate(file, Date.now() + days * 86_400_000);
   const first = after(0);
   const { url } = await startServer({ certificate: after(0) });
-  expect(await textOf(`${url}/healthz`, first.cert)).toBe('ok\n');
+  expect(await fetchText(`${url}/healthz`, first.cert)).toBe('ok\n');
   // Windows has no POSIX file modes.
   if (path.sep === '/') expect((await stat(file)).mode & 0o077).toBe(0);
   expect(after(350)).toEqual(first);
@@ -86,13 +86,13 @@ it('reuses the self-signed certificate across restarts until it is about to expi
   // The second certificate was created with the clock a year ahead, so it is not valid yet.
   expect(after(0)).not.toEqual(second);
 
-  expect(() => keptCertificate(path.join(file, 'https.pem'))).toThrow('or use --cert and --key.');
+  expect(() => loadOrCreateCertificate(path.join(file, 'https.pem'))).toThrow('or use --cert and --key.');
   await writeFile(file, 'torn');
   expect(() => after(0)).toThrow('Delete it to generate a new one.');
 });
 
 it('generates a certificate that iOS accepts: DNS name, serverAuth, P-256 and at most 398 days', () => {
-  const made = new X509Certificate(makeCertificate().cert);
+  const made = new X509Certificate(createSelfSignedCertificate().cert);
   expect(made.subjectAltName).toBe('DNS:localhost');
   expect(made.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);
   expect(made.publicKey.asymmetricKeyDetails).toEqual({ namedCurve: 'prime256v1' });

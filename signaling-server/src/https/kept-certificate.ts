@@ -3,13 +3,13 @@ import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { type Certificate, readCertificate } from './certificate.js';
-import { makeCertificate } from './self-signed.js';
+import { createSelfSignedCertificate } from './self-signed.js';
 
 /**
  * A certificate with less validity left than this is replaced at startup, so that it does not expire during a
  * class.
  */
-const lifeLeftMinMs = 7 * 86_400_000;
+const minRemainingValidityMs = 7 * 86_400_000;
 
 /**
  * Loads the self-signed certificate and key from `file`, and creates new ones if they are missing or about to
@@ -17,12 +17,12 @@ const lifeLeftMinMs = 7 * 86_400_000;
  * with a new one, open tabs could not reconnect after a server restart. Throws an actionable error if the
  * file is unusable.
  */
-export function keptCertificate(file: string, now = Date.now()): Certificate {
-  if (!existsSync(file)) keep(file, makeCertificate(now));
-  const kept = read(file);
-  const { validFrom, validTo } = new X509Certificate(kept.cert);
-  if (Date.parse(validFrom) <= now && Date.parse(validTo) - now >= lifeLeftMinMs) return kept;
-  keep(file, makeCertificate(now));
+export function loadOrCreateCertificate(file: string, now = Date.now()): Certificate {
+  if (!existsSync(file)) save(file, createSelfSignedCertificate(now));
+  const stored = read(file);
+  const { validFrom, validTo } = new X509Certificate(stored.cert);
+  if (Date.parse(validFrom) <= now && Date.parse(validTo) - now >= minRemainingValidityMs) return stored;
+  save(file, createSelfSignedCertificate(now));
   return read(file);
 }
 
@@ -36,12 +36,12 @@ function read(file: string): Certificate {
   }
 }
 
-function keep(file: string, { cert, key }: Certificate): void {
-  const draft = `${file}.${process.pid}`;
+function save(file: string, { cert, key }: Certificate): void {
+  const tempFile = `${file}.${process.pid}`;
   try {
     mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-    writeFileSync(draft, cert + key, { mode: 0o600 });
-    renameSync(draft, file);
+    writeFileSync(tempFile, cert + key, { mode: 0o600 });
+    renameSync(tempFile, file);
   } catch (cause) {
     throw new Error(`--https cannot write ${file}. Check the directory's permissions, or use --cert and --key.`, {
       cause,

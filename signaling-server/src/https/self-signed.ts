@@ -36,7 +36,7 @@ const serverAuth = oid('2b06010505070301');
  * a warning in any case and a laptop's address changes between networks. iOS requires SHA-2 and the
  * subjectAltName and extendedKeyUsage extensions.
  */
-export function makeCertificate(now = Date.now()): Certificate {
+export function createSelfSignedCertificate(now = Date.now()): Certificate {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const name = sequence(der(0x31, sequence(commonName, der(0x0c, Buffer.from('Quorate')))));
   const body = sequence(

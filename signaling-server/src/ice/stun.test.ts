@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import { type CliOptions, createCommand } from '../options.js';
-import { iceServersAt, startServer } from '../testing/tabs.js';
-import { answerBinding } from './stun.js';
+import { fetchIceServers, startServer } from '../testing/tabs.js';
+import { createBindingResponse } from './stun.js';
 
 /** A binding request with the transaction id of the test vectors in RFC 5769, sections 2.2 and 2.3. */
 const request = Buffer.from('000100002112a442b7e7a701bc34d686fa87dfae', 'hex');
@@ -16,7 +16,7 @@ it.each([
   ['2001:db8:1234:5678:11:2233:4455:6677', 'IPv6', '002000140002a1470113a9faa5d3f179bc25f4b5bed2b9d9'],
   ['2001:db8::6677%eth0', 'IPv6', '002000140002a1470113a9fab7e7a701bc34d686fa87b9d9'],
 ] as const)('responds to a binding request from %s with the XOR-mapped address', (address, family, attribute) => {
-  const answer = answerBinding(request, { address, family, port })?.toString('hex');
+  const answer = createBindingResponse(request, { address, family, port })?.toString('hex');
   const length = (attribute.length / 2).toString(16).padStart(4, '0');
   expect(answer).toBe(`0101${length}2112a442b7e7a701bc34d686fa87dfae${attribute}`);
 });
@@ -29,15 +29,15 @@ it.each([
   ['no magic cookie', '0001000000000000b7e7a701bc34d686fa87dfae'],
 ])('ignores a datagram with %s', (_, hex) => {
   const sender = { address: '192.0.2.1', family: 'IPv4', port } as const;
-  expect(answerBinding(Buffer.from(hex, 'hex'), sender)).toBeNull();
+  expect(createBindingResponse(Buffer.from(hex, 'hex'), sender)).toBeNull();
 });
 
 it('ignores a request from source port 0', () => {
-  expect(answerBinding(request, { address: '192.0.2.1', family: 'IPv4', port: 0 })).toBeNull();
+  expect(createBindingResponse(request, { address: '192.0.2.1', family: 'IPv4', port: 0 })).toBeNull();
 });
 
 async function stunUrls(url: string): Promise<readonly string[]> {
-  return (await iceServersAt(url)).flatMap(({ urls }) => urls);
+  return (await fetchIceServers(url)).flatMap(({ urls }) => urls);
 }
 
 it('advertises a STUN server on its LAN address that answers binding requests', async () => {

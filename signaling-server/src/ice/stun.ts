@@ -13,7 +13,7 @@ const families = { IPv4: 0x01, IPv6: 0x02 } as const;
  * Returns the response to a STUN binding request, which contains the sender's address as XOR-MAPPED-ADDRESS.
  * Returns null for any other datagram, since browsers send only binding requests.
  */
-export function answerBinding(
+export function createBindingResponse(
   datagram: Uint8Array,
   { address, port, family }: Pick<RemoteInfo, 'address' | 'port' | 'family'>,
 ): Buffer | null {
@@ -52,7 +52,7 @@ function bytesOfIPv6(address: string): number[] {
 }
 
 /** Requests are dropped while this many responses are waiting for a congested network. */
-const queuedResponsesMax = 1024;
+const maxQueuedResponses = 1024;
 
 export type StunServer = {
   /** The UDP port on which the server listens. */
@@ -79,8 +79,8 @@ export async function createStunServer(
   }
   socket.on('error', onError);
   socket.on('message', (datagram, sender) => {
-    if (socket.getSendQueueCount() >= queuedResponsesMax) return;
-    const answer = answerBinding(datagram, sender);
+    if (socket.getSendQueueCount() >= maxQueuedResponses) return;
+    const answer = createBindingResponse(datagram, sender);
     // A failed send is equivalent to packet loss, and the browser retries.
     if (answer !== null) socket.send(answer, sender.port, sender.address, (error) => error && onError(error));
   });

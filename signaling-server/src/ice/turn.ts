@@ -2,19 +2,19 @@ import { createHmac } from 'node:crypto';
 import type { IceServer } from '@quorate/shared/wire';
 
 /** The URLs of a TURN server and the secret shared with it, as used by coturn's `use-auth-secret`. */
-export type Turn = { readonly urls: readonly string[]; readonly secret: string };
+export type TurnConfig = { readonly urls: readonly string[]; readonly secret: string };
 
 /**
  * The environment variable that holds the TURN secret. A command-line argument would be visible to every user
  * of the machine.
  */
-export const secretVariable = 'QUORATE_TURN_SECRET';
+export const turnSecretEnvName = 'QUORATE_TURN_SECRET';
 
 /**
  * Minimum length of the secret. Every member receives a username and its HMAC, which allows an offline
  * brute-force attack.
  */
-const secretLengthMin = 32;
+const minSecretLength = 32;
 
 const host = String.raw`(?:[a-z\d][a-z\d.-]*|\[[a-f\d:]+\])`;
 const bareHost = new RegExp(`^${host}$`, 'i');
@@ -27,7 +27,7 @@ const turnUrl = new RegExp(
  * Expands a `--turn` value into TURN URLs. A bare hostname expands to the three listeners in
  * deploy/turnserver.conf. Returns undefined if the value is neither a hostname nor a valid TURN URL.
  */
-export function turnUrlsOf(text: string): readonly string[] | undefined {
+export function parseTurnUrls(text: string): readonly string[] | undefined {
   if (bareHost.test(text))
     return [
       `turn:${text}:3478?transport=udp`,
@@ -43,11 +43,11 @@ export function turnUrlsOf(text: string): readonly string[] | undefined {
  * Returns the TURN configuration, or undefined if there are no URLs. Throws if the secret is missing or too
  * short.
  */
-export function turnOf(urls: readonly string[], secret = ''): Turn | undefined {
+export function createTurnConfig(urls: readonly string[], secret = ''): TurnConfig | undefined {
   if (urls.length === 0) return undefined;
-  if (secret.length >= secretLengthMin) return { urls, secret };
+  if (secret.length >= minSecretLength) return { urls, secret };
   throw new Error(
-    `--turn requires coturn's static-auth-secret (${secretLengthMin} characters or more) in the environment variable ${secretVariable}. To generate one: openssl rand -hex 32`,
+    `--turn requires coturn's static-auth-secret (${minSecretLength} characters or more) in the environment variable ${turnSecretEnvName}. To generate one: openssl rand -hex 32`,
   );
 }
 
@@ -55,7 +55,7 @@ export function turnOf(urls: readonly string[], secret = ''): Turn | undefined {
  * Creates time-limited credentials for one member, which the TURN server verifies with the shared secret
  * (draft-uberti-behave-turn-rest-00, section 2.2). `expiresAtMs` is a Unix time in milliseconds.
  */
-export function mintCredentials({ urls, secret }: Turn, member: string, expiresAtMs: number): IceServer {
+export function createTurnCredentials({ urls, secret }: TurnConfig, member: string, expiresAtMs: number): IceServer {
   // coturn applies quotas to the part after the colon. The username is sent in plain text, so it contains a
   // hash instead of the node id.
   const user = createHmac('sha256', secret).update(member).digest('hex').slice(0, 16);

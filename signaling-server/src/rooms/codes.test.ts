@@ -1,8 +1,8 @@
 import { normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { freeCode, randomCode } from './codes.js';
-import { firstWords, secondWords } from './words.js';
+import { unusedRoomCode, randomRoomCode } from './codes.js';
+import { firstCodeWords, secondCodeWords } from './words.js';
 
 /** Whether two words differ by at most one changed, added or removed letter. */
 function areNeighbours(a: string, b: string): boolean {
@@ -15,20 +15,20 @@ function areNeighbours(a: string, b: string): boolean {
 
 describe('room codes', () => {
   it('generates codes that match the schema and rarely repeat', () => {
-    const codes = Array.from({ length: 200 }, randomCode);
+    const codes = Array.from({ length: 200 }, randomRoomCode);
     for (const code of codes) expect(v.is(RoomCodeSchema, code)).toBe(true);
     expect(new Set(codes).size).toBeGreaterThan(195);
   });
 
   it('never returns a code that is in use', () => {
-    const drawn = ['maple-otter-42', 'maple-otter-42', 'cedar-panda-10'];
-    const draw = () => drawn.shift() ?? 'none-left-99';
-    expect(freeCode((code) => code === 'maple-otter-42', draw)).toBe('cedar-panda-10');
+    const generated = ['maple-otter-42', 'maple-otter-42', 'cedar-panda-10'];
+    const generate = () => generated.shift() ?? 'none-left-99';
+    expect(unusedRoomCode((code) => code === 'maple-otter-42', generate)).toBe('cedar-panda-10');
   });
 
   it.each([
-    ['first', firstWords],
-    ['second', secondWords],
+    ['first', firstCodeWords],
+    ['second', secondCodeWords],
   ])('the %s word list has at least 256 words, and no two differ by only one letter', (_name, words) => {
     expect(words.length).toBeGreaterThanOrEqual(256);
     expect(new Set(words).size).toBe(words.length);
@@ -38,7 +38,7 @@ describe('room codes', () => {
   });
 
   it('the two word lists have no word in common', () => {
-    expect(firstWords.filter((word) => secondWords.includes(word))).toEqual([]);
+    expect(firstCodeWords.filter((word) => secondCodeWords.includes(word))).toEqual([]);
   });
 
   it('normalises case, whitespace and separators in a typed room code', () => {

@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { firstWords, secondWords } from './words.js';
+import { firstCodeWords, secondCodeWords } from './words.js';
 
 function pick(words: readonly string[]): string {
   const word = words[randomInt(words.length)];
@@ -10,16 +10,16 @@ function pick(words: readonly string[]): string {
 /**
  * Returns one of about eight million room codes, such as `maple-otter-42`, using cryptographic randomness.
  */
-export function randomCode(): string {
-  return `${pick(firstWords)}-${pick(secondWords)}-${randomInt(10, 100)}`;
+export function randomRoomCode(): string {
+  return `${pick(firstCodeWords)}-${pick(secondCodeWords)}-${randomInt(10, 100)}`;
 }
 
 /**
  * Generates room codes until `isTaken` returns false. This terminates quickly, because the room limit is far
  * below the number of codes.
  */
-export function freeCode(isTaken: (code: string) => boolean, draw: () => string = randomCode): string {
-  let code = draw();
-  while (isTaken(code)) code = draw();
+export function unusedRoomCode(isTaken: (code: string) => boolean, generate: () => string = randomRoomCode): string {
+  let code = generate();
+  while (isTaken(code)) code = generate();
   return code;
 }

@@ -1,15 +1,15 @@
 import { createPublicKey, verify } from 'node:crypto';
-import { nodeIdOf, type SeatProof, seatStatement } from '@quorate/shared/wire';
+import { nodeIdOf, type MembershipProof, membershipStatement } from '@quorate/shared/wire';
 
 /**
  * Whether `proof` is a valid signature of this connection's id, made with the key from which `nodeId` is
  * derived.
  */
-export function isOwnSeat(nodeId: string, proof: SeatProof | undefined, connection: string): boolean {
+export function verifyMembershipProof(nodeId: string, proof: MembershipProof | undefined, connection: string): boolean {
   if (proof === undefined) return false;
   const publicKey = Buffer.from(proof.publicKey, 'hex');
   if (nodeIdOf(publicKey) !== nodeId) return false;
   const jwk = { kty: 'OKP', crv: 'Ed25519', x: publicKey.toString('base64url') };
   const key = createPublicKey({ key: jwk, format: 'jwk' });
-  return verify(null, seatStatement(connection), key, Buffer.from(proof.signature, 'hex'));
+  return verify(null, membershipStatement(connection), key, Buffer.from(proof.signature, 'hex'));
 }

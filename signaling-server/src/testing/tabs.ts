@@ -10,14 +10,14 @@ import {
 } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished, vi } from 'vitest';
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from '../server.js';
 
 type SocketOptions = Parameters<typeof io>[1];
 type TabSocket = Socket<ServerToClientEvents, ClientToServerEvents>;
 
 /** A minimal signaling client for tests that records the events it receives. */
-export type Tab = {
+export type TestTab = {
   readonly nodeId: string;
   readonly socket: TabSocket;
   readonly signals: SignalEvent[];
@@ -26,18 +26,18 @@ export type Tab = {
   readonly left: MemberLeft[];
   readonly refused: Refusal[];
   /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
-  readonly say: (event: string, ...payload: unknown[]) => Promise<unknown>;
+  readonly request: (event: string, ...payload: unknown[]) => Promise<unknown>;
 };
 
 export async function startServer(
-  options: SignalingServerOptions & { readonly limits?: Partial<Limits> } = {},
+  options: SignalingServerOptions & { readonly limits?: Partial<ServerLimits> } = {},
 ): Promise<SignalingServer> {
   const server = await createSignalingServer({ port: 0, host: '127.0.0.1', ...options });
   onTestFinished(() => server.close());
   return server;
 }
 
-export function nodeIdOf(name: string): string {
+export function testNodeId(name: string): string {
   return name.toLowerCase().padEnd(26, '0');
 }
 
@@ -62,7 +62,7 @@ export function createSocket(
 }
 
 /** Resolves when the socket connects, or rejects with the server's connection error. */
-export function connected(socket: TabSocket): Promise<void> {
+export function waitForConnection(socket: TabSocket): Promise<void> {
   return new Promise((resolve, reject) => {
     socket.once('connect', resolve);
     socket.once('connect_error', reject);
@@ -73,10 +73,10 @@ export async function openTab(
   server: Pick<SignalingServer, 'url'>,
   name: string,
   options?: SocketOptions,
-): Promise<Tab> {
+): Promise<TestTab> {
   const socket = createSocket(server.url, undefined, undefined, options);
-  const tab: Tab = {
-    nodeId: nodeIdOf(name),
+  const tab: TestTab = {
+    nodeId: testNodeId(name),
     socket,
     signals: [],
     packets: [],
@@ -84,7 +84,7 @@ export async function openTab(
     left: [],
     refused: [],
     // The cast lets tests send messages that the event types forbid.
-    say: (event, ...payload) =>
+    request: (event, ...payload) =>
       (socket as Socket).timeout(5000).emitWithAck(event, ...payload) as Promise<unknown>,
   };
   socket.on('signal', (event) => tab.signals.push(event));
@@ -92,7 +92,7 @@ export async function openTab(
   socket.on('memberJoined', (member) => tab.joined.push(member));
   socket.on('memberLeft', (event) => tab.left.push(event));
   socket.on('refused', (refusal) => tab.refused.push(refusal));
-  await connected(socket);
+  await waitForConnection(socket);
   return tab;
 }
 
@@ -101,7 +101,7 @@ export async function openRoom(
   server: Pick<SignalingServer, 'url'>,
   first: string,
   ...others: string[]
-): Promise<{ readonly code: string; readonly tabs: readonly Tab[] }> {
+): Promise<{ readonly code: string; readonly tabs: readonly TestTab[] }> {
   const opener = await openTab(server, first);
   const answer = await opener.socket.emitWithAck('open', { name: first, nodeId: opener.nodeId });
   if (!answer.ok) throw new Error(answer.error.message);
@@ -116,26 +116,26 @@ export async function openRoom(
 }
 
 /** Opens a room on the server at `url` and returns the ICE servers in the reply. */
-export async function iceServersAt(url: string): Promise<readonly IceServer[]> {
-  const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: nodeIdOf('ann') });
+export async function fetchIceServers(url: string): Promise<readonly IceServer[]> {
+  const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: testNodeId('ann') });
   if (!answer.ok) throw new Error(answer.error.message);
   return answer.iceServers;
 }
 
 /** Makes a round trip to the server, so that all events sent to this tab earlier have arrived. */
-export async function settled(tab: Tab): Promise<void> {
-  await tab.say('leave', 'an invalid payload, so the request has no effect');
+export async function flushServerEvents(tab: TestTab): Promise<void> {
+  await tab.request('leave', 'an invalid payload, so the request has no effect');
 }
 
 /** Stops a tab from reading its WebSocket. Returns a function that resumes reading. */
-export function stall(tab: Tab | undefined): () => void {
+export function pauseReading(tab: TestTab | undefined): () => void {
   const ws: { pause(): void; resume(): void } = Reflect.get(tab?.socket.io.engine.transport ?? {}, 'ws');
   ws.pause();
   return () => ws.resume();
 }
 
 /** Reads one sample from /metrics by name and labels. Resolves to 0 if the sample is absent. */
-export async function metric({ url }: Pick<SignalingServer, 'url'>, name: string): Promise<number> {
+export async function readMetric({ url }: Pick<SignalingServer, 'url'>, name: string): Promise<number> {
   const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
   return Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length) ?? 0);
 }

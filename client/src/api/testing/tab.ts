@@ -1,7 +1,7 @@
 import type { TabInfo } from '../types.js';
 
 /** Creates a `TabInfo` for tests. By default the tab is present, directly linked and visible. */
-export function tab(id: string, change: Partial<TabInfo> = {}): TabInfo {
+export function fakeTabInfo(id: string, overrides: Partial<TabInfo> = {}): TabInfo {
   return {
     id,
     name: id,
@@ -11,10 +11,10 @@ export function tab(id: string, change: Partial<TabInfo> = {}): TabInfo {
     watching: false,
     link: 'direct',
     presence: 'here',
-    lab: 'running',
+    nodeState: 'running',
     hidden: false,
     browser: '',
     roundTripMs: null,
-    ...change,
+    ...overrides,
   };
 }

@@ -1,6 +1,6 @@
 import { type PaxosMessage, type PaxosState, paxos } from '@quorate/shared/consensus/paxos';
 import { assert, type NodeId } from '@quorate/shared/core';
-import { Cluster, you } from '../cluster.js';
+import { QuizCluster, learnerNodeId } from '../cluster.js';
 
 /** Timeouts long enough that no proposer retries during a scenario. */
 const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
@@ -11,14 +11,14 @@ const proposedWithinMs = 20;
  * The promises that the learner's node received from other nodes, and the Accept message that it sent in
  * response.
  */
-export type Proposed = {
+export type CapturedProposal = {
   readonly promises: readonly (Extract<PaxosMessage, { type: 'promise' }> & { readonly from: NodeId })[];
   readonly accept: Extract<PaxosMessage, { type: 'accept' }>;
 };
 
-export class PaxosCluster<Seen> extends Cluster<PaxosState, PaxosMessage, Seen> {
-  constructor(look: (state: PaxosState) => Seen) {
-    super(paxos, look);
+export class PaxosQuizCluster<Seen> extends QuizCluster<PaxosState, PaxosMessage, Seen> {
+  constructor(snapshot: (state: PaxosState) => Seen) {
+    super(paxos, snapshot);
   }
 
   begin(seed: number): Promise<void> {
@@ -26,16 +26,16 @@ export class PaxosCluster<Seen> extends Cluster<PaxosState, PaxosMessage, Seen> 
   }
 
   /** Makes a node propose a value with a new ballot, and runs as far as the held messages allow. */
-  async propose(node: NodeId, word: string): Promise<void> {
-    this.stage.give(node, 'propose', word, () => undefined);
-    await this.pass(proposedWithinMs);
+  async propose(node: NodeId, value: string): Promise<void> {
+    this.driver.submitValue(node, 'propose', value, () => undefined);
+    await this.advance(proposedWithinMs);
   }
 
   /** Makes the learner's node propose a value, and captures its promises and the resulting Accept message. */
-  async proposeYours(word: string): Promise<Proposed> {
-    const delivered = await this.watch(() => this.propose(you, word));
+  async proposeAtLearnerNode(value: string): Promise<CapturedProposal> {
+    const delivered = await this.recordDeliveries(() => this.propose(learnerNodeId, value));
     const promises = delivered.flatMap(({ from, message }) =>
-      message.type === 'promise' && from !== you ? [{ ...message, from }] : [],
+      message.type === 'promise' && from !== learnerNodeId ? [{ ...message, from }] : [],
     );
     const [accept] = delivered
       .flatMap(({ effects }) => effects)

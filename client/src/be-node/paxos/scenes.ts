@@ -1,118 +1,118 @@
 import type { PaxosMessage } from '@quorate/shared/consensus/paxos';
 import type { NodeId } from '@quorate/shared/core';
-import { type Arrival, you } from '../cluster.js';
-import type { PaxosCluster, Proposed } from './paxos-cluster.js';
+import { type CapturedMessage, learnerNodeId } from '../cluster.js';
+import type { PaxosQuizCluster, CapturedProposal } from './paxos-cluster.js';
 
 /** The four nodes other than the learner's. */
-export type Cast = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
+export type OtherNodes = readonly [a: NodeId, b: NodeId, c: NodeId, d: NodeId];
 
 /**
  * Drives a fresh cluster until a message of interest reaches the learner's node, and returns that message. No
  * value is ever chosen, because no proposal reaches a quorum of three acceptors.
  */
-type Scene = <Seen>(
-  cluster: PaxosCluster<Seen>,
-  cast: Cast,
+type Scenario = <Seen>(
+  cluster: PaxosQuizCluster<Seen>,
+  cast: OtherNodes,
   words: readonly [string, string, string],
-) => Promise<Arrival<PaxosMessage, Seen>>;
+) => Promise<CapturedMessage<PaxosMessage, Seen>>;
 
 /**
  * Scenarios in which the learner's node promises or accepts. Each key names the explanation in the UI
  * strings.
  */
-export const accepted = {
+export const acceptingScenarios = {
   newerNumber: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, you, b, c, d);
+    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.propose(a, first);
-    return cluster.heard('prepare', b, () => cluster.propose(b, second));
+    return cluster.capture('prepare', b, () => cluster.propose(b, second));
   },
 
   tellsWord: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, b, c, d);
+    await cluster.control('hold', 'Accept', a, b, c, d);
     await cluster.propose(a, first);
-    return cluster.heard('prepare', b, () => cluster.propose(b, second));
+    return cluster.capture('prepare', b, () => cluster.propose(b, second));
   },
 
   notAsked: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, you, b, c, d);
+    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
     await cluster.propose(a, first);
-    await cluster.post('hold', 'Prepare', b, you);
-    await cluster.post('hold', 'Accept', b, a, c, d);
-    return cluster.heard('accept', b, () => cluster.propose(b, second));
+    await cluster.control('hold', 'Prepare', b, learnerNodeId);
+    await cluster.control('hold', 'Accept', b, a, c, d);
+    return cluster.capture('accept', b, () => cluster.propose(b, second));
   },
 
   otherWord: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, b, c, d);
+    await cluster.control('hold', 'Accept', a, b, c, d);
     await cluster.propose(a, first);
     // Keep the Prepare from the nodes that accepted the first value, because they would report it.
-    await cluster.post('hold', 'Prepare', b, you, a);
-    await cluster.post('hold', 'Accept', b, a, c, d);
-    return cluster.heard('accept', b, () => cluster.propose(b, second));
+    await cluster.control('hold', 'Prepare', b, learnerNodeId, a);
+    await cluster.control('hold', 'Accept', b, a, c, d);
+    return cluster.capture('accept', b, () => cluster.propose(b, second));
   },
-} as const satisfies { readonly [name: string]: Scene };
+} as const satisfies { readonly [name: string]: Scenario };
 
 /** Scenarios in which the learner's node rejects the request. */
-export const refused = {
+export const rejectingScenarios = {
   lateNumber: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Prepare', a, you);
-    await cluster.post('hold', 'Accept', a, you, b, c, d);
-    await cluster.post('hold', 'Accept', b, you, a, c, d);
+    await cluster.control('hold', 'Prepare', a, learnerNodeId);
+    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.heard('prepare', a, () => cluster.post('deliver', 'Prepare', a, you));
+    return cluster.capture('prepare', a, () => cluster.control('deliver', 'Prepare', a, learnerNodeId));
   },
 
   brokenPromise: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, you, b, c, d);
-    await cluster.post('hold', 'Accept', b, you, a, c, d);
+    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.heard('accept', a, () => cluster.post('deliver', 'Accept', a, you));
+    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, learnerNodeId));
   },
 
   newerAccepted: async (cluster, [a, b, c, d], [first, second]) => {
-    await cluster.post('hold', 'Accept', a, you, b, c, d);
-    await cluster.post('hold', 'Accept', b, a, c, d);
+    await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+    await cluster.control('hold', 'Accept', b, a, c, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
-    return cluster.heard('accept', a, () => cluster.post('deliver', 'Accept', a, you));
+    return cluster.capture('accept', a, () => cluster.control('deliver', 'Accept', a, learnerNodeId));
   },
 
   sameWord: async (cluster, [a, b, c, d], [first, second, third]) => {
-    await cluster.post('hold', 'Accept', a, b, c, d);
-    await cluster.post('hold', 'Accept', b, you, a, c, d);
-    await cluster.post('hold', 'Accept', c, you, a, b, d);
+    await cluster.control('hold', 'Accept', a, b, c, d);
+    await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
+    await cluster.control('hold', 'Accept', c, learnerNodeId, a, b, d);
     await cluster.propose(a, first);
     await cluster.propose(b, second);
     await cluster.propose(c, third);
-    return cluster.heard('accept', b, () => cluster.post('deliver', 'Accept', b, you));
+    return cluster.capture('accept', b, () => cluster.control('deliver', 'Accept', b, learnerNodeId));
   },
-} as const satisfies { readonly [name: string]: Scene };
+} as const satisfies { readonly [name: string]: Scenario };
 
 /**
  * The scenario in which the learner is the proposer and must pick the value. Two acceptors report different
  * accepted values in their promises, while the learner's node wants a third value.
  */
 export async function highestWord<Seen>(
-  cluster: PaxosCluster<Seen>,
-  [a, b, c, d]: Cast,
+  cluster: PaxosQuizCluster<Seen>,
+  [a, b, c, d]: OtherNodes,
   [first, second, third]: readonly [string, string, string],
-): Promise<Proposed> {
-  await cluster.post('hold', 'Accept', a, you, b, c, d);
-  await cluster.post('hold', 'Accept', b, you, a, c, d);
-  await cluster.post('hold', 'Accept', you, a, b, c, d);
+): Promise<CapturedProposal> {
+  await cluster.control('hold', 'Accept', a, learnerNodeId, b, c, d);
+  await cluster.control('hold', 'Accept', b, learnerNodeId, a, c, d);
+  await cluster.control('hold', 'Accept', learnerNodeId, a, b, c, d);
   // Keep the Prepare from the node that accepted the first value, because it would report it.
-  await cluster.post('hold', 'Prepare', b, a);
-  await cluster.post('hold', 'Prepare', you, c, d);
+  await cluster.control('hold', 'Prepare', b, a);
+  await cluster.control('hold', 'Prepare', learnerNodeId, c, d);
   await cluster.propose(a, first);
   await cluster.propose(b, second);
-  return cluster.proposeYours(third);
+  return cluster.proposeAtLearnerNode(third);
 }
 
-export const scenes = { ...accepted, ...refused };
+export const paxosScenarios = { ...acceptingScenarios, ...rejectingScenarios };
 
 /** The Paxos rule that determines the answer in each scenario. */
-export const ruleOf = {
+export const paxosRuleByScenario = {
   newerNumber: 'promise',
   tellsWord: 'promise',
   lateNumber: 'promise',
@@ -121,4 +121,4 @@ export const ruleOf = {
   brokenPromise: 'accept',
   newerAccepted: 'accept',
   sameWord: 'accept',
-} as const satisfies { readonly [scene in keyof typeof scenes]: string };
+} as const satisfies { readonly [scenario in keyof typeof paxosScenarios]: string };

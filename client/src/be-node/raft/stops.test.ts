@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { accepted, refused } from './scenes.js';
-import { playRaft, type RaftStop } from './stops.js';
+import { acceptingScenarios, rejectingScenarios } from './scenes.js';
+import { generateRaftQuiz, type RaftQuestion } from './stops.js';
 
 const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
 
@@ -8,7 +8,7 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 100 : 8;
  * Derives the answer from the displayed information alone, using the receiver rules in Figure 2 of the Raft
  * paper.
  */
-function answerOf({ known, asked }: RaftStop): RaftStop['answer'] {
+function expectedAnswer({ known, asked }: RaftQuestion): RaftQuestion['answer'] {
   const { term, votedFor, log } = known;
   if (asked.term < term) return 'no';
   const { last } = asked;
@@ -25,29 +25,29 @@ describe('generateRaftQuiz', () => {
   it('generates eight distinct questions, four of them rejections, whose answers follow Figure 2 of the paper', { timeout: 600_000 }, async () => {
     const met = new Set<string>();
     for (let seed = 1; seed <= seeds; seed++) {
-      const stops = await playRaft(seed);
-      const scenes = stops.map(({ scene }) => scene);
-      for (const scene of scenes) met.add(scene);
+      const questions = await generateRaftQuiz(seed);
+      const scenes = questions.map(({ scenario }) => scenario);
+      for (const scenario of scenes) met.add(scenario);
       expect(new Set(scenes).size).toBe(8);
-      expect(stops.filter(({ answer }) => answer === 'no')).toHaveLength(4);
-      for (const stop of stops) {
-        expect([seed, stop.scene, stop.answer]).toEqual([
+      expect(questions.filter(({ answer }) => answer === 'no')).toHaveLength(4);
+      for (const question of questions) {
+        expect([seed, question.scenario, question.answer]).toEqual([
           seed,
-          stop.scene,
-          stop.scene in refused ? 'no' : 'yes',
+          question.scenario,
+          question.scenario in rejectingScenarios ? 'no' : 'yes',
         ]);
         // Only the first entry of a term may lack a value, because the UI labels it as a leader's no-op.
-        const { log } = stop.known;
+        const { log } = question.known;
         for (const [i, entry] of log.entries())
-          if (entry.word === null && i >= log.length - 5) expect(log[i - 1]?.term).toBeLessThan(entry.term);
+          if (entry.value === null && i >= log.length - 5) expect(log[i - 1]?.term).toBeLessThan(entry.term);
         // The displayed information must be enough to derive the answer.
-        expect([seed, stop.scene, answerOf(stop)]).toEqual([seed, stop.scene, stop.answer]);
+        expect([seed, question.scenario, expectedAnswer(question)]).toEqual([seed, question.scenario, question.answer]);
       }
     }
-    expect(met).toEqual(new Set(Object.keys({ ...accepted, ...refused })));
+    expect(met).toEqual(new Set(Object.keys({ ...acceptingScenarios, ...rejectingScenarios })));
   });
 
   it('generates the same questions for the same seed', async () => {
-    expect(await playRaft(7)).toEqual(await playRaft(7));
+    expect(await generateRaftQuiz(7)).toEqual(await generateRaftQuiz(7));
   });
 });

@@ -1,16 +1,16 @@
 import type { RaftMessage, RaftState } from '@quorate/shared/consensus/raft';
 import { assert, type NodeId, seedRandom, shuffled } from '@quorate/shared/core';
-import { wordsOf } from '@quorate/shared/store';
-import type { Arrival } from '../cluster.js';
-import { drawScenes, drawWords } from '../draw.js';
-import { RaftCluster } from './raft-cluster.js';
-import { accepted, refused, ruleOf, scenes } from './scenes.js';
+import { entryText } from '@quorate/shared/store';
+import type { CapturedMessage } from '../cluster.js';
+import { sampleScenarios, createValueGenerator } from '../draw.js';
+import { RaftQuizCluster } from './raft-cluster.js';
+import { acceptingScenarios, rejectingScenarios, raftRuleByScenario, raftScenarios } from './scenes.js';
 
 /** A log entry as the quiz shows it. Its value is null for the no-op entry of a new leader. */
-type Entry = { readonly index: number; readonly term: number; readonly word: string | null };
+type Entry = { readonly index: number; readonly term: number; readonly value: string | null };
 
 /** The state of the learner's node when the message arrives. */
-type Known = {
+type VisibleState = {
   readonly term: number;
   /** The candidate that the node voted for in the current term. */
   readonly votedFor: NodeId | null;
@@ -20,7 +20,7 @@ type Known = {
 };
 
 /** A RequestVote or AppendEntries message as the quiz shows it. */
-type Asked = {
+type RaftRequest = {
   readonly wants: 'vote' | 'entries';
   readonly from: NodeId;
   readonly term: number;
@@ -33,53 +33,53 @@ type Asked = {
 };
 
 /** A Raft quiz question: the node's state, the request that it receives, and the protocol's real answer. */
-export type RaftStop = {
+export type RaftQuestion = {
   readonly protocol: 'raft';
-  readonly scene: keyof typeof scenes;
-  readonly rule: (typeof ruleOf)[RaftStop['scene']];
-  readonly known: Known;
-  readonly asked: Asked;
+  readonly scenario: keyof typeof raftScenarios;
+  readonly rule: (typeof raftRuleByScenario)[RaftQuestion['scenario']];
+  readonly known: VisibleState;
+  readonly asked: RaftRequest;
   readonly answer: 'yes' | 'no';
 };
 
 /** Maximum number of log entries included in a question. */
-const entriesMax = 8;
+const maxShownEntries = 8;
 
 /**
  * Generates a Raft quiz by running sampled scenarios in one cluster. The same seed gives the same questions.
  */
-export async function playRaft(seed: number): Promise<readonly RaftStop[]> {
+export async function generateRaftQuiz(seed: number): Promise<readonly RaftQuestion[]> {
   const random = seedRandom(seed, 'be-node');
-  const nextWord = drawWords(random);
-  const cluster = new RaftCluster(knownTo);
+  const nextValue = createValueGenerator(random);
+  const cluster = new RaftQuizCluster(visibleState);
   await cluster.begin(seed);
-  await cluster.calm();
+  await cluster.stabilise();
   // Open a session for every node, so that it can later append commands while partitioned.
-  for (const node of [...cluster.others, ...cluster.others]) await cluster.say(node, nextWord());
-  const stops: RaftStop[] = [];
-  for (const scene of drawScenes<RaftStop['scene']>(random, accepted, refused)) {
-    const leader = await cluster.calm();
+  for (const node of [...cluster.others, ...cluster.others]) await cluster.submit(node, nextValue());
+  const questions: RaftQuestion[] = [];
+  for (const scenario of sampleScenarios<RaftQuestion['scenario']>(random, acceptingScenarios, rejectingScenarios)) {
+    const leader = await cluster.stabilise();
     const [a, b, c] = shuffled(
       random,
       cluster.others.filter((node) => node !== leader),
     );
     assert(a !== undefined && b !== undefined && c !== undefined, 'expected five nodes');
-    await cluster.say(leader, nextWord(), nextWord());
-    const arrival = await scenes[scene](cluster, [leader, a, b, c], [nextWord(), nextWord(), nextWord()]);
-    stops.push({
+    await cluster.submit(leader, nextValue(), nextValue());
+    const arrival = await raftScenarios[scenario](cluster, [leader, a, b, c], [nextValue(), nextValue(), nextValue()]);
+    questions.push({
       protocol: 'raft',
-      scene,
-      rule: ruleOf[scene],
-      known: arrival.seen,
-      asked: askedBy(arrival),
+      scenario,
+      rule: raftRuleByScenario[scenario],
+      known: arrival.stateBefore,
+      asked: toRequest(arrival),
       answer: arrival.answer,
     });
   }
-  return stops;
+  return questions;
 }
 
-function knownTo({ currentTerm, votedFor, role, log }: RaftState): Known {
-  const from = Math.max(0, log.entries.length - entriesMax);
+function visibleState({ currentTerm, votedFor, role, log }: RaftState): VisibleState {
+  const from = Math.max(0, log.entries.length - maxShownEntries);
   return {
     term: currentTerm,
     votedFor,
@@ -92,11 +92,11 @@ function entriesFrom(first: number, entries: RaftState['log']['entries']): reado
   return entries.map((entry, i) => ({
     index: first + i,
     term: entry.term,
-    word: entry.kind === 'command' ? wordsOf(entry.command) : null,
+    value: entry.kind === 'command' ? entryText(entry.command) : null,
   }));
 }
 
-function askedBy({ from, message }: Arrival<RaftMessage, Known>): Asked {
+function toRequest({ from, message }: CapturedMessage<RaftMessage, VisibleState>): RaftRequest {
   switch (message.type) {
     case 'requestVote': {
       const { term, lastLogIndex: index, lastLogTerm } = message;

@@ -1,10 +1,10 @@
-import { Attempt, beginningOf, type ExerciseName, exercises, type Verdict } from '../index.js';
+import { ChallengeAttempt, createChallengeSetup, type ChallengeName, challenges, type ChallengeVerdict } from '../index.js';
 
 /** One solution for each challenge, as move names. It works for every student's variant. */
-export const solutions: { readonly [Name in ExerciseName]: readonly string[] } = {
+export const referenceSolutions: { readonly [Name in ChallengeName]: readonly string[] } = {
   halfTheClass: ['cutHalf', 'saysHello', 'crash'],
   adaWins: ['stands', 'slowRival', 'goOn'],
-  nobodyWins: ['crossed', 'oneStands', 'otherStands', 'goOn'],
+  nobodyWins: ['crossed', 'firstTimesOut', 'otherTimesOut', 'goOn'],
   lostWord: ['cutOff', 'crash', 'openAgain', 'repair'],
   savePizza: ['cutOne', 'cutOther', 'openAgain', 'repair'],
   rescueRed: ['openAgain', 'repair', 'cutOff', 'asksBlue'],
@@ -19,13 +19,13 @@ export const solutions: { readonly [Name in ExerciseName]: readonly string[] } =
     'sayTea',
   ],
   oldNews: ['slowClock', 'cutOff', 'changes', 'reads'],
-  threeHadIt: ['crash', 'openAgain', 'lastStands', 'lastStands'],
-  twoTruths: ['openAgain', 'leaderLies', 'otherLies', 'twoWords'],
+  threeHadIt: ['crash', 'openAgain', 'lastTimesOut', 'lastTimesOut'],
+  twoTruths: ['openAgain', 'leaderEquivocates', 'otherEquivocates', 'twoWords'],
 };
 
 /** Move sequences that do not solve each challenge, as `[verdict, explanation key, ...move names]`. */
-export const failures: {
-  readonly [Name in ExerciseName]: readonly (readonly [string, string, ...string[]])[];
+export const failingAttempts: {
+  readonly [Name in ChallengeName]: readonly (readonly [string, string, ...string[]])[];
 } = {
   halfTheClass: [
     ['open', 'allHave', 'saysHello'],
@@ -40,8 +40,8 @@ export const failures: {
   ],
   nobodyWins: [
     ['open', 'tookVote', 'goOn'],
-    ['open', 'tookVote', 'oneStands', 'otherStands', 'goOn'],
-    ['open', 'tookVote', 'crossed', 'oneStands', 'goOn'],
+    ['open', 'tookVote', 'firstTimesOut', 'otherTimesOut', 'goOn'],
+    ['open', 'tookVote', 'crossed', 'firstTimesOut', 'goOn'],
   ],
   lostWord: [
     ['lost', 'decided', 'crash'],
@@ -62,7 +62,7 @@ export const failures: {
   ],
   lastInTurn: [
     ['open', 'nobodyMisses', 'crashLeader'],
-    ['open', 'bearsOne', 'crashLeader', 'sayTea'],
+    ['open', 'toleratesOne', 'crashLeader', 'sayTea'],
     ['open', 'otherLed', 'sayTea'],
     ['open', 'twoAreDown', 'crashLeader', 'sayTea', 'crashLeader', 'sayTea'],
   ],
@@ -73,29 +73,29 @@ export const failures: {
   ],
   threeHadIt: [
     ['lost', 'decided', 'openAgain'],
-    ['lost', 'decided', 'crash', 'otherStands'],
-    ['open', 'hasVoted', 'crash', 'openAgain', 'lastStands'],
+    ['lost', 'decided', 'crash', 'otherTimesOut'],
+    ['open', 'hasVoted', 'crash', 'openAgain', 'lastTimesOut'],
   ],
   twoTruths: [
-    ['open', 'isDown', 'otherLies'],
-    ['open', 'twoLie', 'openAgain', 'leaderLies', 'otherLies'],
-    ['open', 'isBehind', 'openAgain', 'leaderLies', 'twoWords', 'otherLies', 'twoWords'],
+    ['open', 'isDown', 'otherEquivocates'],
+    ['open', 'twoLie', 'openAgain', 'leaderEquivocates', 'otherEquivocates'],
+    ['open', 'isBehind', 'openAgain', 'leaderEquivocates', 'twoWords', 'otherEquivocates', 'twoWords'],
     ['open', 'nobodyLies', 'openAgain', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'leaderLies', 'twoWords', 'twoWords'],
-    ['open', 'oneLies', 'openAgain', 'otherLies', 'twoWords', 'twoWords'],
+    ['open', 'oneLies', 'openAgain', 'leaderEquivocates', 'twoWords', 'twoWords'],
+    ['open', 'oneLies', 'openAgain', 'otherEquivocates', 'twoWords', 'twoWords'],
   ],
 };
 
 /** Explanation keys that describe a state rather than an event, so their verdicts have no decisive event. */
-export const withoutMoment: ReadonlySet<string> = new Set(['isDown', 'twoLie']);
+export const reasonsWithoutEvent: ReadonlySet<string> = new Set(['isDown', 'twoLie']);
 
 /** Plays the named moves in a student's variant of a challenge and returns the verdict. */
-export async function comesTo(
-  name: ExerciseName,
+export async function playChallenge(
+  name: ChallengeName,
   moves: readonly string[],
   student = 'Minji',
-): Promise<Verdict> {
-  const attempt = await Attempt.begin(beginningOf(exercises[name], student));
-  const names: readonly string[] = attempt.exercise.moves.map((move) => move.name);
+): Promise<ChallengeVerdict> {
+  const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[name], student));
+  const names: readonly string[] = attempt.challenge.moves.map((move) => move.name);
   return attempt.replay(moves.map((move) => names.indexOf(move)));
 }

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 
 /** The location and configuration of the signaling server that a page uses. */
-export type Server = {
+export type SignalingServerInfo = {
   /** Base URL, with a trailing slash: `https://school.example/quorate/`. */
   readonly url: string;
   /** The server's configuration, or null if the server has not responded. */
@@ -53,7 +53,7 @@ export async function fetchConfig(url: string): Promise<ServerConfig | null> {
 }
 
 /** Checks that a statically hosted client can use the server named in its configuration. */
-async function checkRemoteServer(url: string): Promise<Server> {
+async function checkRemoteServer(url: string): Promise<SignalingServerInfo> {
   if (location.protocol === 'https:' && url.startsWith('http:'))
     throw new QuorateError('no-server', `An HTTPS page cannot use ${url}: the server needs HTTPS too.`);
   const response = await fetchJson(new URL('config.json', url));
@@ -73,7 +73,7 @@ async function checkRemoteServer(url: string): Promise<Server> {
 export async function findServer(
   folder = new URL('.', location.href),
   timeoutMs = defaultTimeoutMs,
-): Promise<Server> {
+): Promise<SignalingServerInfo> {
   const file = new URL('config.json', folder);
   const response = await fetchJson(file, timeoutMs);
   if (response === null || response.status >= 500) return { url: folder.href, config: null };

@@ -1,6 +1,6 @@
 import { signalingVersion } from '@quorate/shared/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { PageServer } from './page-server.js';
+import { ServerLocator } from './page-server.js';
 
 const [wifi, cable, hotspot] = [
   'http://10.20.0.7:3000',
@@ -15,9 +15,9 @@ function serve(folder: string, ...lanAddresses: string[]): void {
   files.set(`${folder}config.json`, { version: signalingVersion, relay: true, lanAddresses });
 }
 
-async function open(folder: string): Promise<PageServer> {
+async function open(folder: string): Promise<ServerLocator> {
   vi.stubGlobal('location', new URL(folder));
-  const server = new PageServer({ setUrl });
+  const server = new ServerLocator({ setUrl });
   await server.found;
   return server;
 }

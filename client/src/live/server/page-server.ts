@@ -1,8 +1,8 @@
 import { computed, signal } from '@preact/signals';
 import type { ServerConfig } from '@quorate/shared/wire';
 import { isLoopback } from '../../check/index.js';
-import { recall, remember } from '../../choices.js';
-import type { Signaling } from '../../mesh/index.js';
+import { loadPreference, savePreference } from '../../choices.js';
+import type { SignalingClient } from '../../mesh/index.js';
 import { fetchConfig, findServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
@@ -15,11 +15,11 @@ const retryTimeoutMs = 60_000;
  * own URL. If the page was loaded over loopback, it is one of the server's LAN addresses, which can change
  * with the network.
  */
-export class PageServer {
+export class ServerLocator {
   readonly #folder: URL;
   /** LAN addresses in the server's order of preference. */
   readonly #ranked = signal<readonly string[]>([]);
-  readonly #chosen = signal(recall(choiceKey));
+  readonly #chosen = signal(loadPreference(choiceKey));
 
   /**
    * Resolves to the server's base URL once it has been passed to `signaling`. Rejects if `findServer` does.
@@ -39,7 +39,7 @@ export class PageServer {
   });
 
   /** `folder` is the URL of the built client's root. */
-  constructor(signaling: Pick<Signaling, 'setUrl'>, folder = new URL('.', location.href)) {
+  constructor(signaling: Pick<SignalingClient, 'setUrl'>, folder = new URL('.', location.href)) {
     this.#folder = folder;
     this.found = findServer(folder).then(({ url, config }) => {
       signaling.setUrl(url);
@@ -57,15 +57,15 @@ export class PageServer {
    */
   choose(url: string): void {
     // Choosing the server's top-ranked address clears the preference.
-    remember(choiceKey, url === this.#ranked.peek()[0] ? null : url);
-    this.#chosen.value = recall(choiceKey);
+    savePreference(choiceKey, url === this.#ranked.peek()[0] ? null : url);
+    this.#chosen.value = loadPreference(choiceKey);
   }
 
   /**
    * Retries until `config.json` loads. Until then the page assumes that its own origin is the server, which
    * is wrong for a statically hosted client.
    */
-  async #retry(signaling: Pick<Signaling, 'setUrl'>): Promise<void> {
+  async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, pollMs));
       const { url, config } = await findServer(this.#folder, retryTimeoutMs);
@@ -78,7 +78,7 @@ export class PageServer {
     if (config !== null && config.lanAddresses.join() !== this.#ranked.peek().join())
       this.#ranked.value = config.lanAddresses;
     // The choice may have been made in another tab.
-    this.#chosen.value = recall(choiceKey);
+    this.#chosen.value = loadPreference(choiceKey);
     setTimeout(
       async () => this.#track(document.hidden ? null : await fetchConfig(this.#folder.href)),
       pollMs,

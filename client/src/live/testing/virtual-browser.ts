@@ -1,7 +1,7 @@
 import { vi } from 'vitest';
 
 const turnMs = 100;
-const turnsMax = 600;
+const maxTurns = 600;
 /** The real `setImmediate`, captured before fake timers replace it. */
 const { setImmediate: nextTurn } = globalThis;
 
@@ -9,7 +9,7 @@ const { setImmediate: nextTurn } = globalThis;
  * Stubs the browser globals that the screen models need and installs fake timers. Returns a function that
  * restores them.
  */
-export function virtualBrowser(hash = ''): () => void {
+export function stubBrowser(hash = ''): () => void {
   vi.useFakeTimers();
   vi.stubGlobal('location', { hash });
   vi.stubGlobal('localStorage', { getItem: () => null });
@@ -22,11 +22,11 @@ export function virtualBrowser(hash = ''): () => void {
 }
 
 /** Advances fake time until `look` returns a value, and returns it. Throws after one virtual minute. */
-export async function soon<Found>(
+export async function advanceUntilFound<Found>(
   what: string,
   look: () => Found | null | undefined | false,
 ): Promise<Found> {
-  for (let turn = 0; turn < turnsMax; turn++) {
+  for (let turn = 0; turn < maxTurns; turn++) {
     const found = look();
     if (found !== null && found !== undefined && found !== false) return found;
     vi.advanceTimersByTime(turnMs);

@@ -1,11 +1,11 @@
 import type { KeyShare, KeyShareFactory } from '../relay/ports.js';
 import { createRelayMesh, type RelayMeshOptions } from '../relay/relay-mesh.js';
-import type { PathMesh } from '../types.js';
+import type { SinglePathMesh } from '../types.js';
 
 const SECRET_BITS = 256;
 
 /** Creates the relay mesh, using the browser's cryptography for key agreement. */
-export function createBrowserRelay(options: Omit<RelayMeshOptions, 'newKeyShare'>): PathMesh {
+export function createBrowserRelay(options: Omit<RelayMeshOptions, 'newKeyShare'>): SinglePathMesh {
   return createRelayMesh({ ...options, newKeyShare: browserKeyShares() });
 }
 
@@ -14,10 +14,10 @@ export function createBrowserRelay(options: Omit<RelayMeshOptions, 'newKeyShare'
  * starts loading the noble library.
  */
 function browserKeyShares(): KeyShareFactory {
-  const maker = byWebCrypto().then(
-    () => byWebCrypto,
+  const maker = createWebCryptoKeyShare().then(
+    () => createWebCryptoKeyShare,
     // WebCrypto is unavailable over plain HTTP, and older browsers lack X25519.
-    async () => (await import('./noble-key-share.js')).byNoble,
+    async () => (await import('./noble-key-share.js')).createNobleKeyShare,
   );
   maker.catch(warn);
   return (done) =>
@@ -27,7 +27,7 @@ function browserKeyShares(): KeyShareFactory {
     );
 }
 
-async function byWebCrypto(): Promise<KeyShare> {
+async function createWebCryptoKeyShare(): Promise<KeyShare> {
   const pair = await crypto.subtle.generateKey('X25519', false, ['deriveBits']);
   if (!('privateKey' in pair)) throw new TypeError('expected an X25519 key pair');
   const agree = async (otherKey: Uint8Array): Promise<Uint8Array> => {

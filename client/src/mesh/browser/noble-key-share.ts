@@ -2,7 +2,7 @@ import { x25519 } from '@noble/curves/ed25519.js';
 import type { KeyShare } from '../relay/ports.js';
 
 /** Generates an ephemeral X25519 key pair without WebCrypto. */
-export function byNoble(): KeyShare {
+export function createNobleKeyShare(): KeyShare {
   const { secretKey, publicKey } = x25519.keygen();
   const agree = (otherKey: Uint8Array): Uint8Array | null => {
     try {

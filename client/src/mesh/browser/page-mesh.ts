@@ -1,18 +1,18 @@
 import type { IdentityPort } from '../identity.js';
 import { createMesh, type MeshPorts } from '../mesh.js';
-import { Paths } from '../paths/paths.js';
+import { MultipathMesh } from '../paths/paths.js';
 import type { Mesh } from '../types.js';
-import type { Signaling } from './signaling.js';
+import type { SignalingClient } from './signaling.js';
 
 /**
  * Creates the mesh for a real page. It uses WebRTC if the browser supports it and falls back to the signaling
  * server's relay.
  */
-export function createPageMesh(signaling: Signaling, identity: IdentityPort, ports: MeshPorts): Mesh {
+export function createPageMesh(signaling: SignalingClient, identity: IdentityPort, ports: MeshPorts): Mesh {
   const self = identity.nodeIdOf(identity.publicKey);
   const shared = { ...ports, identity };
   const hasWebRtc = typeof RTCPeerConnection !== 'undefined';
-  const paths = new Paths({
+  const paths = new MultipathMesh({
     ...shared,
     webrtc: hasWebRtc ? createMesh({ ...shared, signal: signaling.port(self) }) : null,
     hasRelay: () => signaling.hasRelay,

@@ -6,8 +6,8 @@ import type { SignalingSocket } from './signaling-socket.js';
 /**
  * A sender that has received nothing for this long pings the server, and waits `pingTimeoutMs` for the reply.
  */
-const doubtAfterMs = 2_000;
-const answerWithinMs = 4_000;
+const pingAfterIdleMs = 2_000;
+const pingTimeoutMs = 4_000;
 
 /**
  * Sends and receives relay packets on the signaling socket. After a network change a dead socket looks open
@@ -16,14 +16,14 @@ const answerWithinMs = 4_000;
  */
 export class RelaySocket {
   readonly #listeners = new Listeners<[from: string, packet: Uint8Array]>();
-  #heardAtMs = 0;
-  #isAsking = false;
+  #lastReceivedAtMs = 0;
+  #isPinging = false;
 
   readonly onPacket = this.#listeners.add;
 
   listenTo(socket: SignalingSocket): void {
     socket.on('relay', (from, packet) => {
-      this.#heardAtMs = performance.now();
+      this.#lastReceivedAtMs = performance.now();
       const bytes = packet instanceof ArrayBuffer ? new Uint8Array(packet) : packet;
       // Ignore malformed packets, as if the server had dropped them.
       if (v.is(NodeIdSchema, from) && bytes instanceof Uint8Array) this.#listeners.emit(from, bytes);
@@ -32,14 +32,14 @@ export class RelaySocket {
 
   send(socket: SignalingSocket, to: string, packet: Uint8Array): void {
     socket.emit('relay', to, packet);
-    const askedAtMs = performance.now();
-    if (this.#isAsking || askedAtMs - this.#heardAtMs < doubtAfterMs) return;
-    this.#isAsking = true;
+    const sentAtMs = performance.now();
+    if (this.#isPinging || sentAtMs - this.#lastReceivedAtMs < pingAfterIdleMs) return;
+    this.#isPinging = true;
     const { engine } = socket.io;
-    socket.timeout(answerWithinMs).emit('ping', {}, (error) => {
-      this.#isAsking = false;
-      if (error === null) this.#heardAtMs = performance.now();
-      else if (this.#heardAtMs < askedAtMs) engine.close();
+    socket.timeout(pingTimeoutMs).emit('ping', {}, (error) => {
+      this.#isPinging = false;
+      if (error === null) this.#lastReceivedAtMs = performance.now();
+      else if (this.#lastReceivedAtMs < sentAtMs) engine.close();
     });
   }
 }

@@ -24,7 +24,7 @@ export class SignalingError extends Error {
 }
 
 /** Errors that may be temporary. A member keeps trying to rejoin after one of these. */
-export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
+export const transientErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'rate-limited',
   'room-full',
@@ -37,7 +37,7 @@ export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCo
 ]);
 
 /** Errors after which a signal may still reach its peer through other tabs. */
-export const undelivered: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
+export const undeliveredErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'closed',
   'not-in-room',
@@ -46,23 +46,23 @@ export const undelivered: ReadonlySet<SignalingErrorCode> = new Set<SignalingErr
   'rate-limited',
 ]);
 
-export function errorOf({ code, message, retryAfterMs }: Refusal): SignalingError {
+export function toSignalingError({ code, message, retryAfterMs }: Refusal): SignalingError {
   return new SignalingError(code, message, retryAfterMs);
 }
 
-export function unreachable(): SignalingError {
+export function unreachableError(): SignalingError {
   return new SignalingError('unreachable', 'The server is not responding. Check that it is running and try again.');
 }
 
-export function alreadyClosed(): SignalingError {
+export function closedError(): SignalingError {
   return new SignalingError('closed', 'This connection has been closed. Create a new one.');
 }
 
-export function badAnswer(what: string): SignalingError {
+export function badResponseError(what: string): SignalingError {
   return new SignalingError('bad-answer', `The server sent a malformed "${what}". Reload the page.`);
 }
 
-export function packetTooLarge(): SignalingError {
+export function packetTooLargeError(): SignalingError {
   return new SignalingError(
     'packet-too-large',
     'This tab sent a packet that was too large, and the server closed the connection.',
@@ -88,7 +88,7 @@ export function isOversize(details: unknown): boolean {
 }
 
 /** Extracts the server's refusal from a connection error. Returns undefined if the error is not a refusal. */
-export function refusalIn(error: Error): SignalingError | undefined {
+export function parseHandshakeRefusal(error: Error): SignalingError | undefined {
   const parsed = v.safeParse(RefusalSchema, 'data' in error ? error.data : undefined);
-  return parsed.success ? errorOf(parsed.output) : undefined;
+  return parsed.success ? toSignalingError(parsed.output) : undefined;
 }

@@ -5,7 +5,7 @@ export type SignalingSocket = Socket<ServerToClientEvents, ClientToServerEvents>
 
 /** The initial and maximum reconnection delays. Jitter can add up to 50%. */
 const reconnectDelayMs = 300;
-export const reconnectDelayMaxMs = 3000;
+export const maxReconnectDelayMs = 3000;
 
 /** Creates an unconnected socket. `url` is the server's base URL, which may have a path; the default is the page's origin. */
 export function createSocket(url: string | undefined): SignalingSocket {
@@ -19,7 +19,7 @@ export function createSocket(url: string | undefined): SignalingSocket {
     auth: { version: signalingVersion },
     timeout: 5000,
     reconnectionDelay: reconnectDelayMs,
-    reconnectionDelayMax: reconnectDelayMaxMs,
+    reconnectionDelayMax: maxReconnectDelayMs,
   };
   if (url === undefined) return io(options);
   // socket.io would interpret a path in the URL as a namespace.

@@ -6,7 +6,7 @@ import {
 } from '@quorate/signaling-server';
 import { Server } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Signaling, type SignalingState } from './signaling.js';
+import { SignalingClient, type SignalingState } from './signaling.js';
 import type { SignalingError } from './signaling-error.js';
 
 const idOf = (name: string) => name.padEnd(26, '0');
@@ -19,7 +19,7 @@ async function startServer(options: SignalingServerOptions = {}): Promise<Signal
 
 /** Creates a signaling client and records all the events that it emits. */
 function createTab(url: string, timeoutMs = 10_000) {
-  const signaling = new Signaling({ url, timeoutMs });
+  const signaling = new SignalingClient({ url, timeoutMs });
   onTestFinished(() => signaling.close());
   const states: SignalingState[] = [];
   const lists: (readonly string[])[] = [];
@@ -102,14 +102,14 @@ it('disconnects on pause, makes no requests while paused, and rejoins on resume'
   ben?.signaling.pause();
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
   expect(ben?.signaling.state).toBe('offline');
-  port?.send(idOf('ann'), 1, { kind: 'knock' });
-  await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'knock' }));
+  port?.send(idOf('ann'), 1, { kind: 'probe' });
+  await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'probe' }));
   // Wait longer than the maximum reconnection delay.
   await new Promise((resolve) => setTimeout(resolve, 3_200));
   expect([ben?.signaling.state, ben?.errors]).toEqual(['offline', []]);
   ben?.signaling.resume();
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann', 'ben']));
-  port?.send(idOf('ann'), 2, { kind: 'knock' });
+  port?.send(idOf('ann'), 2, { kind: 'probe' });
   await eventually(() => expect(ann?.signals).toHaveLength(1));
 });
 
@@ -148,19 +148,19 @@ it('rejoins a known room as soon as the server becomes available', async () => {
   const server = await startServer();
   await server.close();
   const ann = createTab(server.url, 200);
-  const seat = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') };
-  await expect(ann.signaling.join({ ...seat, known: true })).rejects.toEqual(refusal('unreachable'));
+  const membership = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') };
+  await expect(ann.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('unreachable'));
   await startServer({ port: server.port });
   await eventually(() => expect(ann.signaling.state).toBe('online'));
   expect(ann.lists).toEqual([['ann']]);
 });
 
 it('keeps trying to rejoin a known room after a temporary refusal', async () => {
-  const { url } = await startServer({ limits: { membersMax: 1 } });
+  const { url } = await startServer({ limits: { maxMembers: 1 } });
   const { code, tabs } = await openRoom(url, 'ann');
   const ben = createTab(url);
-  const seat = { code, name: 'ben', nodeId: idOf('ben') };
-  await expect(ben.signaling.join({ ...seat, known: true })).rejects.toEqual(refusal('room-full'));
+  const membership = { code, name: 'ben', nodeId: idOf('ben') };
+  await expect(ben.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('room-full'));
   await tabs[0]?.signaling.leave();
   await eventually(() => expect(names(ben.signaling)).toEqual(['ben']));
 });
@@ -280,7 +280,7 @@ it('rejects pending and new requests after close', async () => {
 const turn = { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) };
 
 it('updates its TURN credentials when the server sends new ones', async () => {
-  const { url } = await startServer({ turn, limits: { turnCredentialsLifeMs: 60 } });
+  const { url } = await startServer({ turn, limits: { turnCredentialsTtlMs: 60 } });
   const { signaling } = createTab(url);
   const { iceServers } = await signaling.open('ann', idOf('ann'));
   await eventually(() => expect(signaling.iceServers[0]?.username).not.toBe(iceServers[0]?.username));

@@ -1,6 +1,6 @@
 import {
-  type DoneAnswer,
-  DoneAnswerSchema,
+  type AckResponse,
+  AckResponseSchema,
   type IceServer,
   IceServersSchema,
   type JoinRequest,
@@ -10,10 +10,10 @@ import {
   MemberJoinedSchema,
   MemberLeftSchema,
   OpenRequestSchema,
-  type RoomAnswer,
-  RoomAnswerSchema,
-  refusalOf,
-  type SeatProof,
+  type RoomResponse,
+  RoomResponseSchema,
+  refusalForIssues,
+  type MembershipProof,
   SignalEventSchema,
   SignalRequestSchema,
 } from '@quorate/shared/wire';
@@ -23,19 +23,19 @@ import type { PacketPort } from '../relay/ports.js';
 import type { SignalPort } from '../types.js';
 import { RelaySocket } from './relay-socket.js';
 import {
-  alreadyClosed,
-  badAnswer,
-  errorOf,
+  closedError,
+  badResponseError,
+  toSignalingError,
   isOversize,
-  packetTooLarge,
-  passing,
-  refusalIn,
+  packetTooLargeError,
+  transientErrorCodes,
+  parseHandshakeRefusal,
   SignalingError,
   type SignalingErrorCode,
-  undelivered,
-  unreachable,
+  undeliveredErrorCodes,
+  unreachableError,
 } from './signaling-error.js';
-import { createSocket, reconnectDelayMaxMs, type SignalingSocket } from './signaling-socket.js';
+import { createSocket, maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js';
 
 /**
  * The state of the connection to the signaling server.
@@ -61,14 +61,14 @@ export type SignalingOptions = {
   readonly timeoutMs?: number;
 };
 
-const timeoutMaxMs = 64_000;
+const maxTimeoutMs = 64_000;
 
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */
-export type SeatProver = (connection: string) => Promise<SeatProof>;
+export type MembershipProver = (connection: string) => Promise<MembershipProof>;
 
 /** A socket with a timeout set, used for requests that expect an acknowledgement. */
-type AskingSocket = ReturnType<SignalingSocket['timeout']>;
-type Seat = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
+type TimedSocket = ReturnType<SignalingSocket['timeout']>;
+type RoomMembership = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
 
 function check<Schema extends v.GenericSchema>(
   event: string,
@@ -76,7 +76,7 @@ function check<Schema extends v.GenericSchema>(
   request: v.InferInput<Schema>,
 ): v.InferOutput<Schema> {
   const parsed = v.safeParse(schema, request, { abortEarly: true });
-  if (!parsed.success) throw errorOf(refusalOf(event, parsed.issues));
+  if (!parsed.success) throw toSignalingError(refusalForIssues(event, parsed.issues));
   return parsed.output;
 }
 
@@ -84,7 +84,7 @@ function check<Schema extends v.GenericSchema>(
  * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. It rejoins
  * with `known` set, so that a restarted server can recreate the room from its members.
  */
-export class Signaling {
+export class SignalingClient {
   #socket: SignalingSocket;
   #timeoutMs: number;
   readonly #members = new Map<string, Member>();
@@ -95,7 +95,7 @@ export class Signaling {
   readonly #relay = new RelaySocket();
   #state: SignalingState = 'offline';
   /** The room membership to restore after a reconnection. */
-  #seat: Seat | undefined;
+  #membership: RoomMembership | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #lastErrorCode: SignalingErrorCode | undefined;
   readonly #closing = new AbortController();
@@ -103,7 +103,7 @@ export class Signaling {
   #iceServers: readonly IceServer[] = [];
   /** Whether the server offers a relay. Assumed to be true until the server says otherwise. */
   hasRelay = true;
-  #prover: SeatProver | null = null;
+  #prover: MembershipProver | null = null;
 
   readonly onState = this.#stateListeners.add;
   /**
@@ -149,7 +149,7 @@ export class Signaling {
 
   /** Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow device or network. */
   extendTimeouts(): void {
-    this.#timeoutMs = Math.min(2 * this.#timeoutMs, timeoutMaxMs);
+    this.#timeoutMs = Math.min(2 * this.#timeoutMs, maxTimeoutMs);
     this.#socket.io.timeout(this.#timeoutMs);
   }
 
@@ -157,7 +157,7 @@ export class Signaling {
    * Sets the prover that authenticates this tab to the server from now on, so that no other client can join
    * under its node id.
    */
-  proveBy(prover: SeatProver): void {
+  setProver(prover: MembershipProver): void {
     this.#prover = prover;
   }
 
@@ -170,8 +170,8 @@ export class Signaling {
     const checked = check('open', OpenRequestSchema, { name, nodeId });
     await this.#connect();
     const request = { ...checked, ...(await this.#proof()) };
-    const room = await this.#askRoom((socket) => socket.emitWithAck('open', request));
-    return this.#entered({ name: checked.name, nodeId, code: room.code, watch: false }, room);
+    const room = await this.#requestRoom((socket) => socket.emitWithAck('open', request));
+    return this.#onJoined({ name: checked.name, nodeId, code: room.code, watch: false }, room);
   }
 
   /**
@@ -185,20 +185,20 @@ export class Signaling {
   async join(request: JoinRequest): Promise<SignaledRoom> {
     const checked = check('join', JoinRequestSchema, request);
     const { code, name, nodeId, watch = false } = checked;
-    const seat: Seat = { code, name, nodeId, watch };
+    const membership: RoomMembership = { code, name, nodeId, watch };
     try {
       await this.#connect();
       const request = { ...checked, ...(await this.#proof()) };
-      const room = await this.#askRoom((socket) => socket.emitWithAck('join', request));
-      return this.#entered(seat, room);
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      return this.#onJoined(membership, room);
     } catch (error) {
       if (
         checked.known &&
         error instanceof SignalingError &&
-        passing.has(error.code) &&
+        transientErrorCodes.has(error.code) &&
         !this.#closing.signal.aborted
       ) {
-        this.#seat = seat;
+        this.#membership = membership;
         this.#retryLater(error.retryAfterMs);
       }
       throw error;
@@ -213,8 +213,8 @@ export class Signaling {
    */
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = check('signal', SignalRequestSchema, { to, generation, data });
-    if (!this.#socket.connected) throw unreachable();
-    await this.#askDone((socket) => socket.emitWithAck('signal', request));
+    if (!this.#socket.connected) throw unreachableError();
+    await this.#requestAck((socket) => socket.emitWithAck('signal', request));
   }
 
   /**
@@ -229,7 +229,7 @@ export class Signaling {
       send: (to, generation, data) => {
         // signal() validates that the data is JSON.
         this.signal(to, generation, data as Json).catch((error: unknown) => {
-          if (error instanceof SignalingError && undelivered.has(error.code))
+          if (error instanceof SignalingError && undeliveredErrorCodes.has(error.code))
             returned.emit(to, generation, data);
           else this.#report(error);
         });
@@ -249,7 +249,7 @@ export class Signaling {
     this.#socket = createSocket(url);
     this.#listenToConnection();
     this.#listenToRoom();
-    if (this.#seat) this.#retryLater(0);
+    if (this.#membership) this.#retryLater(0);
   }
 
   /**
@@ -262,7 +262,7 @@ export class Signaling {
         if (this.#state === 'online' && this.hasRelay) this.#relay.send(this.#socket, to, packet);
       },
       onPacket: this.#relay.onPacket,
-      onBack: (handler) => this.onState((state) => state === 'online' && handler()),
+      onReconnect: (handler) => this.onState((state) => state === 'online' && handler()),
     };
   }
 
@@ -279,7 +279,7 @@ export class Signaling {
   resume(): void {
     if (!this.#isPaused || this.#closing.signal.aborted) return;
     this.#isPaused = false;
-    if (!this.#seat) return;
+    if (!this.#membership) return;
     this.#setState('connecting');
     this.#socket.connect();
   }
@@ -289,9 +289,9 @@ export class Signaling {
    */
   async leave(): Promise<void> {
     const { connected } = this.#socket;
-    this.#giveUpSeat();
+    this.#clearMembership();
     try {
-      if (connected) await this.#askDone((socket) => socket.emitWithAck('leave', {}));
+      if (connected) await this.#requestAck((socket) => socket.emitWithAck('leave', {}));
     } catch (error) {
       // The server removes the member when the connection closes, so a failed `leave` request is harmless.
       this.#report(error);
@@ -303,27 +303,27 @@ export class Signaling {
   /** Closes the connection. No further events are emitted, and later requests fail. */
   close(): void {
     this.#closing.abort();
-    this.#giveUpSeat();
+    this.#clearMembership();
     this.#disconnect();
   }
 
   #listenToConnection(): void {
     const socket = this.#socket;
     socket.on('connect', () => {
-      if (this.#seat) void this.#comeBack(this.#seat);
+      if (this.#membership) void this.#rejoin(this.#membership);
       else this.#setState('online');
     });
     socket.on('disconnect', (_reason, details) => {
       this.#setState('offline');
-      if (isOversize(details)) this.#report(packetTooLarge());
+      if (isOversize(details)) this.#report(packetTooLargeError());
       // socket.io does not reconnect by itself after the server closes the connection.
-      if (this.#seat && !socket.active) this.#retryLater(0);
+      if (this.#membership && !socket.active) this.#retryLater(0);
     });
     socket.on('connect_error', (error) => {
       this.#setState('offline');
-      const refusal = refusalIn(error);
-      if (!this.#seat) return;
-      this.#report(refusal ?? unreachable());
+      const refusal = parseHandshakeRefusal(error);
+      if (!this.#membership) return;
+      this.#report(refusal ?? unreachableError());
       if (!socket.active) this.#retryLater(refusal?.retryAfterMs ?? 0);
     });
   }
@@ -332,29 +332,29 @@ export class Signaling {
     this.#relay.listenTo(this.#socket);
     this.#socket.on('signal', (event) => {
       const parsed = v.safeParse(SignalEventSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('signal'));
+      if (!parsed.success) return this.#report(badResponseError('signal'));
       this.#signalListeners.emit(parsed.output.from, parsed.output.generation, parsed.output.data);
     });
     this.#socket.on('memberJoined', (event) => {
       const parsed = v.safeParse(MemberJoinedSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('memberJoined'));
+      if (!parsed.success) return this.#report(badResponseError('memberJoined'));
       this.#members.set(parsed.output.nodeId, parsed.output);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('memberLeft', (event) => {
       const parsed = v.safeParse(MemberLeftSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('memberLeft'));
+      if (!parsed.success) return this.#report(badResponseError('memberLeft'));
       this.#members.delete(parsed.output.nodeId);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('iceServers', (event) => {
       const parsed = v.safeParse(IceServersSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('iceServers'));
+      if (!parsed.success) return this.#report(badResponseError('iceServers'));
       this.#iceServers = parsed.output;
     });
     this.#socket.on('replaced', () => {
       // Reconnecting would evict the other connection, and the two would keep replacing each other.
-      this.#giveUpSeat();
+      this.#clearMembership();
       this.#disconnect();
       this.#report(
         new SignalingError('replaced', 'This node has been opened elsewhere. Close one of the two.'),
@@ -363,19 +363,19 @@ export class Signaling {
   }
 
   /** Rejoins the room on a new connection. */
-  async #comeBack(seat: Seat): Promise<void> {
+  async #rejoin(membership: RoomMembership): Promise<void> {
     this.#setState('connecting');
     try {
-      const request = { ...seat, known: true, ...(await this.#proof()) };
-      if (seat !== this.#seat) return;
-      const room = await this.#askRoom((socket) => socket.emitWithAck('join', request));
-      if (seat === this.#seat) this.#entered(seat, room);
+      const request = { ...membership, known: true, ...(await this.#proof()) };
+      if (membership !== this.#membership) return;
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      if (membership === this.#membership) this.#onJoined(membership, room);
     } catch (error) {
       if (this.#isPaused) return;
       this.#report(error);
-      if (seat !== this.#seat || !(error instanceof SignalingError)) return;
-      if (passing.has(error.code)) this.#retryLater(error.retryAfterMs);
-      else this.#giveUpSeat();
+      if (membership !== this.#membership || !(error instanceof SignalingError)) return;
+      if (transientErrorCodes.has(error.code)) this.#retryLater(error.retryAfterMs);
+      else this.#clearMembership();
     }
   }
 
@@ -384,8 +384,8 @@ export class Signaling {
     return this.#prover === null || id === undefined ? {} : { proof: await this.#prover(id) };
   }
 
-  #entered(seat: Seat, room: SignaledRoom): SignaledRoom {
-    this.#seat = seat;
+  #onJoined(membership: RoomMembership, room: SignaledRoom): SignaledRoom {
+    this.#membership = membership;
     this.hasRelay = room.relay;
     this.#lastErrorCode = undefined;
     this.#iceServers = room.iceServers;
@@ -400,7 +400,7 @@ export class Signaling {
   #connect(): Promise<void> {
     const socket = this.#socket;
     const { signal: closed } = this.#closing;
-    if (closed.aborted) return Promise.reject(alreadyClosed());
+    if (closed.aborted) return Promise.reject(closedError());
     if (socket.connected) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const finish = (error?: SignalingError) => {
@@ -411,15 +411,15 @@ export class Signaling {
         else resolve();
       };
       const onConnect = () => finish();
-      const onClosed = () => finish(alreadyClosed());
+      const onClosed = () => finish(closedError());
       const onConnectError = (error: Error) => {
         // Any error other than a refusal is a network error, and the network may recover before the timeout.
-        const refusal = refusalIn(error);
+        const refusal = parseHandshakeRefusal(error);
         if (refusal) finish(refusal);
       };
       const timer = setTimeout(() => {
         this.#disconnectIfIdle();
-        finish(unreachable());
+        finish(unreachableError());
       }, this.#timeoutMs);
       socket.on('connect', onConnect).on('connect_error', onConnectError);
       closed.addEventListener('abort', onClosed);
@@ -428,29 +428,29 @@ export class Signaling {
     });
   }
 
-  async #askRoom(send: (socket: AskingSocket) => Promise<RoomAnswer>): Promise<SignaledRoom> {
-    const answer = await this.#ask(send);
-    const parsed = v.safeParse(RoomAnswerSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badAnswer('room');
-    if (!parsed.output.ok) throw errorOf(parsed.output.error);
+  async #requestRoom(send: (socket: TimedSocket) => Promise<RoomResponse>): Promise<SignaledRoom> {
+    const answer = await this.#request(send);
+    const parsed = v.safeParse(RoomResponseSchema, answer, { abortEarly: true });
+    if (!parsed.success) throw badResponseError('room');
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
     return parsed.output;
   }
 
-  async #askDone(send: (socket: AskingSocket) => Promise<DoneAnswer>): Promise<void> {
-    const answer = await this.#ask(send);
-    const parsed = v.safeParse(DoneAnswerSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badAnswer('done');
-    if (!parsed.output.ok) throw errorOf(parsed.output.error);
+  async #requestAck(send: (socket: TimedSocket) => Promise<AckResponse>): Promise<void> {
+    const answer = await this.#request(send);
+    const parsed = v.safeParse(AckResponseSchema, answer, { abortEarly: true });
+    if (!parsed.success) throw badResponseError('done');
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
   }
 
-  async #ask<Answer>(send: (socket: AskingSocket) => Promise<Answer>): Promise<Answer> {
+  async #request<Response>(send: (socket: TimedSocket) => Promise<Response>): Promise<Response> {
     try {
       return await send(this.#socket.timeout(this.#timeoutMs));
     } catch {
       // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
       // room to rejoin, disconnect to release any membership that the server granted in the meantime.
       this.#disconnectIfIdle();
-      throw this.#closing.signal.aborted ? alreadyClosed() : unreachable();
+      throw this.#closing.signal.aborted ? closedError() : unreachableError();
     }
   }
 
@@ -460,22 +460,22 @@ export class Signaling {
     // A whole class loses the server at the same moment, so add jitter. Cap the server's retry hint, which is
     // meant for people: a place that becomes free should not stay unused for a minute.
     const delayMs =
-      Math.min(afterMs, reconnectDelayMaxMs) + reconnectDelayMaxMs * (0.2 + 0.8 * Math.random());
+      Math.min(afterMs, maxReconnectDelayMs) + maxReconnectDelayMs * (0.2 + 0.8 * Math.random());
     this.#retryTimer = setTimeout(() => {
-      if (!this.#seat) return;
-      if (this.#socket.connected) void this.#comeBack(this.#seat);
+      if (!this.#membership) return;
+      if (this.#socket.connected) void this.#rejoin(this.#membership);
       else this.#socket.connect();
     }, delayMs);
   }
 
-  #giveUpSeat(): void {
+  #clearMembership(): void {
     clearTimeout(this.#retryTimer);
-    this.#seat = undefined;
+    this.#membership = undefined;
     this.#members.clear();
   }
 
   #disconnectIfIdle(): void {
-    if (!this.#seat) this.#disconnect();
+    if (!this.#membership) this.#disconnect();
   }
 
   #disconnect(): void {

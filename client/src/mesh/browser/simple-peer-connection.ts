@@ -1,7 +1,7 @@
 import SimplePeer, { type PeerError } from 'simple-peer';
 import type { ChannelName } from '../../framing/index.js';
 import type { Connection, ConnectionEnd, ConnectionEvents, ConnectionFactory } from '../connection.js';
-import { type Fingerprints, fingerprintOf } from '../fingerprint.js';
+import { type Fingerprints, parseFingerprint } from '../fingerprint.js';
 import { type ConnectionSignal, parseConnectionSignal } from '../signals.js';
 
 /**
@@ -40,7 +40,7 @@ class SimplePeerConnection implements Connection {
   readonly #lowWaterBytes: LowWater;
   #connected = false;
   #ready = false;
-  #described = false;
+  #hasRemoteDescription = false;
   /** Once `#ended` is set, only the end event may still be emitted. `#destroyed` suppresses that too. */
   #ended = false;
   #destroyed = false;
@@ -62,8 +62,8 @@ class SimplePeerConnection implements Connection {
     // simple-peer throws on a second description, or after it has been destroyed.
     if (this.#ended || this.#peer.destroyed || this.#peer.destroying) return;
     if (signal.type !== 'candidate') {
-      if (this.#described) return;
-      this.#described = true;
+      if (this.#hasRemoteDescription) return;
+      this.#hasRemoteDescription = true;
     }
     try {
       this.#peer.signal(signal);
@@ -91,16 +91,16 @@ class SimplePeerConnection implements Connection {
 
   fingerprints(): Fingerprints | null {
     const connection = this.#peer._pc;
-    const local = fingerprintOf(connection?.localDescription?.sdp ?? '');
-    const remote = fingerprintOf(connection?.remoteDescription?.sdp ?? '');
+    const local = parseFingerprint(connection?.localDescription?.sdp ?? '');
+    const remote = parseFingerprint(connection?.remoteDescription?.sdp ?? '');
     return local === null || remote === null ? null : { local, remote };
   }
 
-  isByTurn(done: (isByTurn: boolean | null) => void): void {
+  usesTurn(done: (usesTurn: boolean | null) => void): void {
     const connection = this.#peer._pc;
     if (connection === null || connection === undefined || this.#ended) return done(null);
     connection.getStats().then(
-      (stats) => done(selectedPairIsByTurn(stats)),
+      (stats) => done(selectedPairUsesTurn(stats)),
       // getStats() rejects if the connection closes in the meantime. The close is reported elsewhere.
       () => done(null),
     );
@@ -140,7 +140,7 @@ class SimplePeerConnection implements Connection {
       if (state === 'disconnected') this.#events.onIce(false);
       if (state === 'connected' || state === 'completed') this.#events.onIce(true);
     });
-    this.#peer.on('error', (error) => this.#end(endOf(error)));
+    this.#peer.on('error', (error) => this.#end(toConnectionEnd(error)));
     this.#peer.on('close', () => this.#end({ by: 'peer' }));
   }
 
@@ -181,7 +181,7 @@ class SimplePeerConnection implements Connection {
   }
 }
 
-function endOf({ code }: PeerError): ConnectionEnd {
+function toConnectionEnd({ code }: PeerError): ConnectionEnd {
   switch (code) {
     case 'ERR_PC_CONSTRUCTOR':
       return { by: 'failure', problem: 'too-many-connections' };
@@ -202,7 +202,7 @@ type Entry = Readonly<Record<string, unknown>> & { readonly type: string; readon
  * Returns whether the selected ICE candidate pair uses TURN, or null if that is unknown. Firefox has no
  * transport entries and marks the pair itself as selected.
  */
-function selectedPairIsByTurn(report: RTCStatsReport): boolean | null {
+function selectedPairUsesTurn(report: RTCStatsReport): boolean | null {
   const entries = new Map<string, Entry>();
   report.forEach((entry: Entry) => {
     entries.set(entry.id, entry);

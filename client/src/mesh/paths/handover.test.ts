@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../virtual-network.js';
-import { Handover } from './handover.js';
+import { MultipathLink } from './handover.js';
 
 test('retries an acknowledgement that a full path rejected, so that the sender is not blocked', () => {
   const clock = new VirtualClock();
   let isFull = false;
-  const create = (name: string, peer: () => Handover): Handover =>
-    new Handover({
+  const create = (name: string, peer: () => MultipathLink): MultipathLink =>
+    new MultipathLink({
       scheduler: clock,
       mayBeReplaced: () => false,
       send: (path, lane, frame) => {
@@ -23,8 +23,8 @@ test('retries an acknowledgement that a full path rejected, so that the sender i
       onFrame: () => undefined,
       onViolation: ({ message }) => expect.fail(message),
     });
-  const sender: Handover = create('sender', () => receiver);
-  const receiver: Handover = create('receiver', () => sender);
+  const sender: MultipathLink = create('sender', () => receiver);
+  const receiver: MultipathLink = create('receiver', () => sender);
   for (const end of [sender, receiver]) end.pathUp('webrtc');
   clock.advance(10);
   isFull = true;

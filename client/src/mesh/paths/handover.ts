@@ -1,7 +1,7 @@
-import { FRAME_BYTES_MAX, type Lane, MeshViolation } from '../../framing/index.js';
+import { MAX_FRAME_BYTES, type Lane, MeshViolation } from '../../framing/index.js';
 import type { DownReason, Scheduler, SendOutcome } from '../types.js';
-import { decodeMark, encodeMark, isMark, type Mark } from './marks.js';
-import { Unacknowledged } from './unacknowledged.js';
+import { decodeMarker, encodeMarker, isMarker, type PathMarker } from './marks.js';
+import { ResendBuffer } from './unacknowledged.js';
 
 /** The available paths, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
@@ -17,9 +17,9 @@ const ACKNOWLEDGE_AFTER = { frames: 128, bytes: 32 * 1024 } as const;
  * After its last path fails, a link waits for a new one until it has been silent for this long. That lets a
  * laptop switch Wi-Fi networks without appearing to crash.
  */
-export const SILENCE_BORNE_MS = 10_000;
+export const PATH_LOSS_GRACE_MS = 10_000;
 
-export type HandoverContext = {
+export type MultipathLinkContext = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   /** Returns whether another path may replace this one, which has just gone down. */
   mayBeReplaced(path: PathName): boolean;
@@ -44,9 +44,9 @@ const zeros = (): Counts => ({ control: 0, protocol: 0, bulk: 0 });
 /** The frames sent and received by this end since the link came up. */
 class Exchange {
   readonly sent = {
-    control: new Unacknowledged('control'),
-    protocol: new Unacknowledged('protocol'),
-    bulk: new Unacknowledged('bulk'),
+    control: new ResendBuffer('control'),
+    protocol: new ResendBuffer('protocol'),
+    bulk: new ResendBuffer('bulk'),
   };
   readonly received = zeros();
   sinceAcknowledged = { frames: 0, bytes: 0 };
@@ -70,13 +70,13 @@ class Exchange {
  * one. Unacknowledged frames are resent on a new path and duplicates are dropped, so each lane's frames
  * arrive exactly once and in order.
  */
-export class Handover {
-  readonly #context: HandoverContext;
+export class MultipathLink {
+  readonly #context: MultipathLinkContext;
   readonly #open = new Map<PathName, OpenPath>();
   #epoch: string;
   #exchange: Exchange | null = null;
 
-  constructor(context: HandoverContext) {
+  constructor(context: MultipathLinkContext) {
     this.#context = context;
     this.#epoch = context.newEpoch();
   }
@@ -96,11 +96,11 @@ export class Handover {
 
   send(lane: Lane, frame: Uint8Array): SendOutcome {
     if (this.#exchange === null) return 'no-link';
-    if (frame.length > FRAME_BYTES_MAX) return 'too-large';
+    if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     const { sent, path } = this.#exchange;
-    if (!sent[lane].hasRoomFor(frame)) return 'overflow';
+    if (!sent[lane].hasCapacityFor(frame)) return 'overflow';
     const outcome = path === null ? 'queued' : this.#context.send(path, lane, frame);
-    if (outcome === 'sent' || outcome === 'queued') sent[lane].keep(frame);
+    if (outcome === 'sent' || outcome === 'queued') sent[lane].add(frame);
     return outcome;
   }
 
@@ -119,7 +119,7 @@ export class Handover {
     if (pathNames.some((other) => this.#isUsable(other))) return this.choosePath();
     const { scheduler, mayBeReplaced } = this.#context;
     exchange.silentSinceMs ??= scheduler.now();
-    const waitMs = exchange.silentSinceMs + SILENCE_BORNE_MS - scheduler.now();
+    const waitMs = exchange.silentSinceMs + PATH_LOSS_GRACE_MS - scheduler.now();
     if (reason === 'released' || waitMs <= 0 || !mayBeReplaced(path)) return this.end(reason);
     exchange.cancelWait = scheduler.after(waitMs, () => this.end('lost'));
   }
@@ -137,10 +137,10 @@ export class Handover {
     const exchange = this.#exchange;
     if (exchange === null) return;
     const usable = pathNames.filter((path) => this.#isUsable(path));
-    const heard = usable.find((path) => !this.#context.isSilent(path));
-    if (heard !== undefined) exchange.silentSinceMs = null;
+    const responsive = usable.find((path) => !this.#context.isSilent(path));
+    if (responsive !== undefined) exchange.silentSinceMs = null;
     else exchange.silentSinceMs ??= this.#context.scheduler.now();
-    const best = heard ?? exchange.path ?? usable[0];
+    const best = responsive ?? exchange.path ?? usable[0];
     if (best === undefined || best === exchange.path) return;
     exchange.cancelWait?.();
     exchange.path = best;
@@ -152,7 +152,7 @@ export class Handover {
   receive(path: PathName, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
     const open = this.#open.get(path);
     if (open === undefined) return;
-    if (isMark(frame)) return this.#onMark(path, open, lane, decodeMark(frame));
+    if (isMarker(frame)) return this.#onMarker(path, open, lane, decodeMarker(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
       return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a frame before the first marker'));
@@ -170,21 +170,21 @@ export class Handover {
     this.#context.onFrame(lane, frame);
   }
 
-  #onMark(path: PathName, open: OpenPath, lane: Lane, mark: Mark | MeshViolation): void {
+  #onMarker(path: PathName, open: OpenPath, lane: Lane, mark: PathMarker | MeshViolation): void {
     if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
       return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a second epoch on one path'));
     if (mark.kind === 'next') open.next[lane] = mark.number;
     else if (mark.yours === this.#epoch && mark.epoch === this.#exchange?.peerEpoch)
       for (const each of LANES) this.#exchange.sent[each].acknowledge(mark.counts[each]);
-    if (open.peerEpoch === null) this.#meet(path, open, mark.epoch);
+    if (open.peerEpoch === null) this.#onFirstMarker(path, open, mark.epoch);
   }
 
   /**
    * Handles the first marker on a path. Its epoch shows whether the peer is continuing this link or starting
    * a new one.
    */
-  #meet(path: PathName, open: OpenPath, peerEpoch: string): void {
+  #onFirstMarker(path: PathName, open: OpenPath, peerEpoch: string): void {
     if (this.#exchange !== null && this.#exchange.peerEpoch !== peerEpoch) {
       // Keep the local epoch: the peer has only just learned it and has received no frames under it.
       this.#endExchange(
@@ -215,15 +215,15 @@ export class Handover {
 
   #acknowledge(path: PathName): SendOutcome {
     const { peerEpoch = null, received = zeros() } = this.#exchange ?? {};
-    const mark = encodeMark({ kind: 'received', epoch: this.#epoch, yours: peerEpoch, counts: received });
+    const mark = encodeMarker({ kind: 'received', epoch: this.#epoch, yours: peerEpoch, counts: received });
     return this.#context.send(path, 'control', mark);
   }
 
   /** Resends all unacknowledged frames on `path`. Returns false if the path's queue overflowed. */
   #resend({ sent }: Exchange, path: PathName): boolean {
     return LANES.every((lane) => {
-      const { first, frames } = sent[lane];
-      const mark = encodeMark({ kind: 'next', epoch: this.#epoch, number: first });
+      const { firstSequence, frames } = sent[lane];
+      const mark = encodeMarker({ kind: 'next', epoch: this.#epoch, number: firstSequence });
       return [mark, ...frames].every((frame) => this.#context.send(path, lane, frame) !== 'overflow');
     });
   }

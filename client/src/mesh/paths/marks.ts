@@ -2,14 +2,14 @@ import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { MeshViolation } from '../../framing/index.js';
-import { OWN_TAG } from '../passing-messages.js';
+import { MESH_FRAME_TAG } from '../passing-messages.js';
 
 /*
  * Markers are control messages placed between the frames of a lane. Frames carry no sequence numbers: each
  * path preserves order, so both ends count them. An epoch identifies one end of a link from when it comes up
  * until it goes down, across all the paths that it uses.
  */
-const MARK_BYTES_MAX = 256;
+const MAX_MARKER_BYTES = 256;
 const epoch = v.pipe(v.string(), v.maxLength(32));
 
 const schema = v.variant('kind', [
@@ -29,19 +29,19 @@ const schema = v.variant('kind', [
   v.object({ kind: v.literal('next'), epoch, number: CounterSchema }),
 ]);
 
-export type Mark = v.InferOutput<typeof schema>;
+export type PathMarker = v.InferOutput<typeof schema>;
 
-export function isMark(frame: Uint8Array): boolean {
-  return frame[0] === OWN_TAG && frame[1] === OWN_TAG;
+export function isMarker(frame: Uint8Array): boolean {
+  return frame[0] === MESH_FRAME_TAG && frame[1] === MESH_FRAME_TAG;
 }
 
-export function encodeMark(mark: Mark): Uint8Array {
-  return Uint8Array.of(OWN_TAG, OWN_TAG, ...encodeValue(mark));
+export function encodeMarker(mark: PathMarker): Uint8Array {
+  return Uint8Array.of(MESH_FRAME_TAG, MESH_FRAME_TAG, ...encodeValue(mark));
 }
 
 /** Decodes and validates a frame for which `isMarker` is true. */
-export function decodeMark(frame: Uint8Array): Mark | MeshViolation {
-  if (frame.length > MARK_BYTES_MAX) return new MeshViolation('oversized', `a marker of ${frame.length} bytes is too large`);
+export function decodeMarker(frame: Uint8Array): PathMarker | MeshViolation {
+  if (frame.length > MAX_MARKER_BYTES) return new MeshViolation('oversized', `a marker of ${frame.length} bytes is too large`);
   try {
     return v.parse(schema, decodeValue(frame.subarray(2)));
   } catch (error) {

@@ -1,9 +1,9 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Lane, MeshViolation } from '../../framing/index.js';
 import type { IdentityPort } from '../identity.js';
-import { toAll } from '../mesh-listeners.js';
-import type { LinkInfo, LinkState, Mesh, MeshListener, PathMesh, Scheduler, SendOutcome } from '../types.js';
-import { Handover, type PathName } from './handover.js';
+import { combineListeners } from '../mesh-listeners.js';
+import type { LinkInfo, LinkState, Mesh, MeshListener, SinglePathMesh, Scheduler, SendOutcome } from '../types.js';
+import { MultipathLink, type PathName } from './handover.js';
 
 /**
  * WebRTC starts this much earlier than the relay, like the preferred address family in RFC 8305. On a good
@@ -11,14 +11,14 @@ import { Handover, type PathName } from './handover.js';
  */
 export const HEAD_START_MS = 400;
 /** The relay stays open until WebRTC has worked for this long, by which time the peer has switched too. */
-export const RELAY_KEPT_MS = 5_000;
+export const RELAY_LINGER_MS = 5_000;
 const EPOCH_BYTES = 8;
 const OWNER = 'paths';
 const NO_LINK: LinkInfo = { state: 'closed', generation: 0, roundTripMs: null, problem: null };
 
-export type PathsOptions = {
+export type MultipathMeshOptions = {
   /** The WebRTC mesh, or null if the browser does not support WebRTC. */
-  readonly webrtc: PathMesh | null;
+  readonly webrtc: SinglePathMesh | null;
   /** Returns whether the server offers a relay. */
   readonly hasRelay: () => boolean;
   readonly scheduler: Scheduler;
@@ -26,34 +26,34 @@ export type PathsOptions = {
 };
 
 type Peer = {
-  readonly handover: Handover;
+  readonly handover: MultipathLink;
   readonly owners: Set<string>;
   wantsRelay: boolean;
   /** Cancels the pending timer that will request or release the relay. Null if none is pending. */
-  cancelTurn: (() => void) | null;
+  cancelRelayTimer: (() => void) | null;
 };
 
 /**
  * Combines the WebRTC mesh and the relay mesh. Each link uses WebRTC whenever it works and the relay
  * otherwise.
  */
-export class Paths implements Mesh {
-  readonly #options: PathsOptions;
-  readonly #meshes = new Map<PathName, PathMesh>();
+export class MultipathMesh implements Mesh {
+  readonly #options: MultipathMeshOptions;
+  readonly #meshes = new Map<PathName, SinglePathMesh>();
   readonly #peers = new Map<string, Peer>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
-  #isParting = false;
+  #isSayingGoodbye = false;
   #isClosed = false;
 
-  constructor(options: PathsOptions) {
+  constructor(options: MultipathMeshOptions) {
     this.#options = options;
-    this.#events = toAll(this.#listeners, options.scheduler);
+    this.#events = combineListeners(this.#listeners, options.scheduler);
     if (options.webrtc !== null) this.#add('webrtc', options.webrtc);
   }
 
   /** Adds the relay mesh. It may be added late, because the page does not wait for its code to load. */
-  addRelay(relay: PathMesh): void {
+  addRelay(relay: SinglePathMesh): void {
     if (this.#isClosed) return relay.close();
     this.#add('relay', relay);
     for (const [id, { wantsRelay }] of this.#peers) if (wantsRelay) relay.want(id, OWNER);
@@ -62,13 +62,13 @@ export class Paths implements Mesh {
   want(id: string, owner: string): void {
     this.#peer(id).owners.add(owner);
     this.#options.webrtc?.want(id, OWNER);
-    this.#look(id);
+    this.#updatePaths(id);
   }
 
   release(id: string, owner: string): void {
     const owners = this.#peers.get(id)?.owners;
     if (owners?.delete(owner) !== true || owners.size > 0) return;
-    this.#look(id);
+    this.#updatePaths(id);
     this.#options.webrtc?.release(id, OWNER);
   }
 
@@ -103,10 +103,10 @@ export class Paths implements Mesh {
 
   goodbye(kind: 'crash' | 'leave'): void {
     // Closing one path must not trigger a request for the other.
-    this.#isParting = true;
+    this.#isSayingGoodbye = true;
     for (const mesh of this.#meshes.values()) mesh.goodbye(kind);
     for (const { handover } of this.#peers.values()) handover.end('released');
-    this.#isParting = false;
+    this.#isSayingGoodbye = false;
     if (kind === 'leave') this.#forgetPeers();
   }
 
@@ -117,7 +117,7 @@ export class Paths implements Mesh {
     this.#forgetPeers();
   }
 
-  #add(path: PathName, mesh: PathMesh): void {
+  #add(path: PathName, mesh: SinglePathMesh): void {
     this.#meshes.set(path, mesh);
     mesh.on({
       ...this.#events,
@@ -125,15 +125,15 @@ export class Paths implements Mesh {
       onDown: (id, reason) => this.#peers.get(id)?.handover.pathDown(path, reason),
       onFrame: (id, lane, frame) => this.#peers.get(id)?.handover.receive(path, lane, frame),
       onChange: (id) => {
-        this.#look(id);
+        this.#updatePaths(id);
         this.#events.onChange(id);
       },
     });
   }
 
   #forgetPeers(): void {
-    for (const { cancelTurn, handover } of this.#peers.values()) {
-      cancelTurn?.();
+    for (const { cancelRelayTimer, handover } of this.#peers.values()) {
+      cancelRelayTimer?.();
       handover.end('released');
     }
     this.#peers.clear();
@@ -143,7 +143,7 @@ export class Paths implements Mesh {
     const known = this.#peers.get(id);
     if (known !== undefined) return known;
     const events = this.#events;
-    const handover = new Handover({
+    const handover = new MultipathLink({
       scheduler: this.#options.scheduler,
       mayBeReplaced: (path) =>
         this.#options.hasRelay() &&
@@ -157,7 +157,7 @@ export class Paths implements Mesh {
         events.onChange(id);
       },
       onDown: (reason) => {
-        this.#options.scheduler.soon(() => this.#look(id));
+        this.#options.scheduler.soon(() => this.#updatePaths(id));
         events.onDown(id, reason);
         events.onChange(id);
       },
@@ -166,15 +166,15 @@ export class Paths implements Mesh {
         events.onChange(id);
       },
       onFrame: (lane, frame) => events.onFrame(id, lane, frame),
-      onViolation: (violation) => this.#violated(id, violation),
+      onViolation: (violation) => this.#handleViolation(id, violation),
     });
-    const peer: Peer = { handover, owners: new Set(), wantsRelay: false, cancelTurn: null };
+    const peer: Peer = { handover, owners: new Set(), wantsRelay: false, cancelRelayTimer: null };
     this.#peers.set(id, peer);
     return peer;
   }
 
-  #violated(id: string, violation: MeshViolation): void {
-    for (const mesh of this.#meshes.values()) if (mesh.violated(id, violation)) return;
+  #handleViolation(id: string, violation: MeshViolation): void {
+    for (const mesh of this.#meshes.values()) if (mesh.handleViolation(id, violation)) return;
   }
 
   #webrtcWorks(id: string): boolean {
@@ -182,9 +182,9 @@ export class Paths implements Mesh {
   }
 
   /** Re-evaluates a peer after a change: selects the best path, and requests or releases the relay. */
-  #look(id: string): void {
+  #updatePaths(id: string): void {
     const peer = this.#peers.get(id);
-    if (peer === undefined || this.#isParting) return;
+    if (peer === undefined || this.#isSayingGoodbye) return;
     const { webrtc, hasRelay, scheduler } = this.#options;
     const { handover, owners } = peer;
     handover.choosePath();
@@ -193,15 +193,15 @@ export class Paths implements Mesh {
     const isUrgent = !isOwned || (isNeeded && (webrtc === null || handover.isUp));
     if (isNeeded === peer.wantsRelay || isUrgent) this.#wantRelay(id, peer, isNeeded);
     else
-      peer.cancelTurn ??= scheduler.after(isNeeded ? HEAD_START_MS : RELAY_KEPT_MS, () =>
+      peer.cancelRelayTimer ??= scheduler.after(isNeeded ? HEAD_START_MS : RELAY_LINGER_MS, () =>
         this.#wantRelay(id, peer, isNeeded),
       );
     if (!isOwned && handover.isIdle) this.#peers.delete(id);
   }
 
   #wantRelay(id: string, peer: Peer, isWanted: boolean): void {
-    peer.cancelTurn?.();
-    peer.cancelTurn = null;
+    peer.cancelRelayTimer?.();
+    peer.cancelRelayTimer = null;
     if (peer.wantsRelay === isWanted) return;
     peer.wantsRelay = isWanted;
     if (isWanted) this.#meshes.get('relay')?.want(id, OWNER);

@@ -1,11 +1,11 @@
 import { type Lane, QUEUE_LIMITS } from '../../framing/index.js';
 
 /** Holds one lane's unacknowledged frames so that they can be resent on a new path. */
-export class Unacknowledged {
+export class ResendBuffer {
   readonly #lane: Lane;
   readonly frames: Uint8Array[] = [];
   /** The sequence number of the first buffered frame. */
-  first = 0;
+  firstSequence = 0;
   #bytes = 0;
 
   constructor(lane: Lane) {
@@ -16,12 +16,12 @@ export class Unacknowledged {
    * Returns true if the frame fits. The buffer never holds more than a new path can queue at once, allowing
    * for the markers that are sent first.
    */
-  hasRoomFor(frame: Uint8Array): boolean {
-    const { framesMax, bytesMax } = QUEUE_LIMITS[this.#lane];
-    return this.frames.length < framesMax - 16 && this.#bytes + frame.length <= bytesMax - 4096;
+  hasCapacityFor(frame: Uint8Array): boolean {
+    const { maxFrames, maxBytes } = QUEUE_LIMITS[this.#lane];
+    return this.frames.length < maxFrames - 16 && this.#bytes + frame.length <= maxBytes - 4096;
   }
 
-  keep(frame: Uint8Array): void {
+  add(frame: Uint8Array): void {
     this.frames.push(frame);
     this.#bytes += frame.length;
   }
@@ -31,8 +31,8 @@ export class Unacknowledged {
    * lane.
    */
   acknowledge(count: number): void {
-    if (count <= this.first) return;
-    for (const frame of this.frames.splice(0, count - this.first)) this.#bytes -= frame.length;
-    this.first = count;
+    if (count <= this.firstSequence) return;
+    for (const frame of this.frames.splice(0, count - this.firstSequence)) this.#bytes -= frame.length;
+    this.firstSequence = count;
   }
 }

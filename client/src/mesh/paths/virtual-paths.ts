@@ -5,15 +5,15 @@ import type { KeyShare, KeyShareFactory, PacketPort } from '../relay/ports.js';
 import { createRelayMesh } from '../relay/relay-mesh.js';
 import type { Mesh } from '../types.js';
 import { virtualIdentity } from '../virtual-identity.js';
-import { VirtualClock, VirtualNetwork, VirtualRelay } from '../virtual-network.js';
-import { Paths } from './paths.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual-network.js';
+import { MultipathMesh } from './paths.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 
 export type Packet = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
 
 /** A fake of the signaling server's packet relay. */
-export class VirtualPackets {
+export class VirtualRelayServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
   readonly #onBack: (() => void)[] = [];
@@ -23,7 +23,7 @@ export class VirtualPackets {
    * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
    * or modify packets.
    */
-  passOn: (packet: Packet) => readonly Packet[] = (packet) => [packet];
+  forward: (packet: Packet) => readonly Packet[] = (packet) => [packet];
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
@@ -34,16 +34,16 @@ export class VirtualPackets {
       self,
       send: (to, bytes) => {
         this.sent.push({ from: self, to, bytes });
-        for (const packet of this.passOn({ from: self, to, bytes })) this.deliver(packet);
+        for (const packet of this.forward({ from: self, to, bytes })) this.deliver(packet);
       },
       onPacket: (handler) => this.#handlers.set(self, handler),
-      onBack: (handler) => this.#onBack.push(handler),
+      onReconnect: (handler) => this.#onBack.push(handler),
     };
   }
 
   /** Simulates every page reconnecting to the server, and restores normal forwarding. */
-  comeBack(): void {
-    this.passOn = (packet) => [packet];
+  reconnectAll(): void {
+    this.forward = (packet) => [packet];
     for (const handler of this.#onBack) handler();
   }
 
@@ -59,27 +59,27 @@ export function keyShareOf(secretKey: Uint8Array): KeyShare {
   };
 }
 
-export type PathsPage = {
+export type MultipathPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
   /** The numbers of the frames received on each lane, from any peer. */
-  readonly got: Record<Lane, number[]>;
+  readonly received: Record<Lane, number[]>;
   /** Sends a frame of the given size that starts with `number`. */
   send(peer: string, lane: Lane, number: number, bytes?: number): ReturnType<Mesh['send']>;
   stateOf(peer: string): string;
 };
 
-export function createPathsWorld() {
+export function createMultipathHarness() {
   const clock = new VirtualClock();
-  const signals = new VirtualRelay(clock);
+  const signals = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
-  const packets = new VirtualPackets(clock);
-  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): PathsPage => {
+  const packets = new VirtualRelayServer(clock);
+  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): MultipathPage => {
     const events = new EventTarget();
     const identity = virtualIdentity(id, (run) => clock.soon(run));
     const ports = { identity, scheduler: clock, random: () => 0.5, page: events };
-    const mesh = new Paths({
+    const mesh = new MultipathMesh({
       ...ports,
       webrtc: hasWebRtc ? createMesh({ ...ports, signal: signals.join(id), connect: network.connect }) : null,
       hasRelay: () => hasRelay,
@@ -92,23 +92,23 @@ export function createPathsWorld() {
   return { clock, signals, network, packets, open };
 }
 
-function watch(mesh: Mesh, events: EventTarget): PathsPage {
+function watch(mesh: Mesh, events: EventTarget): MultipathPage {
   const log: string[] = [];
-  const got: PathsPage['got'] = { control: [], protocol: [], bulk: [] };
+  const received: MultipathPage['received'] = { control: [], protocol: [], bulk: [] };
   mesh.on({
     onUp: (peer) => log.push(`up ${peer}`),
     onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),
     onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
     onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
     onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
-    onUnproven: (peer, problem, way) => log.push(`unproven ${peer} ${problem} by ${way.by}`),
-    onFrame: (_, lane, frame) => got[lane].push(new DataView(frame.buffer).getUint32(0)),
+    onAuthFailed: (peer, problem, route) => log.push(`unproven ${peer} ${problem} by ${route.by}`),
+    onFrame: (_, lane, frame) => received[lane].push(new DataView(frame.buffer).getUint32(0)),
   });
   return {
     mesh,
     events,
     log,
-    got,
+    received,
     send: (peer, lane, number, bytes = 8) => {
       const frame = new Uint8Array(bytes).fill(0x51);
       new DataView(frame.buffer).setUint32(0, number);
@@ -122,12 +122,12 @@ function watch(mesh: Mesh, events: EventTarget): PathsPage {
  * Creates two pages that request a link to each other, then advances time by one second. If `isWebRtcBlocked`
  * is true, WebRTC connections never come up.
  */
-export function createPathsPair(
-  isIsolated: boolean,
-  prepare?: (world: ReturnType<typeof createPathsWorld>) => void,
+export function createMultipathPair(
+  isWebRtcBlocked: boolean,
+  prepare?: (world: ReturnType<typeof createMultipathHarness>) => void,
 ) {
-  const world = createPathsWorld();
-  world.network.stuck = isIsolated;
+  const world = createMultipathHarness();
+  world.network.stuck = isWebRtcBlocked;
   prepare?.(world);
   const [a, b] = [world.open('a'), world.open('b')];
   a.mesh.want('b', 'test');
@@ -136,4 +136,4 @@ export function createPathsPair(
   return { ...world, a, b };
 }
 
-export const upTo = (count: number): number[] => Array.from({ length: count }, (_, number) => number);
+export const range = (count: number): number[] => Array.from({ length: count }, (_, number) => number);

@@ -16,38 +16,38 @@ import type { Tampering } from '../types.js';
  * its own ChaCha20-Poly1305 key (RFC 8439), which also authenticates the header. `number` is the nonce and
  * counts from 1.
  */
-export const SIGNAL = 0;
-export const SEALED = 1;
-const ROUTE_AT = 1;
-const CONNECTION_AT = 5;
-const NUMBER_AT = 13;
+export const SIGNAL_PACKET = 0;
+export const SEALED_PACKET = 1;
+const ROUTE_OFFSET = 1;
+const CONNECTION_OFFSET = 5;
+const NUMBER_OFFSET = 13;
 const HEADER_BYTES = 17;
 const TAG_BYTES = 16;
 const NONCE_BYTES = 12;
 export const KEY_BYTES = 32;
-export const PACKET_NUMBER_MAX = 0xffff_ffff;
+export const MAX_PACKET_NUMBER = 0xffff_ffff;
 
 /** One end of a relay connection: the tab's id and its public key for this connection. */
-export type End = { readonly id: string; readonly key: Uint8Array };
+export type RelayEndpoint = { readonly id: string; readonly key: Uint8Array };
 
 /**
  * Encrypts or decrypts the packets for one direction of a relay connection. Both ends derive the same key;
  * the sender calls `seal` and the receiver calls `open`.
  */
-export class Direction {
+export class PacketCipher {
   readonly #key: Uint8Array;
   /** The fixed part of the header, which precedes the packet number. */
   readonly #prefix: Uint8Array;
   /** The number of the last packet that was sealed or opened. */
   number = 0;
 
-  constructor(secret: Uint8Array, from: End, to: End) {
+  constructor(secret: Uint8Array, from: RelayEndpoint, to: RelayEndpoint) {
     const route = utf8ToBytes(`quorate relay 1 ${from.id} ${to.id}`);
     this.#key = hkdf(sha256, secret, concatBytes(from.key, to.key), route, KEY_BYTES);
     this.#prefix = concatBytes(
-      Uint8Array.of(SEALED),
-      sha256(route).subarray(0, CONNECTION_AT - ROUTE_AT),
-      to.key.subarray(0, NUMBER_AT - CONNECTION_AT),
+      Uint8Array.of(SEALED_PACKET),
+      sha256(route).subarray(0, CONNECTION_OFFSET - ROUTE_OFFSET),
+      to.key.subarray(0, NUMBER_OFFSET - CONNECTION_OFFSET),
     );
   }
 
@@ -55,7 +55,7 @@ export class Direction {
     this.number += 1;
     const packet = new Uint8Array(HEADER_BYTES + plaintext.length + TAG_BYTES);
     packet.set(this.#prefix);
-    new DataView(packet.buffer).setUint32(NUMBER_AT, this.number);
+    new DataView(packet.buffer).setUint32(NUMBER_OFFSET, this.number);
     packet.set(this.#cipher(packet).encrypt(plaintext), HEADER_BYTES);
     return packet;
   }
@@ -67,9 +67,9 @@ export class Direction {
   open(packet: Uint8Array): Uint8Array | Tampering | null {
     const isSame = (from: number, to: number): boolean =>
       equalBytes(packet.subarray(from, to), this.#prefix.subarray(from, to));
-    if (packet.length < HEADER_BYTES + TAG_BYTES || !isSame(0, ROUTE_AT)) return 'changed';
-    if (!isSame(ROUTE_AT, CONNECTION_AT)) return 'misdirected';
-    if (!isSame(CONNECTION_AT, NUMBER_AT)) return null;
+    if (packet.length < HEADER_BYTES + TAG_BYTES || !isSame(0, ROUTE_OFFSET)) return 'changed';
+    if (!isSame(ROUTE_OFFSET, CONNECTION_OFFSET)) return 'misdirected';
+    if (!isSame(CONNECTION_OFFSET, NUMBER_OFFSET)) return null;
     let plaintext: Uint8Array;
     try {
       plaintext = this.#cipher(packet).decrypt(packet.subarray(HEADER_BYTES));
@@ -77,7 +77,7 @@ export class Direction {
       // The library throws here only if the authentication tag does not match.
       return 'changed';
     }
-    const number = new DataView(packet.buffer, packet.byteOffset).getUint32(NUMBER_AT);
+    const number = new DataView(packet.buffer, packet.byteOffset).getUint32(NUMBER_OFFSET);
     if (number <= this.number) return 'late';
     this.number = number;
     return plaintext;

@@ -8,7 +8,7 @@ export type PacketPort = {
    * Registers a handler for when the connection to the server is restored. The most recent packets may not
    * have been sent.
    */
-  onBack(handler: () => void): void;
+  onReconnect(handler: () => void): void;
 };
 
 /** An ephemeral X25519 key pair (RFC 7748) for one connection. */

@@ -4,9 +4,9 @@ import type { Connection, ConnectionEnd, ConnectionEvents } from '../connection.
 import type { Fingerprints } from '../fingerprint.js';
 import type { ConnectionSignal } from '../signals.js';
 import type { Scheduler } from '../types.js';
-import { Direction } from './packets.js';
+import { PacketCipher } from './packets.js';
 import type { KeyShare, KeyShareFactory, PacketPort } from './ports.js';
-import { Stream } from './stream.js';
+import { ReliableStream } from './stream.js';
 
 const KEY = /^[0-9a-f]{64}$/;
 
@@ -19,7 +19,7 @@ export type RelayConnectionOptions = {
   readonly onDestroy: () => void;
 };
 
-type Keyed = { readonly keys: Fingerprints; readonly inward: Direction; readonly stream: Stream };
+type SecureSession = { readonly keys: Fingerprints; readonly inbound: PacketCipher; readonly stream: ReliableStream };
 
 /**
  * An end-to-end encrypted connection through the signaling server. The offer and answer are ephemeral X25519
@@ -31,7 +31,7 @@ export class RelayConnection implements Connection {
   readonly #events: ConnectionEvents;
   #share: KeyShare | null = null;
   #peerKey: Uint8Array | null = null;
-  #keyed: Keyed | null = null;
+  #session: SecureSession | null = null;
   #isReady = false;
   #isDestroyed = false;
 
@@ -56,36 +56,36 @@ export class RelayConnection implements Connection {
 
   /** Handles an encrypted packet that the server attributes to the peer. */
   receive(packet: Uint8Array): void {
-    if (this.#keyed === null) return;
-    const { inward, stream } = this.#keyed;
-    const opened = inward.open(packet);
+    if (this.#session === null) return;
+    const { inbound, stream } = this.#session;
+    const opened = inbound.open(packet);
     if (opened === null) return;
     if (typeof opened === 'string') return this.#events.onTampered?.(opened);
     this.#becomeReady();
-    if (!this.#isDestroyed) stream.receive(opened, inward.number);
+    if (!this.#isDestroyed) stream.receive(opened, inbound.number);
   }
 
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void {
-    this.#keyed?.stream.send(channel, message);
+    this.#session?.stream.send(channel, message);
   }
 
   bufferedBytes(channel: ChannelName): number {
-    return this.#keyed?.stream.bufferedBytes(channel) ?? 0;
+    return this.#session?.stream.bufferedBytes(channel) ?? 0;
   }
 
   fingerprints(): Fingerprints | null {
-    return this.#keyed?.keys ?? null;
+    return this.#session?.keys ?? null;
   }
 
-  isByTurn(done: (isByTurn: boolean) => void): void {
+  usesTurn(done: (usesTurn: boolean) => void): void {
     done(false);
   }
 
   destroy(): void {
     if (this.#isDestroyed) return;
     this.#isDestroyed = true;
-    this.#keyed?.stream.close();
-    this.#keyed = null;
+    this.#session?.stream.close();
+    this.#session = null;
     this.#options.onDestroy();
   }
 
@@ -95,7 +95,7 @@ export class RelayConnection implements Connection {
     share.agree(remote, (secret) => {
       if (secret === null) return this.#fail();
       if (this.#isDestroyed) return;
-      this.#keyed = this.#key(secret, { local: share.publicKey, remote });
+      this.#session = this.#createSession(secret, { local: share.publicKey, remote });
       // The responder becomes ready on the first packet, because the initiator could not decrypt anything
       // that it sent earlier.
       if (this.#options.initiator) this.#becomeReady();
@@ -103,19 +103,19 @@ export class RelayConnection implements Connection {
     });
   }
 
-  #key(secret: Uint8Array, keys: Fingerprints): Keyed {
+  #createSession(secret: Uint8Array, keys: Fingerprints): SecureSession {
     const { peer, packets, scheduler } = this.#options;
-    const here = { id: packets.self, key: keys.local };
-    const there = { id: peer, key: keys.remote };
-    const stream = new Stream({
+    const localEnd = { id: packets.self, key: keys.local };
+    const remoteEnd = { id: peer, key: keys.remote };
+    const stream = new ReliableStream({
       scheduler,
-      outward: new Direction(secret, here, there),
+      outbound: new PacketCipher(secret, localEnd, remoteEnd),
       send: (packet) => packets.send(peer, packet),
       onMessage: (channel, message) => this.#events.onMessage(channel, message),
       onWritable: (channel) => this.#events.onWritable(channel),
       onEnd: (end) => this.#end(end),
     });
-    return { keys, inward: new Direction(secret, there, here), stream };
+    return { keys, inbound: new PacketCipher(secret, remoteEnd, localEnd), stream };
   }
 
   #becomeReady(): void {
@@ -132,7 +132,7 @@ export class RelayConnection implements Connection {
     if (this.#isDestroyed) return;
     // Stop without sending `close`. The peer would take it to mean that this page has gone, and drop a link
     // that has another path.
-    this.#keyed?.stream.stop();
+    this.#session?.stream.stop();
     this.destroy();
     this.#events.onEnd(end);
   }

@@ -1,11 +1,11 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { forgetOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { ConnectionFactory } from '../connection.js';
 import { createMesh, type MeshOptions } from '../mesh.js';
-import type { PathMesh, SignalPort } from '../types.js';
-import { SIGNAL } from './packets.js';
+import type { SinglePathMesh, SignalPort } from '../types.js';
+import { SIGNAL_PACKET } from './packets.js';
 import type { KeyShareFactory, PacketPort } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
 
@@ -20,7 +20,7 @@ export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
  * Creates a mesh whose signals and connections are packets relayed by the server. It retries and
  * authenticates in the same way as the WebRTC mesh.
  */
-export function createRelayMesh(options: RelayMeshOptions): PathMesh {
+export function createRelayMesh(options: RelayMeshOptions): SinglePathMesh {
   const { packets } = options;
   /**
    * The newest connection to each peer. An older one that lingers after its goodbye needs no more packets.
@@ -39,20 +39,20 @@ export function createRelayMesh(options: RelayMeshOptions): PathMesh {
    * reconnection, because the mesh's next retry may be many seconds away.
    */
   const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
-  packets.onBack(() => {
+  packets.onReconnect(() => {
     for (const [to, packet] of unanswered) packets.send(to, packet);
   });
   const signal: SignalPort = {
     self: packets.self,
     send: (to, generation, data) => {
-      const packet = concatBytes(Uint8Array.of(SIGNAL), encodeValue([generation, data]));
+      const packet = concatBytes(Uint8Array.of(SIGNAL_PACKET), encodeValue([generation, data]));
       unanswered.set(to, packet);
-      forgetOldest(unanswered, signalingLimits.membersMax);
+      evictOldest(unanswered, signalingLimits.maxMembers);
       packets.send(to, packet);
     },
     onSignal: (handler) =>
       packets.onPacket((from, packet) => {
-        if (packet[0] === SIGNAL) return handler(from, ...readSignal(packet));
+        if (packet[0] === SIGNAL_PACKET) return handler(from, ...readSignal(packet));
         unanswered.delete(from);
         connections.get(from)?.receive(packet);
       }),

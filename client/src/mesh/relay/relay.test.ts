@@ -3,11 +3,11 @@ import { nextInt, seedRandom } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from '../link-messages.js';
-import { createPathsPair, keyShareOf, type Packet, upTo } from '../paths/virtual-paths.js';
-import { SEALED } from './packets.js';
+import { createMultipathPair, keyShareOf, type Packet, range } from '../paths/virtual-paths.js';
+import { SEALED_PACKET } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
 import { WINDOW_BYTES } from './send-window.js';
-import { PROBE_EVERY_MS, PROBES_MAX } from './stream.js';
+import { PROBE_INTERVAL_MS, MAX_PROBES } from './stream.js';
 
 const bytesIn = (packets: readonly Packet[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);
@@ -16,45 +16,45 @@ const bytesIn = (packets: readonly Packet[]): number =>
  * Sends 100 frames from `a` over a relayed link while the server applies the given function to each of `a`'s
  * packets.
  */
-function through(passOn: (packet: Packet, count: number) => readonly Packet[]) {
-  const pair = createPathsPair(true);
+function sendThroughServer(passOn: (packet: Packet, count: number) => readonly Packet[]) {
+  const pair = createMultipathPair(true);
   const { clock, packets, a } = pair;
   let count = 0;
-  packets.passOn = (packet) => (packet.from === 'a' ? passOn(packet, ++count) : [packet]);
-  for (const number of upTo(100)) {
+  packets.forward = (packet) => (packet.from === 'a' ? passOn(packet, ++count) : [packet]);
+  for (const number of range(100)) {
     a.send('b', 'protocol', number);
     clock.advance(1);
   }
   clock.advance(10_000);
-  return { ...pair, told: [...new Set(pair.b.log)] };
+  return { ...pair, events: [...new Set(pair.b.log)] };
 }
 
 describe('an untrusted relay server', () => {
   it('sees no plaintext and receives no packet above its size limit', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
+    const { clock, packets, a, b } = createMultipathPair(true);
     a.send('b', 'protocol', 7, 1_000_000);
     clock.advance(1_000);
-    expect(b.got.protocol).toEqual([7]);
+    expect(b.received.protocol).toEqual([7]);
     expect(packets.sent.filter(({ bytes }) => bytesToHex(bytes).includes('51'.repeat(8)))).toEqual([]);
     expect(Math.max(...packets.sent.map(({ bytes }) => bytes.length))).toBeLessThan(
-      signalingLimits.relayPacketBytesMax,
+      signalingLimits.maxRelayPacketBytes,
     );
   });
 
   it('can drop packets, which are retransmitted without a tampering report', () => {
     const random = seedRandom(1, 'loss');
-    const { b, told } = through((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a']]);
+    const { b, events } = sendThroughServer((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a']]);
   });
 
   it('cannot end a direct link by dropping the goodbye of a relay connection that is no longer needed', () => {
-    const { clock, network, packets, a, b } = createPathsPair(true);
+    const { clock, network, packets, a, b } = createMultipathPair(true);
     network.stuck = false;
     while (a.stateOf('b') !== 'direct') clock.advance(100);
     // Recognise the goodbye by its length: 46 bytes of packet overhead plus 4 bytes of framing.
     const isGoodbye = ({ bytes }: Packet): boolean => bytes.length === 46 + 4 + goodbye.length;
     const goodbye = encodeLinkMessage({ type: 'goodbye', reason: 'released' });
-    packets.passOn = (packet) => (isGoodbye(packet) ? [] : [packet]);
+    packets.forward = (packet) => (isGoodbye(packet) ? [] : [packet]);
     clock.advance(60_000);
     expect(packets.sent.filter(isGoodbye)).not.toEqual([]);
     expect([a.log, b.log]).toEqual([
@@ -72,47 +72,47 @@ describe('an untrusted relay server', () => {
       ...route,
       bytes: bytes.with(at, (bytes.at(at) ?? 0) ^ 1),
     });
-    const { b, told } = through((packet, count) => [count % 10 === 0 ? flip(packet) : packet]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
+    const { b, events } = sendThroughServer((packet, count) => [count % 10 === 0 ? flip(packet) : packet]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'changed a']]);
   });
 
   it('is detected when it truncates a packet', () => {
-    const { b, told } = through((packet, count) => [
+    const { b, events } = sendThroughServer((packet, count) => [
       { ...packet, bytes: packet.bytes.subarray(0, count === 5 ? 3 : undefined) },
     ]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'changed a']]);
   });
 
   it('is detected when it duplicates packets', () => {
-    const { b, told } = through((packet) => [packet, packet]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
+    const { b, events } = sendThroughServer((packet) => [packet, packet]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'late a']]);
   });
 
   it('is detected when it reorders two packets', () => {
     const held: Packet[] = [];
-    const { b, told } = through((packet, count) => {
+    const { b, events } = sendThroughServer((packet, count) => {
       if (count % 10 !== 0) return [packet, ...held.splice(0)];
       held.push(packet);
       return [];
     });
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'late a']]);
   });
 
   it("is detected when it changes a packet's recipient or sender, or reflects it", () => {
-    const { clock, packets, open, a, b } = createPathsPair(true);
+    const { clock, packets, open, a, b } = createMultipathPair(true);
     const c = open('c');
     for (const peer of ['a', 'b']) c.mesh.want(peer, 'test');
     clock.advance(1_000);
-    packets.passOn = (packet) => [
+    packets.forward = (packet) => [
       { ...packet, to: 'c' },
       { ...packet, from: 'c' },
       { ...packet, from: 'b', to: 'a' },
     ];
     a.send('b', 'protocol', 1);
     clock.run();
-    packets.passOn = (packet) => [packet];
+    packets.forward = (packet) => [packet];
     clock.advance(packets.latencyMs);
-    expect([a, b, c].map(({ log, got }) => [log.at(-1), got.protocol])).toEqual([
+    expect([a, b, c].map(({ log, received }) => [log.at(-1), received.protocol])).toEqual([
       ['misdirected b', []],
       ['misdirected c', []],
       ['misdirected a', []],
@@ -120,19 +120,19 @@ describe('an untrusted relay server', () => {
   });
 
   it('cannot replay packets from an earlier link between the same two tabs', () => {
-    const { clock, packets, open, a, b } = through((packet) => [packet]);
-    const kept = packets.sent.filter(({ from, bytes }) => from === 'a' && bytes[0] === SEALED);
+    const { clock, packets, open, a, b } = sendThroughServer((packet) => [packet]);
+    const recorded = packets.sent.filter(({ from, bytes }) => from === 'a' && bytes[0] === SEALED_PACKET);
     b.events.dispatchEvent(new Event('pagehide'));
     const again = open('b');
     again.mesh.want('a', 'test');
     clock.advance(5_000);
-    for (const packet of kept) packets.deliver(packet);
+    for (const packet of recorded) packets.deliver(packet);
     clock.advance(1_000);
-    expect([a.stateOf('b'), again.got.protocol, again.log]).toEqual(['relayed', [], ['up a']]);
+    expect([a.stateOf('b'), again.received.protocol, again.log]).toEqual(['relayed', [], ['up a']]);
   });
 
   it('is detected by both tabs when it substitutes its own keys', () => {
-    const { a, b } = createPathsPair(true, ({ clock, packets }) => {
+    const { a, b } = createMultipathPair(true, ({ clock, packets }) => {
       const ends = new Map<string, RelayConnection>();
       const keys = { a: new Uint8Array(32).fill(1), b: new Uint8Array(32).fill(2) };
       /**
@@ -162,9 +162,9 @@ describe('an untrusted relay server', () => {
         );
       };
       ends.set('a', endTo('a', 'b')).set('b', endTo('b', 'a'));
-      packets.passOn = (packet) => {
+      packets.forward = (packet) => {
         const end = ends.get(packet.from);
-        if (packet.bytes[0] === SEALED) {
+        if (packet.bytes[0] === SEALED_PACKET) {
           end?.receive(packet.bytes);
           return [];
         }
@@ -184,62 +184,62 @@ describe('an untrusted relay server', () => {
 
 describe('a relayed link', () => {
   it('survives a server outage of a few seconds without losing frames', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
-    packets.passOn = () => [];
-    for (const number of upTo(100)) {
+    const { clock, packets, a, b } = createMultipathPair(true);
+    packets.forward = () => [];
+    for (const number of range(100)) {
       a.send('b', 'protocol', number);
       clock.advance(100);
     }
-    packets.passOn = (packet) => [packet];
-    clock.advance(2 * PROBE_EVERY_MS);
-    expect([b.got.protocol, a.log, a.stateOf('b')]).toEqual([upTo(100), ['up b'], 'relayed']);
+    packets.forward = (packet) => [packet];
+    clock.advance(2 * PROBE_INTERVAL_MS);
+    expect([b.received.protocol, a.log, a.stateOf('b')]).toEqual([range(100), ['up b'], 'relayed']);
   });
 
   it('goes down during a long server outage and recovers when the server returns', () => {
-    const { clock, packets, a } = createPathsPair(true);
-    packets.passOn = () => [];
-    clock.advance((PROBES_MAX + 4) * PROBE_EVERY_MS);
+    const { clock, packets, a } = createMultipathPair(true);
+    packets.forward = () => [];
+    clock.advance((MAX_PROBES + 4) * PROBE_INTERVAL_MS);
     expect(a.log).toEqual(['up b', 'down b lost']);
-    packets.passOn = (packet) => [packet];
+    packets.forward = (packet) => [packet];
     clock.advance(20_000);
     expect(a.stateOf('b')).toBe('relayed');
   });
 
   it('keeps no more bytes in flight than the window allows', () => {
-    const { clock, packets, a } = createPathsPair(true);
-    packets.passOn = () => [];
+    const { clock, packets, a } = createMultipathPair(true);
+    packets.forward = () => [];
     packets.sent.length = 0;
     a.send('b', 'protocol', 1, 2_000_000);
     clock.advance(10_000);
-    expect(bytesIn(packets.sent)).toBeLessThan(WINDOW_BYTES + signalingLimits.relayPacketBytesMax);
+    expect(bytesIn(packets.sent)).toBeLessThan(WINDOW_BYTES + signalingLimits.maxRelayPacketBytes);
   });
 
   it('limits retransmissions when the server is congested', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
+    const { clock, packets, a, b } = createMultipathPair(true);
     const [bytesPerMs, startMs] = [200, clock.now()];
     let passed = 0;
     packets.sent.length = 0;
-    packets.passOn = (packet) => {
+    packets.forward = (packet) => {
       if (passed > (clock.now() - startMs) * bytesPerMs) return [];
       passed += packet.bytes.length;
       return [packet];
     };
     a.send('b', 'protocol', 1, 1_000_000);
     clock.advance(15_000);
-    expect(b.got.protocol).toEqual([1]);
+    expect(b.received.protocol).toEqual([1]);
     expect(bytesIn(packets.sent)).toBeLessThan(3_000_000);
   });
 
   it('delivers a protocol frame ahead of queued telemetry', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
-    for (const number of upTo(100)) a.send('b', 'bulk', number, 10_000);
+    const { clock, packets, a, b } = createMultipathPair(true);
+    for (const number of range(100)) a.send('b', 'bulk', number, 10_000);
     clock.advance(10);
-    const before = b.got.bulk.length;
+    const before = b.received.bulk.length;
     a.send('b', 'protocol', 1);
     clock.advance(packets.latencyMs);
-    expect(b.got.protocol).toEqual([1]);
-    expect(b.got.bulk.length - before).toBeLessThanOrEqual(2);
+    expect(b.received.protocol).toEqual([1]);
+    expect(b.received.bulk.length - before).toBeLessThanOrEqual(2);
     clock.advance(1_000);
-    expect(b.got.bulk).toEqual(upTo(100));
+    expect(b.received.bulk).toEqual(range(100));
   });
 });

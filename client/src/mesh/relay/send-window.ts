@@ -5,9 +5,9 @@ import type { ChannelName } from '../../framing/index.js';
  * slow.
  */
 export const WINDOW_BYTES = 64 * 1024;
-const WINDOW_MESSAGES_MAX = 64;
+const MAX_WINDOW_MESSAGES = 64;
 
-export type Outgoing = {
+export type OutgoingMessage = {
   readonly sequence: number;
   readonly channel: ChannelName;
   readonly bytes: Uint8Array;
@@ -21,21 +21,21 @@ export type Outgoing = {
  * reduces the load on a congested server.
  */
 export class SendWindow {
-  readonly #messages: Outgoing[] = [];
+  readonly #messages: OutgoingMessage[] = [];
   /** The number of messages at the front of the queue that are in flight. */
-  #underWay = 0;
-  #bytesUnderWay = 0;
-  #messagesMax = WINDOW_MESSAGES_MAX;
+  #inFlight = 0;
+  #bytesInFlight = 0;
+  #windowSize = MAX_WINDOW_MESSAGES;
   nextSequence = 0;
   readonly bytes: Record<ChannelName, number> = { main: 0, bulk: 0 };
 
-  get unacknowledged(): readonly Outgoing[] {
+  get unacknowledged(): readonly OutgoingMessage[] {
     return this.#messages;
   }
 
   /** True if a message is waiting because the window is full. */
-  get isShut(): boolean {
-    return this.#underWay < this.#messages.length;
+  get isBlocked(): boolean {
+    return this.#inFlight < this.#messages.length;
   }
 
   add(channel: ChannelName, bytes: Uint8Array): void {
@@ -45,11 +45,11 @@ export class SendWindow {
   }
 
   /** Sends as many messages as the window allows. `send` returns the packet number. */
-  flush(send: (message: Outgoing) => number): void {
-    for (const message of this.#messages.slice(this.#underWay)) {
-      if (this.#underWay >= this.#messagesMax || this.#bytesUnderWay >= WINDOW_BYTES) return;
-      this.#underWay += 1;
-      this.#bytesUnderWay += message.bytes.length;
+  flush(send: (message: OutgoingMessage) => number): void {
+    for (const message of this.#messages.slice(this.#inFlight)) {
+      if (this.#inFlight >= this.#windowSize || this.#bytesInFlight >= WINDOW_BYTES) return;
+      this.#inFlight += 1;
+      this.#bytesInFlight += message.bytes.length;
       message.packet = send(message);
     }
   }
@@ -61,19 +61,19 @@ export class SendWindow {
   acknowledge(sequence: number, packet: number): boolean {
     let count = 0;
     for (const message of this.#messages) {
-      if (message.sequence >= sequence || count === this.#underWay) break;
+      if (message.sequence >= sequence || count === this.#inFlight) break;
       count += 1;
       this.bytes[message.channel] -= message.bytes.length;
-      this.#bytesUnderWay -= message.bytes.length;
+      this.#bytesInFlight -= message.bytes.length;
     }
     this.#messages.splice(0, count);
-    this.#underWay -= count;
-    if (count > 0) this.#messagesMax = Math.min(WINDOW_MESSAGES_MAX, this.#messagesMax + 1);
+    this.#inFlight -= count;
+    if (count > 0) this.#windowSize = Math.min(MAX_WINDOW_MESSAGES, this.#windowSize + 1);
     const [first] = this.#messages;
-    if (this.#underWay > 0 && first !== undefined && first.packet <= packet) {
-      this.#messagesMax = Math.ceil(this.#messagesMax / 2);
-      this.#underWay = 0;
-      this.#bytesUnderWay = 0;
+    if (this.#inFlight > 0 && first !== undefined && first.packet <= packet) {
+      this.#windowSize = Math.ceil(this.#windowSize / 2);
+      this.#inFlight = 0;
+      this.#bytesInFlight = 0;
     }
     return count > 0;
   }

@@ -1,7 +1,7 @@
 import type { ChannelName } from '../../framing/index.js';
 import type { ConnectionEvents } from '../connection.js';
 import type { Scheduler } from '../types.js';
-import { type Direction, PACKET_NUMBER_MAX } from './packets.js';
+import { type PacketCipher, MAX_PACKET_NUMBER } from './packets.js';
 import { SendWindow } from './send-window.js';
 
 /*
@@ -15,7 +15,7 @@ import { SendWindow } from './send-window.js';
 const kinds = ['acknowledgement', 'main', 'bulk', 'probe', 'close'] as const;
 type Kind = (typeof kinds)[number];
 const HEAD_BYTES = 13;
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
 /**
  * An acknowledgement waits up to this long to be piggybacked on a message, unless the `ACKNOWLEDGE_AFTER`
@@ -27,16 +27,16 @@ const ACKNOWLEDGE_AFTER = { bytes: 16 * 1024, messages: 8 } as const;
  * The interval between probes for unacknowledged messages. It exceeds a hidden tab's timer interval, which
  * delays that tab's acknowledgements.
  */
-export const PROBE_EVERY_MS = 1_500;
+export const PROBE_INTERVAL_MS = 1_500;
 /**
  * The connection fails after this many unanswered probes, which takes about as long as a WebRTC timeout.
  * Counting probes rather than time means that a suspended page does not drop its peers.
  */
-export const PROBES_MAX = 12;
+export const MAX_PROBES = 12;
 
-export type StreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
+export type ReliableStreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
   readonly scheduler: Pick<Scheduler, 'after' | 'soon'>;
-  readonly outward: Direction;
+  readonly outbound: PacketCipher;
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
 };
 
@@ -44,19 +44,19 @@ export type StreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 
  * Provides two ordered, reliable channels over packets that may be lost, so a connection survives server
  * congestion and reconnects.
  */
-export class Stream {
-  readonly #context: StreamContext;
+export class ReliableStream {
+  readonly #context: ReliableStreamContext;
   readonly #window = new SendWindow();
   #expected = 0;
   #seen = 0;
   /** What has been received since the last packet was sent, and so is not yet acknowledged. */
-  #owed = { bytes: 0, messages: 0 };
+  #pendingAck = { bytes: 0, messages: 0 };
   #cancelAcknowledgement: (() => void) | null = null;
   #cancelProbe: (() => void) | null = null;
   #probes = 0;
   #isClosed = false;
 
-  constructor(context: StreamContext) {
+  constructor(context: ReliableStreamContext) {
     this.#context = context;
   }
 
@@ -70,7 +70,7 @@ export class Stream {
    * prioritises them.
    */
   bufferedBytes(channel: ChannelName): number {
-    return this.#window.isShut ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
+    return this.#window.isBlocked ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
   }
 
   /** Handles the decrypted contents of packet `number`. Only the peer can have written them. */
@@ -87,16 +87,16 @@ export class Stream {
     if (isNext) this.#expected += 1;
     // Acknowledge immediately if the sender is waiting to send more bulk data, or if it needs to learn of a
     // loss.
-    if (kind !== 'acknowledgement') this.#owe(plaintext.length, !isNext || kind === 'bulk');
-    const hasMoved = this.#window.acknowledge(head.getUint32(5), head.getUint32(9));
-    if (hasMoved) {
+    if (kind !== 'acknowledgement') this.#scheduleAck(plaintext.length, !isNext || kind === 'bulk');
+    const hasProgressed = this.#window.acknowledge(head.getUint32(5), head.getUint32(9));
+    if (hasProgressed) {
       this.#probes = 0;
       this.#cancelProbe?.();
       this.#cancelProbe = null;
     }
     this.#flush();
     if (isNext) this.#context.onMessage(kind, plaintext.subarray(HEAD_BYTES));
-    if (hasMoved && !this.#isClosed) this.#context.onWritable('main');
+    if (hasProgressed && !this.#isClosed) this.#context.onWritable('main');
   }
 
   /** Retransmits all unacknowledged messages, in particular a goodbye, then sends `close` and stops. */
@@ -119,36 +119,36 @@ export class Stream {
     if (this.#isClosed) return;
     this.#window.flush(({ channel, sequence, bytes }) => this.#emit(channel, sequence, bytes));
     if (this.#window.unacknowledged.length === 0) return;
-    this.#cancelProbe ??= this.#context.scheduler.after(PROBE_EVERY_MS, () => {
+    this.#cancelProbe ??= this.#context.scheduler.after(PROBE_INTERVAL_MS, () => {
       this.#cancelProbe = null;
       this.#probes += 1;
-      if (this.#probes > PROBES_MAX) return this.#fail();
+      if (this.#probes > MAX_PROBES) return this.#fail();
       this.#emit('probe');
       this.#flush();
     });
   }
 
-  #owe(bytes: number, isUrgent: boolean): void {
-    const owed = this.#owed;
-    owed.bytes += bytes;
-    owed.messages += 1;
+  #scheduleAck(bytes: number, isUrgent: boolean): void {
+    const pendingAck = this.#pendingAck;
+    pendingAck.bytes += bytes;
+    pendingAck.messages += 1;
     const acknowledge = (): void => {
-      if (owed === this.#owed) this.#emit('acknowledgement');
+      if (pendingAck === this.#pendingAck) this.#emit('acknowledgement');
     };
-    if (isUrgent || owed.bytes >= ACKNOWLEDGE_AFTER.bytes || owed.messages >= ACKNOWLEDGE_AFTER.messages)
+    if (isUrgent || pendingAck.bytes >= ACKNOWLEDGE_AFTER.bytes || pendingAck.messages >= ACKNOWLEDGE_AFTER.messages)
       this.#context.scheduler.soon(acknowledge);
     else this.#cancelAcknowledgement ??= this.#context.scheduler.after(ACKNOWLEDGE_WITHIN_MS, acknowledge);
   }
 
-  #emit(kind: Kind, sequence = 0, message: Uint8Array = NOTHING): number {
-    const { outward, send, scheduler } = this.#context;
-    if (this.#isClosed) return outward.number;
+  #emit(kind: Kind, sequence = 0, message: Uint8Array = EMPTY): number {
+    const { outbound, send, scheduler } = this.#context;
+    if (this.#isClosed) return outbound.number;
     // A nonce must never be reused with the same key.
-    if (outward.number === PACKET_NUMBER_MAX) {
+    if (outbound.number === MAX_PACKET_NUMBER) {
       scheduler.soon(() => this.#fail());
-      return outward.number;
+      return outbound.number;
     }
-    this.#owed = { bytes: 0, messages: 0 };
+    this.#pendingAck = { bytes: 0, messages: 0 };
     this.#cancelAcknowledgement?.();
     this.#cancelAcknowledgement = null;
     const plaintext = new Uint8Array(HEAD_BYTES + message.length);
@@ -158,8 +158,8 @@ export class Stream {
     head.setUint32(5, this.#expected);
     head.setUint32(9, this.#seen);
     plaintext.set(message, HEAD_BYTES);
-    send(outward.seal(plaintext));
-    return outward.number;
+    send(outbound.seal(plaintext));
+    return outbound.number;
   }
 
   #fail(): void {

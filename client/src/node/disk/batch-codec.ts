@@ -1,5 +1,5 @@
 import { type DiskBatch, DiskError } from '@quorate/shared/host';
-import { decodeOwnValue } from '@quorate/shared/wire';
+import { decodeTrustedValue } from '@quorate/shared/wire';
 
 /**
  * Decodes a group of batches written by `encodeValue`. Throws a `corrupt` `DiskError` if the bytes are
@@ -9,7 +9,7 @@ export function decodeBatches(bytes: Uint8Array): readonly DiskBatch[] {
   try {
     // No validation is needed: only this node writes here, and the log's checksums or the database guarantee
     // integrity.
-    return decodeOwnValue(bytes) as DiskBatch[];
+    return decodeTrustedValue(bytes) as DiskBatch[];
   } catch (error) {
     throw new DiskError('corrupt', 'a disk record cannot be decoded', error);
   }

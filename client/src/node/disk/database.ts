@@ -1,10 +1,10 @@
 import { DiskError } from '@quorate/shared/host';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { ask } from '../../browser/index.js';
+import { retryOnce } from '../../browser/index.js';
 
 /* The schema of a node's IndexedDB disk, and the operations that do not write records. */
 
-export type Holder = {
+export type DiskHolder = {
   readonly owner: string;
   /** The generation of the identity's lease. It never decreases. */
   readonly generation: number;
@@ -15,9 +15,9 @@ export type Holder = {
   readonly session: number;
 };
 
-export interface Schema extends DBSchema {
+export interface DiskSchema extends DBSchema {
   groups: { key: number; value: Uint8Array<ArrayBuffer> };
-  holder: { key: 'holder'; value: Holder };
+  holder: { key: 'holder'; value: DiskHolder };
 }
 
 const prefix = 'quorate-disk-';
@@ -63,10 +63,10 @@ export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   });
 }
 
-export async function openDatabase(nodeId: string): Promise<IDBPDatabase<Schema>> {
+export async function openDatabase(nodeId: string): Promise<IDBPDatabase<DiskSchema>> {
   try {
-    return await ask(async () =>
-      openDB<Schema>(`${prefix}${nodeId}`, version, {
+    return await retryOnce(async () =>
+      openDB<DiskSchema>(`${prefix}${nodeId}`, version, {
         upgrade: (database) => {
           // Records from an older version cannot be read, so the node's disk is discarded.
           for (const name of [...database.objectStoreNames]) database.deleteObjectStore(name);

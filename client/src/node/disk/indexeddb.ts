@@ -4,13 +4,13 @@ import {
   type DiskDevice,
   DiskError,
   type DiskState,
-  GroupDisk,
+  GroupCommitDisk,
   replayBatch,
 } from '@quorate/shared/host';
 import { encodeValue } from '@quorate/shared/wire';
 import { type IDBPDatabase, unwrap } from 'idb';
 import { decodeBatches } from './batch-codec.js';
-import { type Holder, openDatabase, type Schema } from './database.js';
+import { type DiskHolder, openDatabase, type DiskSchema } from './database.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { isWorthRewriting } from './wal.js';
@@ -36,24 +36,24 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
       for (const batch of decodeBatches(group)) replayBatch(areas, batch);
       bytes += group.length;
     }
-    const device = new Device(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
-    return { disk: new GroupDisk({ device, areas, defer, gathers: true }), kind: 'indexeddb', created };
+    const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
+    return { disk: new GroupCommitDisk({ device, areas, defer, defersCommit: true }), kind: 'indexeddb', created };
   } catch (error) {
     database.close();
-    throw inDiskTerms(error, 'the disk could not be read');
+    throw toDiskError(error, 'the disk could not be read');
   }
 }
 
 /** Makes this opening the only writer and reads all records, in one transaction. */
-async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: OpenDiskOptions) {
+async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, options: OpenDiskOptions) {
   const transaction = database.transaction(['groups', 'holder'], 'readwrite', { durability: 'strict' });
   const found = await transaction.objectStore('holder').get('holder');
   if (found === undefined && options.mustExist) {
     throw new DiskError('lost', `the disk of node ${owner} is gone`);
   }
   const generation = options.fence?.generation ?? found?.generation ?? 0;
-  if (found !== undefined && found.generation > generation) throw succeeded();
-  const holder: Holder = { owner, generation, session: (found?.session ?? 0) + 1 };
+  if (found !== undefined && found.generation > generation) throw supersededError();
+  const holder: DiskHolder = { owner, generation, session: (found?.session ?? 0) + 1 };
   const groups = transaction.objectStore('groups');
   const [values, keys] = await Promise.all([
     groups.getAll(),
@@ -67,15 +67,15 @@ async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: 
 /**
  * Commits groups using the raw IndexedDB API, because a promise per step would cost an event loop turn each.
  */
-class Device implements DiskDevice {
-  readonly #holder: Holder;
+class IndexedDbDevice implements DiskDevice {
+  readonly #holder: DiskHolder;
   /** The connection, or null if the browser has closed it. */
   #database: IDBDatabase | null = null;
   #next: number;
   #bytes: number;
   #isLost = false;
 
-  constructor(database: IDBPDatabase<Schema>, holder: Holder, next: number, bytes: number) {
+  constructor(database: IDBPDatabase<DiskSchema>, holder: DiskHolder, next: number, bytes: number) {
     this.#holder = holder;
     this.#next = next;
     this.#bytes = bytes;
@@ -88,12 +88,12 @@ class Device implements DiskDevice {
    */
   readonly commit: DiskDevice['commit'] = (batches, state, done) => {
     const database = this.#database;
-    if (this.#isLost) return done(lost(), 0);
-    if (database === null) return this.#writeAnew(batches, state, done);
+    if (this.#isLost) return done(lostError(), 0);
+    if (database === null) return this.#reopenAndWrite(batches, state, done);
     this.#write(database, batches, state, (error, bytes) => {
       if (error === null || error.code !== 'io') return done(error, bytes);
       database.close();
-      this.#writeAnew(batches, state, done);
+      this.#reopenAndWrite(batches, state, done);
     });
   };
 
@@ -102,14 +102,14 @@ class Device implements DiskDevice {
     done();
   }
 
-  readonly #writeAnew: DiskDevice['commit'] = (batches, state, done) => {
+  readonly #reopenAndWrite: DiskDevice['commit'] = (batches, state, done) => {
     openDatabase(this.#holder.owner).then(
       (database) => this.#write(this.#use(database), batches, state, done),
-      (error: unknown) => done(inDiskTerms(error, 'the disk could not be reopened'), 0),
+      (error: unknown) => done(toDiskError(error, 'the disk could not be reopened'), 0),
     );
   };
 
-  #use(opened: IDBPDatabase<Schema>): IDBDatabase {
+  #use(opened: IDBPDatabase<DiskSchema>): IDBDatabase {
     const database = unwrap(opened);
     this.#database = database;
     // The disk is being deleted.
@@ -134,7 +134,7 @@ class Device implements DiskDevice {
     const fail = (error: unknown): void => {
       this.#next = before.next;
       this.#bytes = before.bytes;
-      done(failure ?? inDiskTerms(error, 'the disk failed to write'), 0);
+      done(failure ?? toDiskError(error, 'the disk failed to write'), 0);
     };
     let transaction: IDBTransaction;
     try {
@@ -156,10 +156,10 @@ class Device implements DiskDevice {
       }
       // Check the holder last so that the write is already in progress. A superseded writer aborts the
       // transaction.
-      const asked: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
-      asked.onsuccess = () => {
-        if (asked.result === undefined) failure = lost();
-        else if (!this.#isHeldBy(asked.result)) failure = succeeded();
+      const holderRequest: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
+      holderRequest.onsuccess = () => {
+        if (holderRequest.result === undefined) failure = lostError();
+        else if (!this.#isHeldBy(holderRequest.result)) failure = supersededError();
         if (failure === null) transaction.commit();
         else transaction.abort();
       };
@@ -186,14 +186,14 @@ class Device implements DiskDevice {
   }
 }
 
-function lost(): DiskError {
+function lostError(): DiskError {
   return new DiskError('lost', 'the disk was removed');
 }
 
-function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has taken over this node, so this tab must stop');
+function supersededError(): DiskError {
+  return new DiskError('superseded', 'another tab has taken over this node, so this tab must stop');
 }
 
-function inDiskTerms(error: unknown, message: string): DiskError {
+function toDiskError(error: unknown, message: string): DiskError {
   return error instanceof DiskError ? error : new DiskError('io', message, error);
 }

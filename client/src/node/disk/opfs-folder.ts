@@ -1,21 +1,21 @@
 import { DiskError } from '@quorate/shared/host';
-import { headerBytes, readHeader } from './wal-header.js';
+import { walHeaderBytes, readHeader } from './wal-header.js';
 
 /* The location of this origin's OPFS disks, and the operations that do not open them. */
 
-export const rootName = 'quorate-disks';
-export const fileNames = ['log-0', 'log-1'] as const;
+export const opfsRootName = 'quorate-disks';
+export const logFileNames = ['log-0', 'log-1'] as const;
 
 /** Returns whether this node has a disk, even a damaged one. Rejects if OPFS is unavailable. Works on any thread. */
 export async function hasOpfsDisk(nodeId: string): Promise<boolean> {
   const directory = await findDirectory(nodeId);
   if (directory === null) return false;
-  for (const name of fileNames) {
-    const handle = await unlessMissing(directory.getFileHandle(name));
+  for (const name of logFileNames) {
+    const handle = await nullIfNotFound(directory.getFileHandle(name));
     if (handle === null) continue;
     const file = await handle.getFile();
-    if (file.size > headerBytes) return true;
-    const header = readHeader(new Uint8Array(await file.slice(0, headerBytes).arrayBuffer()));
+    if (file.size > walHeaderBytes) return true;
+    const header = readHeader(new Uint8Array(await file.slice(0, walHeaderBytes).arrayBuffer()));
     if (header?.owner === nodeId) return true;
   }
   return false;
@@ -29,7 +29,7 @@ export async function removeOpfsDisk(nodeId: string): Promise<void> {
   });
   if (root === null) return;
   try {
-    await unlessMissing(root.removeEntry(nodeId, { recursive: true }));
+    await nullIfNotFound(root.removeEntry(nodeId, { recursive: true }));
   } catch (error) {
     throw new DiskError('held', `the disk of node ${nodeId} is open`, error);
   }
@@ -38,21 +38,21 @@ export async function removeOpfsDisk(nodeId: string): Promise<void> {
 async function findRoot(): Promise<FileSystemDirectoryHandle | null> {
   if (!isSecureContext || typeof navigator.storage?.getDirectory !== 'function') return null;
   const storage = await navigator.storage.getDirectory();
-  return unlessMissing(storage.getDirectoryHandle(rootName));
+  return nullIfNotFound(storage.getDirectoryHandle(opfsRootName));
 }
 
 async function findDirectory(nodeId: string): Promise<FileSystemDirectoryHandle | null> {
   const root = await findRoot();
-  return root && unlessMissing(root.getDirectoryHandle(nodeId));
+  return root && nullIfNotFound(root.getDirectoryHandle(nodeId));
 }
 
-export function unlessMissing<Found>(found: Promise<Found>): Promise<Found | null> {
+export function nullIfNotFound<Found>(found: Promise<Found>): Promise<Found | null> {
   return found.catch((error: unknown) => {
-    if (nameOf(error) === 'NotFoundError') return null;
+    if (domExceptionName(error) === 'NotFoundError') return null;
     throw error;
   });
 }
 
-export function nameOf(error: unknown): string {
+export function domExceptionName(error: unknown): string {
   return error instanceof DOMException ? error.name : '';
 }

@@ -1,8 +1,8 @@
-import { DiskError, GroupDisk } from '@quorate/shared/host';
-import { ask, inTime } from '../../browser/index.js';
+import { DiskError, GroupCommitDisk } from '@quorate/shared/host';
+import { retryOnce, withTimeout } from '../../browser/index.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { fileNames, nameOf, rootName, unlessMissing } from './opfs-folder.js';
+import { logFileNames, domExceptionName, opfsRootName, nullIfNotFound } from './opfs-folder.js';
 import { openWal, type WalFile, type WalFiles } from './wal.js';
 
 /**
@@ -12,7 +12,7 @@ import { openWal, type WalFile, type WalFiles } from './wal.js';
 const heldRetryMs = 10;
 const defaultHeldTimeoutMs = 2_000;
 /** A new node uses IndexedDB if OPFS takes longer than this. An existing disk has no alternative, and so no timeout. */
-const answerMs = 5_000;
+const opfsTimeoutMs = 5_000;
 
 /** Returns whether this worker has the API for synchronous file access, which needs a secure context. */
 export function hasOpfsApi(): boolean {
@@ -22,7 +22,7 @@ export function hasOpfsApi(): boolean {
 
 /** Returns whether a new disk can be put in OPFS. Private windows may have the API and reject every call. */
 export function isOpfsAvailable(): Promise<boolean> {
-  return inTime(navigator.storage.getDirectory(), answerMs).then(
+  return withTimeout(navigator.storage.getDirectory(), opfsTimeoutMs).then(
     () => true,
     () => false,
   );
@@ -44,7 +44,7 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
   try {
     const mustExist = options.mustExist ?? false;
     const { wal, areas, created } = openWal(files, { owner: nodeId, mustExist, newSalt });
-    const disk = new GroupDisk({
+    const disk = new GroupCommitDisk({
       device: {
         commit: (batches, state, done) => {
           let bytes = 0;
@@ -62,7 +62,7 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
       },
       areas,
       defer,
-      gathers: true,
+      defersCommit: true,
     });
     return { disk, kind: 'opfs', created };
   } catch (error) {
@@ -74,13 +74,13 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
 type Handles = readonly [FileSystemSyncAccessHandle, FileSystemSyncAccessHandle];
 
 async function openHandles(nodeId: string, options: OpenDiskOptions): Promise<Handles> {
-  const storage = await ask(() => navigator.storage.getDirectory());
-  const root = await storage.getDirectoryHandle(rootName, { create: true });
-  const directory = await unlessMissing(root.getDirectoryHandle(nodeId, { create: !options.mustExist }));
+  const storage = await retryOnce(() => navigator.storage.getDirectory());
+  const root = await storage.getDirectoryHandle(opfsRootName, { create: true });
+  const directory = await nullIfNotFound(root.getDirectoryHandle(nodeId, { create: !options.mustExist }));
   if (directory === null) throw new DiskError('lost', `the disk of node ${nodeId} is gone`);
-  const first = await openHandle(directory, fileNames[0], nodeId, options);
+  const first = await openHandle(directory, logFileNames[0], nodeId, options);
   try {
-    return [first, await openHandle(directory, fileNames[1], nodeId, options)];
+    return [first, await openHandle(directory, logFileNames[1], nodeId, options)];
   } catch (error) {
     first.close();
     throw error;
@@ -98,9 +98,9 @@ async function openHandle(
   for (;;) {
     try {
       const handle = file.createSyncAccessHandle();
-      return await (mustExist ? handle : inTime(handle, answerMs));
+      return await (mustExist ? handle : withTimeout(handle, opfsTimeoutMs));
     } catch (error) {
-      if (nameOf(error) !== 'NoModificationAllowedError' && nameOf(error) !== 'InvalidStateError') {
+      if (domExceptionName(error) !== 'NoModificationAllowedError' && domExceptionName(error) !== 'InvalidStateError') {
         throw new DiskError('io', 'the disk could not be opened', error);
       }
       if (performance.now() > deadlineMs) {

@@ -1,5 +1,5 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { StoredImage } from '@quorate/shared/host';
+import type { StoredContents } from '@quorate/shared/host';
 import { removeDisk } from './kept.js';
 import { openDisk } from './open.js';
 
@@ -13,10 +13,10 @@ const area = 'check';
 /**
  * Opens the disk, writes `value` unless it is null, and closes the disk. Returns the previously stored value.
  */
-async function visit(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
+async function readAndWrite(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
   const { disk } = await openDisk(nodeId, { mustExist: value === null });
   try {
-    const image = await new Promise<StoredImage>((resolve, reject) =>
+    const contents = await new Promise<StoredContents>((resolve, reject) =>
       disk.open(area, (error, opened) => (error === null ? resolve(opened) : reject(error))),
     );
     if (value !== null)
@@ -25,7 +25,7 @@ async function visit(nodeId: string, value: Uint8Array | null): Promise<Uint8Arr
           error === null ? resolve() : reject(error),
         ),
       );
-    return image.values.get(area);
+    return contents.values.get(area);
   } finally {
     await new Promise<void>((resolve) => disk.close(resolve));
   }
@@ -35,8 +35,8 @@ async function tryDisk(): Promise<void> {
   const nodeId = bytesToHex(randomBytes(13));
   const value = randomBytes(1024);
   try {
-    await visit(nodeId, value);
-    const read = await visit(nodeId, null);
+    await readAndWrite(nodeId, value);
+    const read = await readAndWrite(nodeId, null);
     if (read === undefined || bytesToHex(read) !== bytesToHex(value)) throw new Error('the disk lost a write');
   } finally {
     await removeDisk(nodeId);

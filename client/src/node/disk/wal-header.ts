@@ -15,35 +15,35 @@ export type WalHeader = {
 /*
  * Header layout: magic:u32 version:u32 generation:f64 salt:u32 ownerLength:u8 owner[39, padded] checksum:u32
  */
-export const headerBytes = 64;
+export const walHeaderBytes = 64;
 const magic = 0x4c41_5751;
 const version = 2;
-const ownerAt = 21;
-const checksumAt = headerBytes - 4;
-const ownerBytesMax = checksumAt - ownerAt;
+const ownerOffset = 21;
+const checksumOffset = walHeaderBytes - 4;
+const maxOwnerBytes = checksumOffset - ownerOffset;
 
 export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array<ArrayBuffer> {
   const name = new TextEncoder().encode(owner);
-  if (name.length > ownerBytesMax) throw new RangeError(`a disk's owner id must be at most ${ownerBytesMax} bytes`);
-  const bytes = new Uint8Array(headerBytes);
+  if (name.length > maxOwnerBytes) throw new RangeError(`a disk's owner id must be at most ${maxOwnerBytes} bytes`);
+  const bytes = new Uint8Array(walHeaderBytes);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, magic, true);
   view.setUint32(4, version, true);
   view.setFloat64(8, generation, true);
   view.setUint32(16, salt, true);
-  view.setUint8(ownerAt - 1, name.length);
-  bytes.set(name, ownerAt);
-  view.setUint32(checksumAt, crc32c(bytes.subarray(0, checksumAt)), true);
+  view.setUint8(ownerOffset - 1, name.length);
+  bytes.set(name, ownerOffset);
+  view.setUint32(checksumOffset, crc32c(bytes.subarray(0, checksumOffset)), true);
   return bytes;
 }
 
 /** Parses a log file header. Returns null unless the bytes are a complete, valid header of this version. */
 export function readHeader(bytes: Uint8Array): WalHeader | null {
-  if (bytes.length < headerBytes) return null;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, headerBytes);
+  if (bytes.length < walHeaderBytes) return null;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, walHeaderBytes);
   if (view.getUint32(0, true) !== magic || view.getUint32(4, true) !== version) return null;
-  if (view.getUint32(checksumAt, true) !== crc32c(bytes.subarray(0, checksumAt))) return null;
-  const owner = bytes.subarray(ownerAt, ownerAt + Math.min(view.getUint8(ownerAt - 1), ownerBytesMax));
+  if (view.getUint32(checksumOffset, true) !== crc32c(bytes.subarray(0, checksumOffset))) return null;
+  const owner = bytes.subarray(ownerOffset, ownerOffset + Math.min(view.getUint8(ownerOffset - 1), maxOwnerBytes));
   return {
     generation: view.getFloat64(8, true),
     salt: view.getUint32(16, true),

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
 import { openWal, type Wal, type WalFile, type WalFiles } from './wal.js';
-import { headerBytes } from './wal-header.js';
+import { walHeaderBytes } from './wal-header.js';
 
 class PowerCut extends Error {}
 
@@ -13,7 +13,7 @@ type Write = { readonly at: number; readonly bytes: Uint8Array };
  * Which writes survive a power failure: all of them, only the flushed ones, or the flushed ones plus the
  * newest (out of order).
  */
-type Kept = 'everything' | 'flushed' | 'newest';
+type SurvivingWrites = 'everything' | 'flushed' | 'newest';
 
 function overwrite(file: Uint8Array, { at, bytes }: Write): Uint8Array {
   const grown = new Uint8Array(Math.max(file.length, at + bytes.length));
@@ -43,9 +43,9 @@ class Machine {
   }
 
   /** Returns the file contents that a restart would find. */
-  after(kept: Kept): readonly [Uint8Array, Uint8Array] {
-    if (kept === 'everything') return this.#contents;
-    if (kept === 'flushed') return this.#durable;
+  after(surviving: SurvivingWrites): readonly [Uint8Array, Uint8Array] {
+    if (surviving === 'everything') return this.#contents;
+    if (surviving === 'flushed') return this.#durable;
     const [first, second] = this.#newest;
     return [
       first === null ? this.#durable[0] : overwrite(this.#durable[0], first),
@@ -65,9 +65,9 @@ class Machine {
       read: (at, length) => this.#contents[which].slice(at, at + length),
       write: (at, bytes) =>
         change((share) => {
-          const written = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
-          this.#contents[which] = overwrite(this.#contents[which], written);
-          this.#newest[which] = written;
+          const writeFiveFrames = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
+          this.#contents[which] = overwrite(this.#contents[which], writeFiveFrames);
+          this.#newest[which] = writeFiveFrames;
         }),
       truncate: (size) =>
         change((share) => {
@@ -104,14 +104,14 @@ function stateOf(areas: ReadonlyMap<string, DiskArea>): DiskState {
 }
 
 function lastOf(areas: ReadonlyMap<string, DiskArea>): number {
-  const image = areas.get('run/server')?.image();
+  const image = areas.get('run/server')?.contents();
   const last = image?.log.at(-1)?.index ?? 0;
   expect(image?.values.get('last')?.[0] ?? 0).toBe(last);
   return last;
 }
 
 /** Returns a log with five frames, and the offset at which each frame starts. */
-function written(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: number[] } {
+function writeFiveFrames(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: number[] } {
   const machine = new Machine();
   const { wal } = open(machine);
   const boundaries = [wal.bytes];
@@ -145,11 +145,11 @@ describe('the write-ahead log', () => {
       },
     ];
     expect(decodeBatches(encodeValue(batches))).toEqual(batches);
-    const data = new Uint8Array(2 * valueLimits.binaryBytesMax);
+    const data = new Uint8Array(2 * valueLimits.maxBinaryBytes);
     const snapshot = { kind: 'snapshot', index: 1, meta: Uint8Array.of(), data } as const;
     const [large] = decodeBatches(encodeValue([{ area: 'a', ops: [snapshot] }]));
     expect(large?.ops?.[0]).toMatchObject({ data: { length: data.length } });
-    const many = Array.from({ length: 2 * valueLimits.itemsMax }, (_, i) => append(i + 1));
+    const many = Array.from({ length: 2 * valueLimits.maxItems }, (_, i) => append(i + 1));
     expect(decodeBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
   });
 
@@ -183,8 +183,8 @@ describe('the write-ahead log', () => {
   });
 
   it('recovers to the last complete frame after truncation at any byte and accepts further writes', () => {
-    const { contents, boundaries } = written();
-    for (let size = headerBytes; size <= contents[0].length; size += 1) {
+    const { contents, boundaries } = writeFiveFrames();
+    for (let size = walHeaderBytes; size <= contents[0].length; size += 1) {
       const machine = new Machine([contents[0].slice(0, size), contents[1]]);
       const { wal, areas } = open(machine);
       const whole = boundaries.filter((boundary) => boundary <= size).length - 1;
@@ -196,7 +196,7 @@ describe('the write-ahead log', () => {
   });
 
   it('discards zeros or garbage after the last frame', () => {
-    const { contents } = written();
+    const { contents } = writeFiveFrames();
     for (const tail of [
       new Uint8Array(4096),
       Uint8Array.from({ length: 4096 }, (_, at) => (at * 131) >> 3),
@@ -206,7 +206,7 @@ describe('the write-ahead log', () => {
   });
 
   it('reports corruption for a bit flip before the last frame and truncates the last frame for a flip inside it', () => {
-    const { contents, boundaries } = written();
+    const { contents, boundaries } = writeFiveFrames();
     const lastAt = boundaries[4] ?? 0;
     for (let bit = 0; bit < contents[0].length * 8; bit += 1) {
       const damaged = contents[0].slice();
@@ -227,7 +227,7 @@ describe('the write-ahead log', () => {
   });
 
   it('does not mistake a frame embedded in a value for a real frame', () => {
-    const { contents, boundaries } = written();
+    const { contents, boundaries } = writeFiveFrames();
     const forged = contents[0].slice(boundaries[1], boundaries[3]);
     const machine = new Machine();
     const { wal } = open(machine);
@@ -247,7 +247,7 @@ describe('the write-ahead log', () => {
  * Opens the log, writes three frames, then compacts twice with one more frame after each. Calls `note` after
  * each completed batch.
  */
-function work(machine: Machine, note: (last: number) => void): void {
+function runWorkload(machine: Machine, note: (last: number) => void): void {
   const { wal, areas } = open(machine);
   let next = lastOf(areas) + 1;
   const commit = (commits: (wal: Wal, group: DiskBatch) => void): void => {
@@ -266,25 +266,25 @@ function work(machine: Machine, note: (last: number) => void): void {
 describe('the write-ahead log after a power failure', () => {
   it.each(['everything', 'flushed', 'newest'] as const)(
     'keeps every completed group and no partial group, whichever call fails (surviving writes: %s)',
-    (kept) => {
+    (surviving) => {
       for (let calls = 0; ; calls += 1) {
         const machine = new Machine();
         machine.callsLeft = calls;
         let completed = 0;
         let cut = false;
         try {
-          work(machine, (last) => {
+          runWorkload(machine, (last) => {
             completed = last;
           });
         } catch (error) {
           if (!(error instanceof PowerCut)) throw error;
           cut = true;
         }
-        const restarted = new Machine(machine.after(kept));
+        const restarted = new Machine(machine.after(surviving));
         const found = lastOf(open(restarted).areas);
         expect([completed, completed + 1], `cut at call ${calls}`).toContain(found);
-        work(restarted, () => undefined);
-        expect(lastOf(open(new Machine(restarted.after(kept))).areas)).toBe(found + 7);
+        runWorkload(restarted, () => undefined);
+        expect(lastOf(open(new Machine(restarted.after(surviving))).areas)).toBe(found + 7);
         if (!cut) break;
       }
     },
@@ -306,6 +306,6 @@ describe('the write-ahead log after a power failure', () => {
     wal.rewrite(stateOf(areas));
     expect(wal.bytes).toBeLessThan(before / 5);
     const again = open(new Machine(machine.after('flushed')));
-    expect(again.areas.get('run/server')?.image()).toEqual(areas.get('run/server')?.image());
+    expect(again.areas.get('run/server')?.contents()).toEqual(areas.get('run/server')?.contents());
   });
 });

@@ -2,7 +2,7 @@ import { type DiskArea, type DiskBatch, DiskError, type DiskState, replayBatch }
 import { encodeValue } from '@quorate/shared/wire';
 import { decodeBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
-import { encodeHeader, headerBytes, readHeader, type WalHeader } from './wal-header.js';
+import { encodeHeader, walHeaderBytes, readHeader, type WalHeader } from './wal-header.js';
 
 /*
  * A write-ahead log stored in two files, one of which is current. Each file is a header followed by frames:
@@ -35,12 +35,12 @@ export type WalFiles = readonly [WalFile, WalFile];
 const frameMagic = 0x5157_4652;
 const frameHeaderBytes = 16;
 /** A log smaller than this is never compacted. */
-const rewriteBytesMin = 4 * 1024 * 1024;
+const minRewriteBytes = 4 * 1024 * 1024;
 /** A log is compacted when it is this many times larger than its live state. */
 const rewriteFactor = 3;
 
 export function isWorthRewriting(logBytes: number, state: DiskState): boolean {
-  return logBytes > rewriteBytesMin && logBytes > rewriteFactor * state.bytes;
+  return logBytes > minRewriteBytes && logBytes > rewriteFactor * state.bytes;
 }
 
 export type OpenedWal = {
@@ -64,12 +64,12 @@ export type WalOptions = {
  * `DiskError`, or any error from the files.
  */
 export function openWal(files: WalFiles, { owner, mustExist, newSalt }: WalOptions): OpenedWal {
-  const headers = files.map((file) => readHeader(file.read(0, headerBytes)));
+  const headers = files.map((file) => readHeader(file.read(0, walHeaderBytes)));
   const [first, second] = headers;
   const current = (second?.generation ?? 0) > (first?.generation ?? 0) ? 1 : 0;
   const header = headers[current];
   if (header === null || header === undefined) {
-    if (files.some((file) => file.size() > headerBytes)) {
+    if (files.some((file) => file.size() > walHeaderBytes)) {
       throw new DiskError('corrupt', "the disk's header is damaged");
     }
     if (mustExist) throw new DiskError('lost', `the disk of node ${owner} is empty`);
@@ -89,7 +89,7 @@ export class Wal {
   readonly #newSalt: () => number;
   #current: 0 | 1;
   #header: WalHeader;
-  #bytes = headerBytes;
+  #bytes = walHeaderBytes;
   #sequence = 1;
 
   constructor(files: WalFiles, current: 0 | 1, header: WalHeader, newSalt: () => number) {
@@ -119,7 +119,7 @@ export class Wal {
     while (this.#bytes < size) {
       const payload = this.#readFrame(file, size);
       if (payload === null) {
-        this.#requireNothingBehind(file.read(this.#bytes, size - this.#bytes));
+        this.#assertTornTail(file.read(this.#bytes, size - this.#bytes));
         file.truncate(this.#bytes);
         file.flush();
         break;
@@ -152,7 +152,7 @@ export class Wal {
     const other = this.#current === 0 ? 1 : 0;
     const file = this.#files[other];
     this.#header = { ...this.#header, generation: this.#header.generation + 1, salt: this.#newSalt() };
-    this.#bytes = headerBytes;
+    this.#bytes = walHeaderBytes;
     this.#sequence = 1;
     file.truncate(0);
     for (const batch of state.batches()) this.#writeFrame(file, [batch]);
@@ -184,18 +184,18 @@ export class Wal {
     const length = frameLength(file.read(this.#bytes, frameHeaderBytes), this.#sequence);
     if (length === null || this.#bytes + frameHeaderBytes + length > size) return null;
     const frame = file.read(this.#bytes, frameHeaderBytes + length);
-    return this.#isWhole(frame) ? frame.subarray(frameHeaderBytes) : null;
+    return this.#hasValidChecksum(frame) ? frame.subarray(frameHeaderBytes) : null;
   }
 
   /**
    * Throws if a valid frame follows the invalid one. Otherwise the tail is just the remainder of a torn
    * write.
    */
-  #requireNothingBehind(tail: Uint8Array): void {
+  #assertTornTail(tail: Uint8Array): void {
     for (let at = 1; at + frameHeaderBytes <= tail.length; at += 1) {
       const length = frameLength(tail.subarray(at, at + frameHeaderBytes), null);
       if (length === null || at + frameHeaderBytes + length > tail.length) continue;
-      if (!this.#isWhole(tail.subarray(at, at + frameHeaderBytes + length))) continue;
+      if (!this.#hasValidChecksum(tail.subarray(at, at + frameHeaderBytes + length))) continue;
       throw new DiskError(
         'corrupt',
         `the disk record at byte ${this.#bytes} is damaged but is followed by valid records`,
@@ -203,7 +203,7 @@ export class Wal {
     }
   }
 
-  #isWhole(frame: Uint8Array): boolean {
+  #hasValidChecksum(frame: Uint8Array): boolean {
     const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
     return view.getUint32(12, true) === this.#checksum(frame);
   }

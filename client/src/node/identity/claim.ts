@@ -1,13 +1,13 @@
 import type { NodeId } from '@quorate/shared/core';
-import { ask } from '../../browser/index.js';
+import { retryOnce } from '../../browser/index.js';
 import { hasDisk, removeDisk } from '../disk/index.js';
-import { generateKeys, generateSeed, nodeIdOf, type StoredKeys, signWith } from '../keys/index.js';
-import { type Hold, takeHold } from './hold.js';
+import { generateKeys, generateSeedKeys, nodeIdOf, type StoredKeys, signWith } from '../keys/index.js';
+import { type IdentityLock, acquireIdentityLock } from './hold.js';
 import { nextName } from './names.js';
-import { canKeep, identities } from './store.js';
+import { canStoreKeys, identities } from './store.js';
 
 /** A node's id and key pair, not yet associated with any room. */
-export type FreshIdentity = {
+export type UnclaimedIdentity = {
   readonly nodeId: NodeId;
   /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array<ArrayBuffer>;
@@ -19,7 +19,7 @@ export type FreshIdentity = {
  * An identity that this tab holds exclusively until it calls `release` or closes. `keys` are passed to the
  * node worker, which signs protocol messages.
  */
-export type Identity = FreshIdentity & {
+export type Identity = UnclaimedIdentity & {
   readonly room: string;
   /** The requested name or, if a live tab of this browser holds it, the first free numbered variant. */
   readonly name: string;
@@ -29,7 +29,7 @@ export type Identity = FreshIdentity & {
   release(): void;
 };
 
-export type Claim = {
+export type IdentityClaim = {
   readonly identity: Identity;
   /**
    * Whether the node existed before. `disk-lost` means that it did but its disk is gone, so a new node was
@@ -45,7 +45,7 @@ export type ClaimOptions = {
    * The identity to use, if the room was already opened under its id. It replaces any identity stored for
    * this room and name.
    */
-  readonly fresh?: FreshIdentity;
+  readonly fresh?: UnclaimedIdentity;
   /**
    * Called while waiting for a previous holder that may be dead. Its lock must be released or, over plain
    * HTTP, its lease must expire.
@@ -55,29 +55,29 @@ export type ClaimOptions = {
    * Called over plain HTTP if another tab took over the node while this tab was suspended. This tab must then
    * stop.
    */
-  readonly onSucceeded?: () => void;
+  readonly onSuperseded?: () => void;
 };
 
 /** Maximum number of numbered names to try. No real classroom needs more. */
-const namesMax = 200;
+const maxNameAttempts = 200;
 
-export class TooManyTabs extends Error {
-  override readonly name = 'TooManyTabs';
+export class TooManyTabsError extends Error {
+  override readonly name = 'TooManyTabsError';
 }
 
 /** Creates an identity that is not in any room yet. Pass it to `claimIdentity` to store it. */
-export async function createIdentity(): Promise<FreshIdentity> {
+export async function createIdentity(): Promise<UnclaimedIdentity> {
   return withKeys(await newKeys());
 }
 
 /** Creates a temporary identity for a page that only observes. It is never stored. */
-export async function createVisitor(): Promise<FreshIdentity> {
+export async function createObserverIdentity(): Promise<UnclaimedIdentity> {
   return withKeys(await generateKeys());
 }
 
 async function newKeys(): Promise<StoredKeys> {
   const keys = await generateKeys();
-  return keys.privateKey instanceof Uint8Array || (await canKeep(keys)) ? keys : generateSeed();
+  return keys.privateKey instanceof Uint8Array || (await canStoreKeys(keys)) ? keys : generateSeedKeys();
 }
 
 /**
@@ -86,36 +86,36 @@ async function newKeys(): Promise<StoredKeys> {
  * holder does not respond because it is frozen or, over plain HTTP, was killed. Throws `TooManyTabsError` or
  * `BrowserError`.
  */
-export async function claimIdentity(options: ClaimOptions): Promise<Claim> {
+export async function claimIdentity(options: ClaimOptions): Promise<IdentityClaim> {
   let name = options.name;
-  for (let tries = 0; tries < namesMax; tries += 1, name = nextName(name)) {
+  for (let tries = 0; tries < maxNameAttempts; tries += 1, name = nextName(name)) {
     const asked = name;
-    const hold = await takeHold({
+    const lock = await acquireIdentityLock({
       room: options.room,
       name,
       onWaiting: (remainingMs) => options.onWaiting?.({ name: asked, remainingMs }),
-      onSucceeded: options.onSucceeded,
+      onSuperseded: options.onSuperseded,
     });
-    if (hold === null) continue;
+    if (lock === null) continue;
     try {
-      return await become(name, hold, options);
+      return await loadOrCreateIdentity(name, lock, options);
     } catch (error) {
-      hold.release();
+      lock.release();
       throw error;
     }
   }
-  throw new TooManyTabs(`all names up to ${name} are taken by tabs of this browser`);
+  throw new TooManyTabsError(`all names up to ${name} are taken by tabs of this browser`);
 }
 
-async function become(name: string, hold: Hold, options: ClaimOptions): Promise<Claim> {
+async function loadOrCreateIdentity(name: string, lock: IdentityLock, options: ClaimOptions): Promise<IdentityClaim> {
   const { room, fresh } = options;
-  const kept = await identities.use((database) => database.get('identities', [room, name]));
-  if (kept !== undefined && fresh !== undefined && kept.nodeId !== fresh.nodeId)
-    await removeDisk(kept.nodeId);
-  const returns = kept !== undefined && fresh === undefined && (await mayHaveDisk(kept.nodeId));
+  const stored = await identities.use((database) => database.get('identities', [room, name]));
+  if (stored !== undefined && fresh !== undefined && stored.nodeId !== fresh.nodeId)
+    await removeDisk(stored.nodeId);
+  const isReturning = stored !== undefined && fresh === undefined && (await mayHaveDisk(stored.nodeId));
   // Fail if the stored key is temporarily unusable, rather than replacing the node with a new one.
-  if (returns) await ask(() => signWith(kept, new Uint8Array(1)));
-  const { publicKey, privateKey } = returns ? kept : (fresh?.keys ?? (await newKeys()));
+  if (isReturning) await retryOnce(() => signWith(stored, new Uint8Array(1)));
+  const { publicKey, privateKey } = isReturning ? stored : (fresh?.keys ?? (await newKeys()));
   const node = withKeys({ publicKey, privateKey });
   const record = { ...node.keys, room, name, nodeId: node.nodeId, lastUsedMs: Date.now() };
   await identities.use(async (database) => {
@@ -123,8 +123,8 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
     await Promise.all([transaction.store.put(record), transaction.done]);
   });
   return {
-    identity: { ...node, room, name, generation: hold.generation, release: () => hold.release() },
-    origin: returns ? 'returning' : kept === undefined || fresh !== undefined ? 'new' : 'disk-lost',
+    identity: { ...node, room, name, generation: lock.generation, release: () => lock.release() },
+    origin: isReturning ? 'returning' : stored === undefined || fresh !== undefined ? 'new' : 'disk-lost',
   };
 }
 
@@ -133,13 +133,13 @@ async function become(name: string, hold: Hold, options: ClaimOptions): Promise<
  * worker reports the disk error.
  */
 function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
-  return ask(() => hasDisk(nodeId)).catch((cause: unknown) => {
+  return retryOnce(() => hasDisk(nodeId)).catch((cause: unknown) => {
     console.warn('The node’s disk could not be checked:', cause);
     return true;
   });
 }
 
-function withKeys(keys: StoredKeys): FreshIdentity {
+function withKeys(keys: StoredKeys): UnclaimedIdentity {
   const { publicKey } = keys;
   return { nodeId: nodeIdOf(publicKey), publicKey, sign: (bytes) => signWith(keys, bytes), keys };
 }

@@ -18,7 +18,7 @@ function openChannel(): BroadcastChannel | null {
 }
 
 /** Replies to pings for `key` until the returned function is called. */
-export function answerFor(key: string): () => void {
+export function respondToPings(key: string): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
   channel.onmessage = ({ data }: MessageEvent<Message>) => {
@@ -31,7 +31,7 @@ export function answerFor(key: string): () => void {
 /**
  * Sends one ping and calls `onHeld` if a live holder of `key` replies. Returns a function that stops waiting.
  */
-export function askWhoHolds(key: string, onHeld: () => void): () => void {
+export function pingHolder(key: string, onHeld: () => void): () => void {
   const channel = openChannel();
   if (channel === null) return () => undefined;
   const question = crypto.getRandomValues(new Uint32Array(4)).join();
@@ -43,7 +43,7 @@ export function askWhoHolds(key: string, onHeld: () => void): () => void {
 }
 
 /** Resolves to true if a live holder of `key` replies within `timeoutMs`. */
-export function isAnswered(key: string, timeoutMs: number): Promise<boolean> {
+export function isHolderAlive(key: string, timeoutMs: number): Promise<boolean> {
   return new Promise((resolve) => {
     const end = (answered: boolean): void => {
       clearTimeout(timer);
@@ -51,6 +51,6 @@ export function isAnswered(key: string, timeoutMs: number): Promise<boolean> {
       resolve(answered);
     };
     const timer = setTimeout(() => end(false), timeoutMs);
-    const stop = askWhoHolds(key, () => end(true));
+    const stop = pingHolder(key, () => end(true));
   });
 }

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { takeHold } from './hold.js';
+import { acquireIdentityLock } from './hold.js';
 
 vi.mock('./lease.js', () => ({ nextGeneration: async () => 2 }));
 vi.mock('./doorbell.js', () => ({ answerFor: () => () => undefined, askWhoHolds: () => () => undefined }));
@@ -25,14 +25,14 @@ function stubLocks(delayMs: number, { isFree }: { readonly isFree: boolean }): v
 
 test('a reloaded tab keeps its name when a slow browser takes long to grant the free lock', async () => {
   stubLocks(20_000, { isFree: true });
-  const hold = takeHold({ room: 'room', name: 'kim' });
+  const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await hold).toMatchObject({ generation: 2 });
 });
 
 test('the name counts as taken while a frozen tab holds its lock', async () => {
   stubLocks(1, { isFree: false });
-  const hold = takeHold({ room: 'room', name: 'kim' });
+  const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await hold).toBeNull();
 });

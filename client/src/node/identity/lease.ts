@@ -1,6 +1,6 @@
-import { recall, remember } from '../../choices.js';
-import { answerFor, isAnswered } from './doorbell.js';
-import type { Hold, HoldOptions } from './hold.js';
+import { loadPreference, savePreference } from '../../choices.js';
+import { respondToPings, isHolderAlive } from './doorbell.js';
+import type { IdentityLock, IdentityLockOptions } from './hold.js';
 import { identities, type Lease } from './store.js';
 
 /**
@@ -8,8 +8,8 @@ import { identities, type Lease } from './store.js';
  */
 const leaseMs = 6_000;
 const renewEveryMs = 2_000;
-const answerMs = 300;
-const askAgainMs = 500;
+const pingTimeoutMs = 300;
+const pingIntervalMs = 500;
 
 /**
  * Rewrites a name's lease in one transaction. `next` maps the current lease to the generation to write, or to
@@ -34,11 +34,11 @@ function writeLease<Generation extends number | null>(
   });
 }
 
-const after = (lease: Lease | undefined): number => (lease?.generation ?? 0) + 1;
+const generationAfter = (lease: Lease | undefined): number => (lease?.generation ?? 0) + 1;
 
 /** Increments and returns the generation of a name whose previous holder is known to be gone. */
 export function nextGeneration(room: string, name: string): Promise<number> {
-  return writeLease(room, name, after);
+  return writeLease(room, name, generationAfter);
 }
 
 /**
@@ -46,20 +46,20 @@ export function nextGeneration(room: string, name: string): Promise<number> {
  * replies to pings. Another tab may take over once the lease has expired and pings go unanswered, or
  * immediately if the holder has released it.
  */
-export class LeaseHold implements Hold {
+export class LeaseLock implements IdentityLock {
   readonly generation: number;
   readonly #key: string;
-  readonly #options: HoldOptions;
+  readonly #options: IdentityLockOptions;
   #stopAnswering: () => void;
   #timer: ReturnType<typeof setInterval>;
-  #over = false;
+  #isEnded = false;
 
-  private constructor(key: string, options: HoldOptions, generation: number) {
+  private constructor(key: string, options: IdentityLockOptions, generation: number) {
     this.generation = generation;
     this.#key = key;
     this.#options = options;
-    remember(noteOf(key), null);
-    this.#stopAnswering = answerFor(key);
+    savePreference(releaseKeyOf(key), null);
+    this.#stopAnswering = respondToPings(key);
     this.#timer = setInterval(this.#renew, renewEveryMs);
     addEventListener('pagehide', this.#onPageHide);
     addEventListener('pageshow', this.#onPageShow);
@@ -68,42 +68,42 @@ export class LeaseHold implements Hold {
     document.addEventListener('visibilitychange', this.#renew);
   }
 
-  static async take(key: string, options: HoldOptions): Promise<LeaseHold | null> {
+  static async acquire(key: string, options: IdentityLockOptions): Promise<LeaseLock | null> {
     const { room, name, onWaiting } = options;
     let seen: Lease | undefined;
     for (;;) {
       const lease = await identities.use((database) => database.get('leases', [room, name]));
-      if (lease !== undefined && !isNoted(key, lease.generation)) {
+      if (lease !== undefined && !wasReleased(key, lease.generation)) {
         // If the lease was renewed while waiting, its holder is alive even though it did not reply.
-        const lives = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
-        if (lives || (await isAnswered(key, answerMs))) return null;
+        const isAlive = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
+        if (isAlive || (await isHolderAlive(key, pingTimeoutMs))) return null;
         seen = lease;
         const remainingMs = lease.renewedAtMs + leaseMs - Date.now();
         // If the clock was set back, do not wait longer than one lease.
         if (remainingMs > 0 && remainingMs <= leaseMs) {
           onWaiting?.(remainingMs);
-          await new Promise((resolve) => setTimeout(resolve, Math.min(askAgainMs, remainingMs)));
+          await new Promise((resolve) => setTimeout(resolve, Math.min(pingIntervalMs, remainingMs)));
           continue;
         }
       }
       // Compare and swap: take over only if the lease is unchanged since it was read.
       const generation = await writeLease(room, name, (found) =>
         found?.generation === lease?.generation && found?.renewedAtMs === lease?.renewedAtMs
-          ? after(found)
+          ? generationAfter(found)
           : null,
       );
-      if (generation !== null) return new LeaseHold(key, options, generation);
+      if (generation !== null) return new LeaseLock(key, options, generation);
     }
   }
 
   release(): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.#end();
-    this.#sayGoodbye();
+    this.#markReleased();
   }
 
   #end(): void {
-    this.#over = true;
+    this.#isEnded = true;
     this.#onFreeze();
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
@@ -113,8 +113,8 @@ export class LeaseHold implements Hold {
   }
 
   /** Records the release in localStorage, because asynchronous work may not complete in an unloading page. */
-  #sayGoodbye(): void {
-    remember(noteOf(this.#key), String(this.generation));
+  #markReleased(): void {
+    savePreference(releaseKeyOf(this.#key), String(this.generation));
   }
 
   /**
@@ -129,36 +129,36 @@ export class LeaseHold implements Hold {
   /** On resume, immediately checks whether this tab still holds the lease. */
   readonly #onResume = (): void => {
     this.#onFreeze();
-    this.#stopAnswering = answerFor(this.#key);
+    this.#stopAnswering = respondToPings(this.#key);
     this.#timer = setInterval(this.#renew, renewEveryMs);
     this.#renew();
   };
 
   readonly #onPageHide = (): void => {
     this.#onFreeze();
-    this.#sayGoodbye();
+    this.#markReleased();
   };
 
   readonly #onPageShow = (event: PageTransitionEvent): void => {
     if (!event.persisted) return;
     // The page has returned from the back/forward cache. Undo the release unless another tab has already
     // taken over.
-    if (isNoted(this.#key, this.generation)) remember(noteOf(this.#key), null);
+    if (wasReleased(this.#key, this.generation)) savePreference(releaseKeyOf(this.#key), null);
     this.#onResume();
   };
 
   readonly #renew = (): void => {
     const { room, name } = this.#options;
     const stop = (): void => {
-      if (this.#over) return;
+      if (this.#isEnded) return;
       this.#end();
-      this.#options.onSucceeded?.();
+      this.#options.onSuperseded?.();
     };
     // A missing lease means that site data was cleared, so no other tab holds it.
     const renewed = (lease: Lease | undefined) =>
       (lease?.generation ?? this.generation) === this.generation ? this.generation : null;
     writeLease(room, name, renewed, 'default').then(
-      (kept) => (kept === null ? stop() : undefined),
+      (stored) => (stored === null ? stop() : undefined),
       // A phone that wakes up aborts pending transactions. This is safe: pings are still answered, and no
       // other tab can write to this node's disk.
       (cause: unknown) => console.warn('Could not renew this tab’s name lease; retrying:', cause),
@@ -166,9 +166,9 @@ export class LeaseHold implements Hold {
   };
 }
 
-const noteOf = (key: string): string => `${key}/released`;
+const releaseKeyOf = (key: string): string => `${key}/released`;
 
 /** Returns true if the holder of that generation has released its lease. */
-function isNoted(key: string, generation: number): boolean {
-  return recall(noteOf(key)) === String(generation);
+function wasReleased(key: string, generation: number): boolean {
+  return loadPreference(releaseKeyOf(key)) === String(generation);
 }

@@ -9,6 +9,6 @@ const numbered = /^(.*\S) ([2-9]|[1-9]\d{1,2})$/u;
 export function nextName(name: string): string {
   const [, base = name, number = '1'] = numbered.exec(name) ?? [];
   const suffix = ` ${Number(number) + 1}`;
-  const room = signalingLimits.nameCodePointsMax - suffix.length;
-  return [...base].slice(0, room).join('').trimEnd() + suffix;
+  const maxBaseLength = signalingLimits.maxNameCodePoints - suffix.length;
+  return [...base].slice(0, maxBaseLength).join('').trimEnd() + suffix;
 }

@@ -4,7 +4,7 @@ import { Database } from '../../browser/index.js';
 import type { StoredKeys } from '../keys/index.js';
 
 /** An identity as it is stored in IndexedDB. */
-export type KeptRecord = StoredKeys & {
+export type IdentityRecord = StoredKeys & {
   readonly room: string;
   readonly name: string;
   readonly nodeId: NodeId;
@@ -22,7 +22,7 @@ export type Lease = {
 };
 
 interface Schema extends DBSchema {
-  identities: { key: [string, string]; value: KeptRecord };
+  identities: { key: [string, string]; value: IdentityRecord };
   leases: { key: [string, string]; value: Lease };
 }
 
@@ -36,7 +36,7 @@ export const identities = new Database<Schema>('quorate', (database) => {
  * Tests whether this browser can store these keys; some browsers generate keys that they cannot persist. The
  * test write is rolled back.
  */
-export function canKeep(keys: StoredKeys): Promise<boolean> {
+export function canStoreKeys(keys: StoredKeys): Promise<boolean> {
   return identities.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite');
     const undone = transaction.done.catch(() => undefined);

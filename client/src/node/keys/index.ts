@@ -1,2 +1,2 @@
 export { base32, nodeIdOf } from '@quorate/shared/wire';
-export { generateKeys, generateSeed, type StoredKeys, signWith, verify } from './keys.js';
+export { generateKeys, generateSeedKeys, type StoredKeys, signWith, verify } from './keys.js';

@@ -1,9 +1,9 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { forgetOldest } from '@quorate/shared/core';
-import { inTime } from '../../browser/index.js';
-import { inTurn } from './in-turn.js';
-import { isDisputed, verifyStrictly } from './strict.js';
+import { evictOldest } from '@quorate/shared/core';
+import { withTimeout } from '../../browser/index.js';
+import { runYielding } from './in-turn.js';
+import { isUnsafePoint, verifyStrictly } from './strict.js';
 
 ed25519.hashes.sha512 = sha512;
 
@@ -18,7 +18,7 @@ export type StoredKeys = {
 
 /** Generates an Ed25519 key pair, using WebCrypto if it supports the curve and noble otherwise. */
 export async function generateKeys(): Promise<StoredKeys> {
-  if (!(await hasWebCryptoEd25519())) return generateSeed();
+  if (!(await hasWebCryptoEd25519())) return generateSeedKeys();
   const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
   if (!('privateKey' in pair)) throw new TypeError('expected an Ed25519 key pair');
   const publicKey = new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey));
@@ -29,13 +29,13 @@ export async function generateKeys(): Promise<StoredKeys> {
  * Generates an Ed25519 key pair with noble. Its seed can be stored even in browsers that cannot store a
  * `CryptoKey`.
  */
-export function generateSeed(): StoredKeys {
+export function generateSeedKeys(): StoredKeys {
   const privateKey = crypto.getRandomValues(new Uint8Array(32));
   return { privateKey, publicKey: ed25519.getPublicKey(privateKey).slice() };
 }
 
 export async function signWith({ privateKey }: StoredKeys, bytes: Uint8Array): Promise<Uint8Array> {
-  if (privateKey instanceof Uint8Array) return inTurn(() => ed25519.sign(bytes, privateKey));
+  if (privateKey instanceof Uint8Array) return runYielding(() => ed25519.sign(bytes, privateKey));
   return new Uint8Array(await crypto.subtle.sign('Ed25519', privateKey, bytes.slice()));
 }
 
@@ -50,8 +50,8 @@ export async function verify(
 ): Promise<boolean> {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
   // This runs on the caller's thread, which may also be running the protocol.
-  if (!(await hasWebCryptoEd25519())) return inTurn(() => verifyStrictly(publicKey, bytes, signature));
-  if (isDisputed(publicKey) || isDisputed(signature)) return false;
+  if (!(await hasWebCryptoEd25519())) return runYielding(() => verifyStrictly(publicKey, bytes, signature));
+  if (isUnsafePoint(publicKey) || isUnsafePoint(signature)) return false;
   const key = await importedKey(publicKey);
   return key !== null && crypto.subtle.verify('Ed25519', key, signature.slice(), bytes.slice());
 }
@@ -60,7 +60,7 @@ export async function verify(
  * Maximum number of cached imported keys, well above the number of tabs in a room. Importing a key costs as
  * much as verifying a signature.
  */
-const importedMax = 256;
+const maxImportedKeys = 256;
 const imported = new Map<string, Promise<CryptoKey | null>>();
 
 function importedKey(publicKey: Uint8Array): Promise<CryptoKey | null> {
@@ -71,21 +71,21 @@ function importedKey(publicKey: Uint8Array): Promise<CryptoKey | null> {
     .importKey('raw', publicKey.slice(), 'Ed25519', true, ['verify'])
     .catch(() => null);
   imported.set(name, key);
-  forgetOldest(imported, importedMax);
+  evictOldest(imported, maxImportedKeys);
   return key;
 }
 
-let tried: Promise<boolean> | undefined;
+let ed25519Supported: Promise<boolean> | undefined;
 /** The timeout for the WebCrypto self-test. An implementation slower than this is too slow for a node. */
-const trialMs = 3_000;
+const webCryptoTestTimeoutMs = 3_000;
 
 /**
  * Resolves to whether WebCrypto supports every Ed25519 operation needed here. It does not over plain HTTP or
  * in browsers from before 2025.
  */
 function hasWebCryptoEd25519(): Promise<boolean> {
-  tried ??= inTime(tryWebCrypto(), trialMs).catch(() => false);
-  return tried;
+  ed25519Supported ??= withTimeout(tryWebCrypto(), webCryptoTestTimeoutMs).catch(() => false);
+  return ed25519Supported;
 }
 
 async function tryWebCrypto(): Promise<boolean> {

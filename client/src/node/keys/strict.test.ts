@@ -2,7 +2,7 @@ import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
 import { expect, test } from 'vitest';
 import { verify } from './keys.js';
-import { isDisputed, verifyStrictly } from './strict.js';
+import { isUnsafePoint, verifyStrictly } from './strict.js';
 
 const { Point, etc } = ed25519;
 const order = Point.CURVE().n;
@@ -29,20 +29,20 @@ function signed(extra = Point.ZERO, extraKey = Point.ZERO, r = 12_345n, a = 6_78
 test('flags the eight small-order points and non-canonical encodings as unsafe, but not other points', () => {
   const multiples = Array.from({ length: 8 }, (_, i) => torsion.multiply(BigInt(i + 1), false));
   expect(new Set(multiples.map((point) => point.toHex())).size).toBe(8);
-  expect(multiples.every((point) => point.isSmallOrder() && isDisputed(point.toBytes()))).toBe(true);
-  expect(isDisputed(Point.BASE.toBytes())).toBe(false);
-  expect(isDisputed(bytesOf(2n ** 255n - 19n + 3n))).toBe(true);
-  expect(isDisputed(bytesOf(2n ** 255n - 19n - 2n))).toBe(false);
+  expect(multiples.every((point) => point.isSmallOrder() && isUnsafePoint(point.toBytes()))).toBe(true);
+  expect(isUnsafePoint(Point.BASE.toBytes())).toBe(false);
+  expect(isUnsafePoint(bytesOf(2n ** 255n - 19n + 3n))).toBe(true);
+  expect(isUnsafePoint(bytesOf(2n ** 255n - 19n - 2n))).toBe(false);
 });
 
 test('gives the same result with noble and WebCrypto for signatures crafted to make them disagree', async () => {
-  const honest = signed();
+  const valid = signed();
   const offByTorsion = signed(torsion);
   const cases = {
-    honest: honest,
+    valid,
     offByTorsion,
     withNoR: signed(Point.ZERO, Point.ZERO, 0n),
-    withALargerS: { key: honest.key, signature: etc.concatBytes(honest.point, bytesOf(honest.s + order)) },
+    withALargerS: { key: valid.key, signature: etc.concatBytes(valid.point, bytesOf(valid.s + order)) },
   };
   // noble's own verification accepts this signature, which is why verifyStrictly exists.
   expect(ed25519.verify(offByTorsion.signature, message, offByTorsion.key, { zip215: false })).toBe(true);
@@ -50,7 +50,7 @@ test('gives the same result with noble and WebCrypto for signatures crafted to m
   for (const [name, { key, signature }] of Object.entries(cases))
     verdicts[name] = [await verify(key, message, signature), verifyStrictly(key, message, signature)];
   expect(verdicts).toEqual({
-    honest: [true, true],
+    valid: [true, true],
     offByTorsion: [false, false],
     withNoR: [false, false],
     withALargerS: [false, false],
@@ -61,9 +61,9 @@ test('gives the same result with noble and WebCrypto for a mixed-order key whose
   const verdicts: boolean[] = [];
   for (let r = 1n; r <= 32n; r += 1n) {
     const { key, signature } = signed(Point.ZERO, torsion, r);
-    const holds = await verify(key, message, signature);
-    expect(verifyStrictly(key, message, signature)).toBe(holds);
-    verdicts.push(holds);
+    const isValid = await verify(key, message, signature);
+    expect(verifyStrictly(key, message, signature)).toBe(isValid);
+    verdicts.push(isValid);
   }
   expect(new Set(verdicts)).toEqual(new Set([true, false]));
 });

@@ -19,12 +19,12 @@ const smallOrder = [
  * Returns true if 32 bytes encode a point that browsers may treat differently, and that must therefore be
  * rejected. Such a point has small order or a non-canonical encoding (RFC 8032 requires y < 2^255 - 19).
  */
-export function isDisputed(point: Uint8Array): boolean {
+export function isUnsafePoint(point: Uint8Array): boolean {
   const y = point.slice(0, 32);
   y[31] = (y[31] ?? 0) & 0x7f;
-  const isAboveAll =
+  const isNonCanonical =
     y[31] === 0x7f && (y[0] ?? 0) >= 0xed && y.subarray(1, 31).every((byte) => byte === 0xff);
-  return isAboveAll || smallOrder.some((small) => equalBytes(small, y));
+  return isNonCanonical || smallOrder.some((small) => equalBytes(small, y));
 }
 
 /**
@@ -34,17 +34,17 @@ export function isDisputed(point: Uint8Array): boolean {
  */
 export function verifyStrictly(publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean {
   const r = signature.subarray(0, 32);
-  const s = numberOf(signature.subarray(32));
-  if (s >= order || isDisputed(publicKey) || isDisputed(r)) return false;
-  const key = pointOf(publicKey);
+  const s = decodeScalar(signature.subarray(32));
+  if (s >= order || isUnsafePoint(publicKey) || isUnsafePoint(r)) return false;
+  const key = decodePoint(publicKey);
   if (key === null) return false;
-  const k = etc.mod(numberOf(sha512(etc.concatBytes(r, publicKey, bytes))), order);
+  const k = etc.mod(decodeScalar(sha512(etc.concatBytes(r, publicKey, bytes))), order);
   const made = Point.BASE.multiply(s, false).subtract(key.multiply(k, false));
   return equalBytes(made.toBytes(), r);
 }
 
 /** Decodes a curve point. Returns null if the bytes are not a valid point. */
-function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
+function decodePoint(bytes: Uint8Array): InstanceType<typeof Point> | null {
   try {
     return Point.fromBytes(bytes);
   } catch (error) {
@@ -54,6 +54,6 @@ function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
 }
 
 /** Decodes a little-endian integer, as in RFC 8032. */
-function numberOf(bytes: Uint8Array): bigint {
+function decodeScalar(bytes: Uint8Array): bigint {
   return BigInt(`0x${etc.bytesToHex(bytes.slice().reverse())}`);
 }

@@ -38,7 +38,7 @@ export class VirtualChannel extends EventTarget implements ChannelPort {
 }
 
 /** Returns both ends of a channel that is not open yet. */
-export function createChannel(clock: Pick<Scheduler, 'after'>): readonly [VirtualChannel, VirtualChannel] {
+export function createChannelPair(clock: Pick<Scheduler, 'after'>): readonly [VirtualChannel, VirtualChannel] {
   const ends = [new VirtualChannel(clock), new VirtualChannel(clock)] as const;
   [ends[0].other, ends[1].other] = [ends[1], ends[0]];
   return ends;

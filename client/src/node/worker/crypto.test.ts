@@ -2,13 +2,13 @@ import { nodeIdOf } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
-import { KeyCrypto } from './crypto.js';
+import { NodeCrypto } from './crypto.js';
 
 test("verifies a signature only while the signer's key is known and ignores a key that does not match the id", () => {
   const time = new VirtualClock();
   const ports = { clock: virtualWorkerClock(time), signatures: virtualSignatures(time) };
   const [theirs, ours] = [virtualKeys('theirs'), virtualKeys('ours')];
-  const [signer, checker] = [new KeyCrypto(theirs, ports), new KeyCrypto(ours, ports)];
+  const [signer, checker] = [new NodeCrypto(theirs, ports), new NodeCrypto(ours, ports)];
   const [name, bytes] = [nodeIdOf(theirs.publicKey), Uint8Array.of(1, 2, 3)];
   const answers: (Uint8Array | boolean)[] = [];
   const next = (): Uint8Array | boolean | undefined => {
@@ -18,17 +18,17 @@ test("verifies a signature only while the signer's key is known and ignores a ke
   };
   signer.sign(bytes, (signature) => answers.push(signature));
   const signature = next();
-  const holds = (): unknown => {
-    checker.verify(name, bytes, signature instanceof Uint8Array ? signature : bytes, (held) =>
-      answers.push(held),
+  const isValid = (): unknown => {
+    checker.verify(name, bytes, signature instanceof Uint8Array ? signature : bytes, (result) =>
+      answers.push(result),
     );
     return next();
   };
-  expect(holds()).toBe(false);
-  checker.learn(name, ours.publicKey);
-  expect(holds()).toBe(false);
-  checker.learn(name, theirs.publicKey);
-  expect(holds()).toBe(true);
-  checker.forget(name);
-  expect(holds()).toBe(false);
+  expect(isValid()).toBe(false);
+  checker.addKey(name, ours.publicKey);
+  expect(isValid()).toBe(false);
+  checker.addKey(name, theirs.publicKey);
+  expect(isValid()).toBe(true);
+  checker.removeKey(name);
+  expect(isValid()).toBe(false);
 });

@@ -2,33 +2,33 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Crypto } from '@quorate/shared/host';
 import { nodeIdOf } from '@quorate/shared/wire';
 import type { StoredKeys } from '../keys/index.js';
-import type { LabWorkerPorts } from './ports.js';
+import type { NodeWorkerPorts } from './ports.js';
 
 /**
  * Signs with this node's key, and verifies other nodes' signatures with the public keys that their ids are
  * derived from.
  */
-export class KeyCrypto implements Crypto {
+export class NodeCrypto implements Crypto {
   readonly #keys: StoredKeys;
-  readonly #ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>;
+  readonly #ports: Pick<NodeWorkerPorts, 'clock' | 'signatures'>;
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
 
-  constructor(keys: StoredKeys, ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>) {
+  constructor(keys: StoredKeys, ports: Pick<NodeWorkerPorts, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
     // Other nodes forward statements that this node has signed, so it must be able to verify its own.
-    this.learn(nodeIdOf(keys.publicKey), keys.publicKey);
+    this.addKey(nodeIdOf(keys.publicKey), keys.publicKey);
   }
 
   /**
    * Stores a node's public key. The source need not be trusted, because the key is ignored unless the node's
    * id is derived from it. The page limits the number of keys, since it knows which are needed.
    */
-  learn(node: NodeId, publicKey: Uint8Array): void {
+  addKey(node: NodeId, publicKey: Uint8Array): void {
     if (nodeIdOf(publicKey) === node) this.#publicKeys.set(node, publicKey);
   }
 
-  forget(node: NodeId): void {
+  removeKey(node: NodeId): void {
     this.#publicKeys.delete(node);
   }
 

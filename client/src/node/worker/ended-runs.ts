@@ -1,11 +1,11 @@
-import { forgetOldest, type RunId } from '@quorate/shared/core';
+import { evictOldest, type RunId } from '@quorate/shared/core';
 import type { Disk } from '@quorate/shared/host';
 
 /** The disk area for this list. It cannot collide with a run's areas, whose names contain a slash. */
 const area = 'ended';
 const key = 'runs';
 /** Maximum number of ended runs to remember. A room does not have more than this in a day. */
-const runsMax = 1_024;
+const maxEndedRuns = 1_024;
 
 /**
  * The persistent set of runs that have ended and whose data this node has deleted. The node never rejoins
@@ -27,8 +27,8 @@ export class EndedRuns {
   static load(disk: Disk, onFailure: (error: Error) => void, done: (ended: EndedRuns) => void): void {
     disk.open(area, (error, { values }) => {
       if (error !== null) return onFailure(error);
-      const held = values.get(key);
-      const runs = held === undefined ? [] : new TextDecoder().decode(held).split('\n');
+      const stored = values.get(key);
+      const runs = stored === undefined ? [] : new TextDecoder().decode(stored).split('\n');
       done(new EndedRuns(disk, new Set(runs), onFailure));
     });
   }
@@ -44,7 +44,7 @@ export class EndedRuns {
   add(run: RunId): void {
     if (this.#runs.has(run)) return;
     this.#runs.add(run);
-    forgetOldest(this.#runs, runsMax);
+    evictOldest(this.#runs, maxEndedRuns);
     const value = new TextEncoder().encode([...this.#runs].join('\n'));
     this.#disk.write(area, [{ kind: 'set', key, value }], (error) => {
       if (error !== null) this.#onFailure(error);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { createChannel } from '../testing/virtual-channel.js';
-import { LabChannels } from './lab-channels.js';
+import { createChannelPair } from '../testing/virtual-channel.js';
+import { WorkerChannels } from './lab-channels.js';
 
 /**
  * Creates two tabs' worker channels, a factory for unopened data channels, and a log of what each side
@@ -9,48 +9,48 @@ import { LabChannels } from './lab-channels.js';
  */
 function pair() {
   const clock = new VirtualClock();
-  const heard: string[] = [];
+  const received: string[] = [];
   const pages = { delayMs: 1, isFull: false };
-  const worker = (name: string): LabChannels =>
-    new LabChannels({
+  const worker = (name: string): WorkerChannels =>
+    new WorkerChannels({
       soon: (run) => clock.soon(run),
       schedule: (afterMs, run) => clock.after(afterMs, run),
-      sendByPage: (to, frame) => {
-        if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveByPage(name, frame));
+      sendViaPage: (to, frame) => {
+        if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveViaPage(name, frame));
       },
-      onFrame: (from, frame) => heard.push(`${name} received ${frame.length} from ${from}`),
-      onViolation: (from, { code }) => heard.push(`${name} reported ${code} by ${from}`),
+      onFrame: (from, frame) => received.push(`${name} received ${frame.length} from ${from}`),
+      onViolation: (from, { code }) => received.push(`${name} reported ${code} by ${from}`),
     });
   const [a, b] = [worker('a'), worker('b')];
-  const connect = () => createChannel(clock);
-  return { clock, heard, pages, a, b, connect };
+  const connect = () => createChannelPair(clock);
+  return { clock, received, pages, a, b, connect };
 }
 
 test('uses a channel once both sides have their end, in either order', () => {
   for (const isFirst of [true, false]) {
-    const { clock, heard, a, b, connect } = pair();
+    const { clock, received, a, b, connect } = pair();
     const [atA, atB] = connect();
     expect(a.send('b', new Uint8Array(3))).toBeNull();
-    a.takeChannel('b', atA);
+    a.attachChannel('b', atA);
     atA.open();
     clock.advance(10);
     // A frame sent now would be lost, because the peer does not have its end yet.
     expect(a.send('b', new Uint8Array(3))).toBeNull();
     if (isFirst) atB.open();
-    b.takeChannel('a', atB);
+    b.attachChannel('a', atB);
     if (!isFirst) atB.open();
     clock.advance(10);
     expect([a.send('b', new Uint8Array(3)), b.send('a', new Uint8Array(70_000))]).toEqual([true, true]);
     clock.advance(10);
-    expect(heard).toEqual(['b received 3 from a', 'a received 70000 from b']);
+    expect(received).toEqual(['b received 3 from a', 'a received 70000 from b']);
   }
 });
 
 function linked() {
   const made = pair();
   const [atA, atB] = made.connect();
-  made.a.takeChannel('b', atA);
-  made.b.takeChannel('a', atB);
+  made.a.attachChannel('b', atA);
+  made.b.attachChannel('a', atB);
   atA.open();
   atB.open();
   made.clock.advance(10);
@@ -58,19 +58,19 @@ function linked() {
 }
 
 test("batches frames from one turn and holds them while the channel's buffer is full", () => {
-  const { clock, heard, a, atA } = linked();
+  const { clock, received, a, atA } = linked();
   const before = atA.sent;
   for (let i = 0; i < 5; i += 1) a.send('b', new Uint8Array(100));
   clock.advance(10);
-  expect([heard.length, atA.sent - before]).toEqual([5, 1]);
+  expect([received.length, atA.sent - before]).toEqual([5, 1]);
   atA.bufferedAmount = 1_000_000;
   a.send('b', new Uint8Array(100));
   clock.advance(10);
-  expect(heard).toHaveLength(5);
+  expect(received).toHaveLength(5);
   atA.bufferedAmount = 0;
   atA.dispatchEvent(new Event('bufferedamountlow'));
   clock.advance(10);
-  expect(heard).toHaveLength(6);
+  expect(received).toHaveLength(6);
 });
 
 test('falls back to the page when the channel closes, is dropped or carries garbage', () => {
@@ -88,57 +88,57 @@ test('falls back to the page when the channel closes, is dropped or carries garb
 });
 
 test('replaces the previous channel with a new one', () => {
-  const { clock, heard, a, b, connect, atA } = linked();
+  const { clock, received, a, b, connect, atA } = linked();
   const [nextA, nextB] = connect();
-  a.takeChannel('b', nextA);
+  a.attachChannel('b', nextA);
   expect(atA.readyState).toBe('closed');
-  b.takeChannel('a', nextB);
+  b.attachChannel('a', nextB);
   nextA.open();
   nextB.open();
   clock.advance(10);
   a.send('b', new Uint8Array(3));
   clock.advance(10);
-  expect(heard).toEqual(['b received 3 from a']);
+  expect(received).toEqual(['b received 3 from a']);
 });
 
 test('does not let a frame on a new channel overtake frames still in flight through the pages', () => {
-  const { clock, heard, pages, a, b, connect } = pair();
+  const { clock, received, pages, a, b, connect } = pair();
   pages.delayMs = 100;
-  clock.after(pages.delayMs, () => b.receiveByPage('a', new Uint8Array(10)));
+  clock.after(pages.delayMs, () => b.receiveViaPage('a', new Uint8Array(10)));
   const [atA, atB] = connect();
-  a.takeChannel('b', atA);
-  b.takeChannel('a', atB);
+  a.attachChannel('b', atA);
+  b.attachChannel('a', atB);
   atA.open();
   atB.open();
   clock.advance(10);
   expect(a.send('b', new Uint8Array(20))).toBe(true);
   clock.advance(200);
-  expect(heard).toEqual(['b received 10 from a', 'b received 20 from a']);
+  expect(received).toEqual(['b received 10 from a', 'b received 20 from a']);
 });
 
 test('drops late frames from a channel after the peer has switched back to the page', () => {
-  const { clock, heard, a, b } = linked();
+  const { clock, received, a, b } = linked();
   a.send('b', new Uint8Array(10));
-  b.receiveByPage('a', new Uint8Array(20));
+  b.receiveViaPage('a', new Uint8Array(20));
   clock.advance(10);
-  expect(heard).toEqual(['b received 20 from a']);
+  expect(received).toEqual(['b received 20 from a']);
 });
 
 test('completes the handover even if a full link repeatedly loses the marker', () => {
-  const { clock, heard, pages, a, b, connect } = pair();
+  const { clock, received, pages, a, b, connect } = pair();
   pages.isFull = true;
   const [atA, atB] = connect();
-  a.takeChannel('b', atA);
-  b.takeChannel('a', atB);
+  a.attachChannel('b', atA);
+  b.attachChannel('a', atB);
   atA.open();
   atB.open();
   clock.advance(10);
   a.send('b', new Uint8Array(20));
   clock.advance(5_000);
-  expect(heard).toEqual([]);
+  expect(received).toEqual([]);
   pages.isFull = false;
   clock.advance(1_000);
-  expect(heard).toEqual(['b received 20 from a']);
+  expect(received).toEqual(['b received 20 from a']);
   const sent = atB.sent;
   clock.advance(60_000);
   expect(atB.sent).toBe(sent);

@@ -13,12 +13,12 @@ const hello = Uint8Array.of(0);
  * The last frame that a worker sends through its page before switching to the channel. No protocol frame is
  * this short.
  */
-const lastByPage = Uint8Array.of(0);
+const handoverMarker = Uint8Array.of(0);
 /**
  * Maximum number of messages held while waiting for the handover marker. At this limit they are delivered
  * without it.
  */
-const heldMessagesMax = 64;
+const maxHeldMessages = 64;
 /** A full link can lose the marker, so a side that holds messages requests it again at this interval, by repeating its hello. */
 const markerRetryMs = 500;
 
@@ -32,23 +32,23 @@ export type ChannelPort = Pick<EventTarget, 'addEventListener'> & {
   close(): void;
 };
 
-export type LabChannelsContext = {
+export type WorkerChannelsContext = {
   /** Runs a callback at the end of the current event loop turn. */
   readonly soon: (run: () => void) => void;
   readonly schedule: (afterMs: number, run: () => void) => void;
-  readonly sendByPage: (to: NodeId, frame: Uint8Array) => void;
+  readonly sendViaPage: (to: NodeId, frame: Uint8Array) => void;
   readonly onFrame: (from: NodeId, frame: Uint8Array) => void;
   readonly onViolation: (from: NodeId, violation: MeshViolation) => void;
 };
 
 /** A data channel to another node's worker, with its queue of outgoing frames. */
-class LabChannel {
+class WorkerChannel {
   readonly port: ChannelPort;
   readonly #queue: SendQueue;
-  readonly #soon: LabChannelsContext['soon'];
-  #isDue = false;
+  readonly #soon: WorkerChannelsContext['soon'];
+  #isFlushScheduled = false;
   /** True once the peer's hello has arrived. Anything sent before the peer has its end would be lost. */
-  isHeard = false;
+  isPeerReady = false;
   readonly reader = new FrameReader('main');
   /**
    * Messages held back until the frames that the peer sent earlier through its page have arrived. Null after
@@ -56,7 +56,7 @@ class LabChannel {
    */
   held: unknown[] | null = [];
 
-  constructor(port: ChannelPort, writer: MessageWriter, soon: LabChannelsContext['soon']) {
+  constructor(port: ChannelPort, writer: MessageWriter, soon: WorkerChannelsContext['soon']) {
     this.port = port;
     this.#soon = soon;
     this.#queue = new SendQueue('main', writer);
@@ -66,17 +66,17 @@ class LabChannel {
     return this.port.readyState === 'open';
   }
 
-  greet(): void {
+  sendHello(): void {
     if (this.isOpen) this.port.send(hello);
   }
 
   /** Queues a frame; frames from one event loop turn are batched. Returns false if the queue is full. */
   send(frame: Uint8Array): boolean {
     if (!this.#queue.push('protocol', frame)) return false;
-    if (this.#isDue) return true;
-    this.#isDue = true;
+    if (this.#isFlushScheduled) return true;
+    this.#isFlushScheduled = true;
     this.#soon(() => {
-      this.#isDue = false;
+      this.#isFlushScheduled = false;
       this.flush();
     });
     return true;
@@ -95,23 +95,23 @@ class LabChannel {
  * Manages the data channels that this worker holds directly to other nodes' workers. Traffic on them bypasses
  * the pages, so rendering cannot delay it.
  */
-export class LabChannels {
-  readonly #context: LabChannelsContext;
-  readonly #channels = new Map<NodeId, LabChannel>();
+export class WorkerChannels {
+  readonly #context: WorkerChannelsContext;
+  readonly #channels = new Map<NodeId, WorkerChannel>();
   readonly #writer = new MessageWriter();
 
-  constructor(context: LabChannelsContext) {
+  constructor(context: WorkerChannelsContext) {
     this.#context = context;
   }
 
   /** Starts using a channel to this peer, replacing any previous one. */
-  takeChannel(peer: NodeId, port: ChannelPort): void {
+  attachChannel(peer: NodeId, port: ChannelPort): void {
     this.drop(peer);
-    const channel = new LabChannel(port, this.#writer, this.#context.soon);
+    const channel = new WorkerChannel(port, this.#writer, this.#context.soon);
     this.#channels.set(peer, channel);
     port.binaryType = 'arraybuffer';
     port.bufferedAmountLowThreshold = lowWaterBytes;
-    port.addEventListener('open', () => channel.greet());
+    port.addEventListener('open', () => channel.sendHello());
     port.addEventListener('bufferedamountlow', () => channel.flush());
     port.addEventListener('close', () => {
       if (this.#channels.get(peer) === channel) this.#channels.delete(peer);
@@ -120,7 +120,7 @@ export class LabChannels {
       if (this.#channels.get(peer) === channel) this.#receive(peer, channel, event);
     });
     // The channel may have opened while it was being transferred to the worker.
-    channel.greet();
+    channel.sendHello();
   }
 
   drop(peer: NodeId): void {
@@ -134,51 +134,51 @@ export class LabChannels {
    */
   send(to: NodeId, frame: Uint8Array): boolean | null {
     const channel = this.#channels.get(to);
-    return channel?.isHeard === true && channel.isOpen ? channel.send(frame) : null;
+    return channel?.isPeerReady === true && channel.isOpen ? channel.send(frame) : null;
   }
 
   /**
    * Handles a frame that arrived through the page. The runtime receives each peer's frames in order,
    * whichever route was faster.
    */
-  receiveByPage(from: NodeId, frame: Uint8Array): void {
+  receiveViaPage(from: NodeId, frame: Uint8Array): void {
     const channel = this.#channels.get(from);
-    if (frame.length === lastByPage.length) return channel && this.#release(from, channel);
+    if (frame.length === handoverMarker.length) return channel && this.#release(from, channel);
     // The peer has switched back to the page, so anything that still arrives on the channel is out of order.
     if (channel?.held === null) this.drop(from);
     this.#context.onFrame(from, frame);
   }
 
-  #receive(peer: NodeId, channel: LabChannel, event: Event): void {
+  #receive(peer: NodeId, channel: WorkerChannel, event: Event): void {
     const data: unknown = 'data' in event ? event.data : null;
     const message = data instanceof ArrayBuffer ? new Uint8Array(data) : data;
     if (message instanceof Uint8Array && message.length === hello.length) {
       // This side's first hello may have arrived before the peer had its end, so send it again.
-      if (!channel.isHeard) channel.greet();
-      channel.isHeard = true;
-      return this.#context.sendByPage(peer, lastByPage);
+      if (!channel.isPeerReady) channel.sendHello();
+      channel.isPeerReady = true;
+      return this.#context.sendViaPage(peer, handoverMarker);
     }
     if (channel.held === null) return this.#read(peer, channel, message);
     const count = channel.held.push(message);
     if (count === 1) this.#retryMarker(peer, channel);
-    if (count >= heldMessagesMax) this.#release(peer, channel);
+    if (count >= maxHeldMessages) this.#release(peer, channel);
   }
 
-  #retryMarker(peer: NodeId, channel: LabChannel): void {
+  #retryMarker(peer: NodeId, channel: WorkerChannel): void {
     this.#context.schedule(markerRetryMs, () => {
       if (channel.held === null || this.#channels.get(peer) !== channel) return;
-      channel.greet();
+      channel.sendHello();
       this.#retryMarker(peer, channel);
     });
   }
 
-  #release(peer: NodeId, channel: LabChannel): void {
+  #release(peer: NodeId, channel: WorkerChannel): void {
     const held = channel.held ?? [];
     channel.held = null;
     for (const message of held) if (this.#channels.get(peer) === channel) this.#read(peer, channel, message);
   }
 
-  #read(peer: NodeId, channel: LabChannel, message: unknown): void {
+  #read(peer: NodeId, channel: WorkerChannel, message: unknown): void {
     const violation = channel.reader.read(message, (_, frame) => this.#context.onFrame(peer, frame));
     if (violation === null) return;
     this.#context.onViolation(peer, violation);

@@ -3,10 +3,10 @@ import { DiskError } from '@quorate/shared/host';
 import { encodeEvents, encodeValue, nodeIdOf } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { createChannel } from '../testing/virtual-channel.js';
+import { createChannelPair } from '../testing/virtual-channel.js';
 import { VirtualDisks } from '../virtual-disks.js';
 import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
-import { LabWorker } from './lab-worker.js';
+import { NodeWorker } from './lab-worker.js';
 import * as registry from './registry.js';
 
 const protocol = registry.findProtocol('best-effort') ?? expect.fail('best-effort is not registered');
@@ -15,14 +15,14 @@ const protocol = registry.findProtocol('best-effort') ?? expect.fail('best-effor
 function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
   const clock = new VirtualClock();
   const disks = new VirtualDisks();
-  const workers = new Map<string, LabWorker>();
+  const workers = new Map<string, NodeWorker>();
   const create = (name: string, loadMs: number) => {
     const keys = virtualKeys(name);
     const self = nodeIdOf(keys.publicKey);
     const delivered: string[] = [];
-    const worker = new LabWorker({
+    const worker = new NodeWorker({
       post: (message) => {
-        if (message.type === 'failed' || message.type === 'violation') expect.fail(message.why);
+        if (message.type === 'failed' || message.type === 'violation') expect.fail(message.reason);
         if (message.type !== 'frames') return;
         for (const { to, frame } of message.frames)
           clock.after(2, () => workers.get(to)?.receive({ type: 'frame', from: self, frame, isBulk: false }));
@@ -32,7 +32,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
         if (opened instanceof DiskError) throw opened;
         clock.after(1, () => done(opened));
       },
-      findRegistry: (done) => clock.after(loadMs, () => done(registry)),
+      loadRegistry: (done) => clock.after(loadMs, () => done(registry)),
       clock: virtualWorkerClock(clock),
       wallMs: () => clock.now(),
       signatures: virtualSignatures(clock),
@@ -44,7 +44,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     });
     workers.set(self, worker);
     const fence = { generation: 1 };
-    worker.receive({ type: 'open', self, room: 'r', life: 1, seed: 1, keys, fence, mustExist: false });
+    worker.receive({ type: 'open', self, room: 'r', incarnation: 1, seed: 1, keys, fence, mustExist: false });
     let id = 0;
     const broadcast = (text: string): void => {
       id += 1;
@@ -54,7 +54,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     return { self, worker, delivered, broadcast };
   };
   const [slow, fast] = [create('ada', 3_000), create('ben', 0)];
-  const ends = createChannel(clock);
+  const ends = createChannelPair(clock);
   for (const [{ worker }, { self: peer }, channel] of [
     [slow, fast, ends[0]],
     [fast, slow, ends[1]],
@@ -64,7 +64,7 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     channel.open();
     const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
     const instances = instancesAt(protocol, true);
-    worker.receive({ type: 'run', run: { ...run, instances, faults: [], salvage: null } });
+    worker.receive({ type: 'run', joinRun: { ...run, instances, faults: [], recoverFrom: null } });
   }
   return { clock, slow, fast };
 }

@@ -1,23 +1,23 @@
 import { assert, type NodeId, serverInstance } from '@quorate/shared/core';
-import type { LiarSpec } from '@quorate/shared/faults';
+import type { ByzantineSpec } from '@quorate/shared/faults';
 import {
   type CreateRun,
   type Disk,
   DiskError,
-  Host,
-  type HostOptions,
+  Runtime,
+  type RuntimeOptions,
   type RunSpec,
-  salvageRun,
-  traceAtRealTime,
+  recoverRunUnsafely,
+  realTimeTraceOptions,
 } from '@quorate/shared/host';
 import { WireError } from '@quorate/shared/wire';
-import { KeyCrypto } from './crypto.js';
+import { NodeCrypto } from './crypto.js';
 import { EndedRuns } from './ended-runs.js';
-import { LabChannels } from './lab-channels.js';
-import type { LabAnswer, LabRequest, LabRun, ToLab } from './messages.js';
-import { PageNetwork } from './page-network.js';
-import type { LabWorkerPorts } from './ports.js';
-import { TraceTeller } from './trace-teller.js';
+import { WorkerChannels } from './lab-channels.js';
+import type { WorkerResponse, WorkerRequest, RunConfig, ToWorkerMessage } from './messages.js';
+import { WorkerNetwork } from './page-network.js';
+import type { NodeWorkerPorts } from './ports.js';
+import { TraceReporter } from './trace-teller.js';
 
 /** The trace flush interval in slow motion: about one batch per frame at 30 Hz, which looks smooth. */
 const slowTraceEveryMs = 33;
@@ -30,64 +30,64 @@ const slowTraceLimits = {
   eventsBurst: 1_000,
   bytesPerSecond: 256 * 1024,
   bytesBurst: 256 * 1024,
-  piecesMax: 1,
+  maxMergedBatches: 1,
 };
 
 /**
  * Limits on each instance's recorded inputs. At full speed they cover the last few seconds of a busy cluster,
  * or a few minutes of a quiet one.
  */
-const recordInputs = { eventsMax: 8_192, bytesMax: 8 * 1024 * 1024 } as const;
+const recordInputs = { maxEvents: 8_192, maxBytes: 8 * 1024 * 1024 } as const;
 
-type Open = Extract<ToLab, { type: 'open' }>;
-type Frame = Extract<ToLab, { type: 'frame' }>;
+type Open = Extract<ToWorkerMessage, { type: 'open' }>;
+type Frame = Extract<ToWorkerMessage, { type: 'frame' }>;
 /** Commands from the page, which are processed in order once the disk is open. */
-type LabOrder = Exclude<ToLab, Open | Frame>;
+type PageCommand = Exclude<ToWorkerMessage, Open | Frame>;
 
 /** The worker's state, which exists once the disk is open. */
-type Node = {
-  readonly host: Host;
+type NodeState = {
+  readonly runtime: Runtime;
   readonly disk: Disk;
   readonly ended: EndedRuns;
-  readonly crypto: KeyCrypto;
-  readonly trace: TraceTeller;
+  readonly crypto: NodeCrypto;
+  readonly trace: TraceReporter;
 };
 
 /** Runs one node's runtime inside a Web Worker and executes the commands that its page sends. */
-export class LabWorker {
-  readonly #ports: LabWorkerPorts;
-  readonly #channels: LabChannels;
-  readonly #network: PageNetwork;
+export class NodeWorker {
+  readonly #ports: NodeWorkerPorts;
+  readonly #channels: WorkerChannels;
+  readonly #network: WorkerNetwork;
   /**
    * Commands queued until the disk is open or a run has been prepared. Null when commands can run
    * immediately.
    */
-  #waiting: LabOrder[] | null = [];
-  #node: Node | null = null;
+  #queuedCommands: PageCommand[] | null = [];
+  #node: NodeState | null = null;
   #newestRun: string | null = null;
   #createRun: CreateRun | null = null;
   /** This node's Byzantine behaviour in each run. The page sends it before the run starts. */
-  readonly #lies = new Map<string, LiarSpec>();
+  readonly #byzantineSpecs = new Map<string, ByzantineSpec>();
   #administrators: readonly NodeId[] | null = [];
-  #membership: Extract<ToLab, { type: 'membership' }> | null = null;
-  #answers: LabAnswer[] = [];
+  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
+  #answers: WorkerResponse[] = [];
 
-  constructor(ports: LabWorkerPorts) {
+  constructor(ports: NodeWorkerPorts) {
     this.#ports = ports;
-    this.#channels = new LabChannels({
+    this.#channels = new WorkerChannels({
       soon: (run) => ports.clock.soon(run),
       schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
-      sendByPage: (to, frame) => this.#network.sendByPage(to, frame, 'protocol'),
+      sendViaPage: (to, frame) => this.#network.sendViaPage(to, frame, 'protocol'),
       // No frame can arrive on a channel before the disk is open.
-      onFrame: (from, frame) => this.#node?.host.receive(from, frame),
+      onFrame: (from, frame) => this.#node?.runtime.receive(from, frame),
       onViolation: (from, { message }) =>
-        ports.post({ type: 'violation', from, code: 'malformed', why: message }),
+        ports.post({ type: 'violation', from, code: 'malformed', reason: message }),
     });
-    this.#network = new PageNetwork(ports, this.#channels);
+    this.#network = new WorkerNetwork(ports, this.#channels);
   }
 
   /** Handles a message from the page. */
-  receive(message: ToLab): void {
+  receive(message: ToWorkerMessage): void {
     if (message.type === 'open') this.#open(message);
     else if (message.type === 'frame') this.#receiveFrame(message);
     else this.#handle(message);
@@ -100,8 +100,8 @@ export class LabWorker {
       this.#node === null &&
       cause instanceof DiskError &&
       cause.code !== 'held' &&
-      cause.code !== 'succeeded';
-    this.#ports.post({ type: 'failed', why: describeError(cause), isDiskUnreadable });
+      cause.code !== 'superseded';
+    this.#ports.post({ type: 'failed', reason: describeError(cause), isDiskUnreadable });
   }
 
   /**
@@ -109,20 +109,20 @@ export class LabWorker {
    * started, and protocols retransmit them. The channels must see every frame even then, because one of them is the handover marker.
    */
   #receiveFrame({ from, frame, isBulk }: Frame): void {
-    if (isBulk) this.#node?.host.receive(from, frame);
-    else this.#channels.receiveByPage(from, frame);
+    if (isBulk) this.#node?.runtime.receive(from, frame);
+    else this.#channels.receiveViaPage(from, frame);
   }
 
-  #handle(order: LabOrder): void {
-    if (this.#waiting === null) this.#takeOrder(order);
-    else this.#waiting.push(order);
+  #handle(command: PageCommand): void {
+    if (this.#queuedCommands === null) this.#execute(command);
+    else this.#queuedCommands.push(command);
   }
 
   /** Runs the queued commands, until one of them makes the rest wait again. */
-  #goOn(): void {
-    const waiting = this.#waiting ?? [];
-    this.#waiting = null;
-    for (const order of waiting) this.#handle(order);
+  #drainQueue(): void {
+    const waiting = this.#queuedCommands ?? [];
+    this.#queuedCommands = null;
+    for (const command of waiting) this.#handle(command);
   }
 
   #open(message: Open): void {
@@ -132,31 +132,31 @@ export class LabWorker {
         disk,
         (error) => this.fail(error),
         (ended) => {
-          const crypto = new KeyCrypto(message.keys, this.#ports);
-          const trace = new TraceTeller({
+          const crypto = new NodeCrypto(message.keys, this.#ports);
+          const trace = new TraceReporter({
             ...this.#ports,
-            life: message.life,
-            touched: () => this.#touched(),
-            words: (run) => {
-              const { decided = [], tally = [] } = this.#node?.host.run(run) ?? {};
-              return { decided, tally };
+            incarnation: message.incarnation,
+            faultCounts: () => this.#faultCounts(),
+            decidedSummary: (run) => {
+              const { recentCommands = [], tally = [] } = this.#node?.runtime.run(run) ?? {};
+              return { decided: recentCommands, tally };
             },
           });
-          const host = new Host(this.#hostOptions(message, disk, crypto, trace));
-          this.#node = { host, disk, ended, crypto, trace };
+          const runtime = new Runtime(this.#runtimeOptions(message, disk, crypto, trace));
+          this.#node = { runtime, disk, ended, crypto, trace };
           this.#ports.post({ type: 'opened' });
-          this.#goOn();
+          this.#drainQueue();
         },
       );
     });
   }
 
-  #hostOptions(
-    { self, room, life, seed }: Open,
+  #runtimeOptions(
+    { self, room, incarnation, seed }: Open,
     disk: Disk,
-    crypto: KeyCrypto,
-    trace: TraceTeller,
-  ): HostOptions {
+    crypto: NodeCrypto,
+    trace: TraceReporter,
+  ): RuntimeOptions {
     const { post, clock, wallMs } = this.#ports;
     return {
       createRun: (spec, context) => {
@@ -165,12 +165,12 @@ export class LabWorker {
       },
       self,
       room,
-      life,
+      incarnation,
       seed,
       ports: { disk, network: this.#network, clock, crypto },
       wallMs,
-      onTrace: (events) => trace.takeEvents(events),
-      ...traceAtRealTime,
+      onTrace: (events) => trace.addEvents(events),
+      ...realTimeTraceOptions,
       recordInputs,
       onNotify: (run, notice) => {
         // Send earlier replies first, so that the notice does not overtake them.
@@ -178,32 +178,32 @@ export class LabWorker {
         post({ type: 'notice', run, notice });
       },
       isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
-      membershipOf: (run) => (this.#membership?.run === run ? this.#membership.membership : null),
-      onFailure: (why, cause) => this.fail(new Error(`${why}: ${cause.message}`)),
+      membershipOf: (run) => (this.#membership?.joinRun === run ? this.#membership.membership : null),
+      onFailure: (reason, cause) => this.fail(new Error(`${reason}: ${cause.message}`)),
       onViolation: (from, error) =>
         post({
           type: 'violation',
           from,
           code: error instanceof WireError ? error.code : 'malformed',
-          why: error.message,
+          reason: error.message,
         }),
     };
   }
 
   /** Returns the newest run's fault counts. The faults of older runs ended with those runs. */
-  #touched(): { readonly [fault: string]: number } {
+  #faultCounts(): { readonly [fault: string]: number } {
     return (
-      (this.#newestRun === null ? undefined : this.#node?.host.run(this.#newestRun)?.faultCounts()) ?? {}
+      (this.#newestRun === null ? undefined : this.#node?.runtime.run(this.#newestRun)?.faultCounts()) ?? {}
     );
   }
 
   /** Starts a run. Other commands are queued until it has started. */
-  #start({ run, protocol, voters, options, instances, salvage, faults }: LabRun, node: Node): void {
-    const { host, disk, ended } = node;
+  #start({ run, protocol, voters, options, instances, recoverFrom, faults }: RunConfig, node: NodeState): void {
+    const { runtime, disk, ended } = node;
     if (ended.has(run)) return;
     this.#newestRun = run;
-    this.#waiting = [];
-    this.#ports.findRegistry(({ findProtocol, createRun }) => {
+    this.#queuedCommands = [];
+    this.#ports.loadRegistry(({ findProtocol, createRun }) => {
       const found = findProtocol(protocol);
       this.#createRun = createRun;
       if (found === null)
@@ -212,93 +212,93 @@ export class LabWorker {
         );
       const spec: RunSpec = { run, protocol: found, voters, options: found.parseOptions(options), instances };
       const begin = (): void => {
-        host.startRun(spec);
-        host.lie(run, this.#lies.get(run) ?? null);
-        host.setFaults(run, faults);
-        this.#goOn();
+        runtime.startRun(spec);
+        runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
+        runtime.setFaults(run, faults);
+        this.#drainQueue();
       };
-      if (salvage === null) return begin();
-      salvageRun({ disk, protocol: found, from: salvage, to: run, self: host.self }, (error) => {
+      if (recoverFrom === null) return begin();
+      recoverRunUnsafely({ disk, protocol: found, from: recoverFrom, to: run, self: runtime.self }, (error) => {
         if (error === null) begin();
         else this.fail(error);
       });
     });
   }
 
-  #takeOrder(message: LabOrder): void {
+  #execute(message: PageCommand): void {
     if (this.#node === null) return;
-    const { host, ended, crypto, trace } = this.#node;
+    const { runtime, ended, crypto, trace } = this.#node;
     const { post } = this.#ports;
     switch (message.type) {
       case 'run':
-        return this.#start(message.run, this.#node);
+        return this.#start(message.joinRun, this.#node);
       case 'stop':
-        return host.stopRun(message.run);
+        return runtime.stopRun(message.joinRun);
       case 'end':
-        host.stopRun(message.run);
-        this.#lies.delete(message.run);
-        ended.add(message.run);
-        return this.#forget(message.run, this.#node);
+        runtime.stopRun(message.joinRun);
+        this.#byzantineSpecs.delete(message.joinRun);
+        ended.add(message.joinRun);
+        return this.#deleteRunData(message.joinRun, this.#node);
       case 'extend':
-        return host.extendRun(message.run, message.instances);
+        return runtime.extendRun(message.joinRun, message.instances);
       case 'faults':
-        return host.setFaults(message.run, message.faults);
-      case 'lie':
-        if (message.spec === null) this.#lies.delete(message.run);
-        else this.#lies.set(message.run, message.spec);
-        return host.lie(message.run, message.spec);
+        return runtime.setFaults(message.joinRun, message.faults);
+      case 'setByzantine':
+        if (message.spec === null) this.#byzantineSpecs.delete(message.joinRun);
+        else this.#byzantineSpecs.set(message.joinRun, message.spec);
+        return runtime.setByzantine(message.joinRun, message.spec);
       case 'pace':
-        if (message.pace < 1) host.traceEvery(slowTraceEveryMs, slowTraceLimits);
-        else host.traceEvery(traceAtRealTime.traceEveryMs, traceAtRealTime.traceLimits);
-        return host.setPace(message.pace, message.paused);
+        if (message.pace < 1) runtime.configureTrace(slowTraceEveryMs, slowTraceLimits);
+        else runtime.configureTrace(realTimeTraceOptions.traceEveryMs, realTimeTraceOptions.traceLimits);
+        return runtime.setTimeScale(message.pace, message.paused);
       case 'administrators':
         this.#administrators = message.nodes;
         return;
       case 'membership':
         this.#membership = message;
-        host.run(message.run)?.instance(serverInstance)?.membershipChanged();
+        runtime.run(message.joinRun)?.instance(serverInstance)?.membershipChanged();
         return trace.refreshSummary();
       case 'pauseAt': {
-        const { run, until } = message;
-        return host.pauseAt(run, until, () => post({ type: 'reached', run }));
+        const { joinRun, until } = message;
+        return runtime.pauseAt(joinRun, until, () => post({ type: 'reached', run: joinRun }));
       }
       case 'step': {
-        const { id, run, step } = message;
-        return post({ type: 'stepped', id, error: host.step(run, step) });
+        const { id, joinRun, step } = message;
+        return post({ type: 'stepped', id, error: runtime.step(joinRun, step) });
       }
       case 'peer':
         this.#network.peer(message.peer, message.up);
-        return message.up ? host.peerUp(message.peer) : host.peerDown(message.peer);
+        return message.up ? runtime.peerUp(message.peer) : runtime.peerDown(message.peer);
       case 'channel':
         if (message.channel === null) return this.#channels.drop(message.peer);
-        return this.#channels.takeChannel(message.peer, message.channel);
+        return this.#channels.attachChannel(message.peer, message.channel);
       case 'linkFailed':
         return this.#network.linkFailed(message.peer);
       case 'publicKey':
-        crypto.learn(message.node, message.publicKey);
+        crypto.addKey(message.node, message.publicKey);
         return;
       case 'forgetKey':
-        crypto.forget(message.node);
+        crypto.removeKey(message.node);
         return;
       case 'requests':
-        for (const request of message.requests) this.#ask(host, request);
+        for (const request of message.requests) this.#submitRequest(runtime, request);
         return;
       case 'control':
-        host.control(message.run, message.action, (answer) => this.#answerLater(message.id, answer));
+        runtime.control(message.joinRun, message.action, (answer) => this.#answerLater(message.id, answer));
         return;
       case 'keyframe':
-        return host.keyframe();
+        return runtime.emitKeyframes();
       case 'read':
-        return trace.read(message.isRead);
+        return trace.setLive(message.isRead);
       case 'inputs': {
-        const { id, run, instance } = message;
-        return post({ type: 'inputs', id, recording: host.inputs(run, instance) });
+        const { id, joinRun, instance } = message;
+        return post({ type: 'inputs', id, recording: runtime.inputs(joinRun, instance) });
       }
     }
   }
 
   /** Deletes an ended run's data from disk. Otherwise it would be read again on every start. */
-  #forget(run: string, { disk }: Node): void {
+  #deleteRunData(run: string, { disk }: NodeState): void {
     const failed = (error: Error | null): void => {
       if (error !== null) this.fail(error);
     };
@@ -308,12 +308,12 @@ export class LabWorker {
     });
   }
 
-  #ask(host: Host, { id, run, kind, operation }: LabRequest): void {
-    host.request(run, kind, operation, (answer) => this.#answerLater(id, answer));
+  #submitRequest(runtime: Runtime, { id, run, kind, operation }: WorkerRequest): void {
+    runtime.request(run, kind, operation, (answer) => this.#answerLater(id, answer));
   }
 
   /** Queues a reply. Replies from one event loop turn are posted to the page together. */
-  #answerLater(id: number, answer: LabAnswer['answer']): void {
+  #answerLater(id: number, answer: WorkerResponse['answer']): void {
     if (this.#answers.length === 0) this.#ports.clock.soon(() => this.#postAnswers());
     this.#answers.push({ id, answer });
   }

@@ -1,8 +1,8 @@
 import { encodeEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
 import { signWith, verify } from '../keys/index.js';
-import { LabWorker } from './lab-worker.js';
-import type { ToLab } from './messages.js';
+import { NodeWorker } from './lab-worker.js';
+import type { ToWorkerMessage } from './messages.js';
 
 /** The entry point of the node worker, which the browser runs on its own thread. */
 
@@ -15,15 +15,15 @@ const heldTimeoutMs = 30_000;
 
 const registry = () => import('./registry.js');
 
-const worker = new LabWorker({
+const worker = new NodeWorker({
   post: (message) => scope.postMessage(message),
   openDisk: (node, options, done) =>
-    answer(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
+    toCallback(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
       done(opened);
       // Preload the protocols, because a run may start after the server has become unreachable.
       registry().catch((cause: unknown) => console.warn('The protocols are not loaded yet:', cause));
     }),
-  findRegistry: (done) => answer(registry(), done),
+  loadRegistry: (done) => toCallback(registry(), done),
   clock: {
     nowMs: () => performance.now(),
     dateMs: () => Date.now(),
@@ -36,17 +36,17 @@ const worker = new LabWorker({
   wallMs: () => performance.timeOrigin + performance.now(),
   encodeEvents,
   signatures: {
-    sign: (keys, bytes, done) => answer(signWith(keys, bytes), done),
-    verify: (publicKey, bytes, signature, done) => answer(verify(publicKey, bytes, signature), done),
+    sign: (keys, bytes, done) => toCallback(signWith(keys, bytes), done),
+    verify: (publicKey, bytes, signature, done) => toCallback(verify(publicKey, bytes, signature), done),
   },
 });
 
-scope.onmessage = (event: MessageEvent<ToLab>) => worker.receive(event.data);
+scope.onmessage = (event: MessageEvent<ToWorkerMessage>) => worker.receive(event.data);
 
 /**
  * Passes a promise's result to `done`. A rejection, or an error thrown by `done`, fails the worker instead of
  * being lost.
  */
-function answer<T>(promise: Promise<T>, done: (answer: T) => void): void {
+function toCallback<T>(promise: Promise<T>, done: (toCallback: T) => void): void {
   promise.then(done).catch((cause: unknown) => worker.fail(cause));
 }

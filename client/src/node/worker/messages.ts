@@ -1,13 +1,13 @@
-import type { ControlAction, InstanceName, NodeId, Notice, RunId } from '@quorate/shared/core';
-import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
+import type { ControlAction, InstanceName, NodeId, ClientNotification, RunId } from '@quorate/shared/core';
+import type { FaultEntry, ByzantineSpec } from '@quorate/shared/faults';
 import type {
   InputRecording,
-  LabStep,
+  ManualStep,
   Membership,
   Priority,
-  RequestAnswer,
+  RequestResult,
   StepError,
-  Until,
+  PauseCondition,
 } from '@quorate/shared/host';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
@@ -20,7 +20,7 @@ import type { TraceChunk } from './trace-writer.js';
  * The configuration of a run as sent to the node worker. The protocol is given by name, because functions
  * cannot be posted to a worker.
  */
-export type LabRun = {
+export type RunConfig = {
   readonly run: RunId;
   readonly protocol: string;
   readonly voters: readonly NodeId[];
@@ -31,17 +31,17 @@ export type LabRun = {
    * For an unsafe recovery, the earlier run whose data on this node seeds the new run. Null for a run that
    * starts empty.
    */
-  readonly salvage: RunId | null;
+  readonly recoverFrom: RunId | null;
 };
 
 /** The messages that a page sends to its node worker. The first must be `open`. */
-export type ToLab =
+export type ToWorkerMessage =
   | {
       readonly type: 'open';
       readonly self: NodeId;
       /** The room's code, which is included in everything that the node signs. */
       readonly room: string;
-      readonly life: number;
+      readonly incarnation: number;
       readonly seed: number;
       readonly keys: StoredKeys;
       readonly fence: DiskFence;
@@ -51,16 +51,16 @@ export type ToLab =
        */
       readonly mustExist: boolean;
     }
-  | { readonly type: 'run'; readonly run: LabRun }
-  | { readonly type: 'stop' | 'end'; readonly run: RunId }
+  | { readonly type: 'run'; readonly joinRun: RunConfig }
+  | { readonly type: 'stop' | 'end'; readonly joinRun: RunId }
   /** Adds protocol instances to this node's part in a run. */
-  | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
-  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultEntry[] }
+  | { readonly type: 'extend'; readonly joinRun: RunId; readonly instances: readonly InstanceName[] }
+  | { readonly type: 'faults'; readonly joinRun: RunId; readonly faults: readonly FaultEntry[] }
   /**
    * Sets this node's Byzantine behaviour in a run, which may not have started yet. Null makes the node
    * correct.
    */
-  | { readonly type: 'lie'; readonly run: RunId; readonly spec: LiarSpec | null }
+  | { readonly type: 'setByzantine'; readonly joinRun: RunId; readonly spec: ByzantineSpec | null }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
   /**
    * Sets the nodes that may request a membership change or leadership transfer; null allows all. Until this
@@ -68,10 +68,10 @@ export type ToLab =
    */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
   /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
-  | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
+  | { readonly type: 'membership'; readonly joinRun: RunId; readonly membership: Membership }
   /** Makes the node pause itself at this milestone. Null cancels that. */
-  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: Until | null }
-  | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: LabStep }
+  | { readonly type: 'pauseAt'; readonly joinRun: RunId; readonly until: PauseCondition | null }
+  | { readonly type: 'step'; readonly id: number; readonly joinRun: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
   | { readonly type: 'linkFailed'; readonly peer: NodeId }
@@ -83,15 +83,15 @@ export type ToLab =
    */
   | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: ChannelPort | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
-  | { readonly type: 'requests'; readonly requests: readonly LabRequest[] }
-  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
+  | { readonly type: 'requests'; readonly requests: readonly WorkerRequest[] }
+  | { readonly type: 'control'; readonly id: number; readonly joinRun: RunId; readonly action: ControlAction }
   | { readonly type: 'keyframe' }
   /** Sets whether the trace has a live reader. */
   | { readonly type: 'read'; readonly isRead: boolean }
   | {
       readonly type: 'inputs';
       readonly id: number;
-      readonly run: RunId;
+      readonly joinRun: RunId;
       readonly instance: InstanceName;
     };
 
@@ -99,39 +99,39 @@ export type ToLab =
  * A request from this tab's user to the cluster. Requests from one event loop turn are posted to the worker
  * together.
  */
-export type LabRequest = {
+export type WorkerRequest = {
   readonly id: number;
   readonly run: RunId;
   readonly kind: 'propose' | 'read';
   readonly operation: Uint8Array;
 };
 
-export type LabAnswer = { readonly id: number; readonly answer: RequestAnswer };
+export type WorkerResponse = { readonly id: number; readonly answer: RequestResult };
 
 /** An outgoing frame addressed to another node. */
-export type OutFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
+export type OutgoingFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
 
 /** Why a worker stopped by itself. */
 export type NodeFailure = {
   /** Technical description, in English. */
-  readonly why: string;
+  readonly reason: string;
   /** The worker could not open or read the node's disk. */
   readonly isDiskUnreadable: boolean;
 };
 
 /** The messages that a node worker sends to its page. */
-export type FromLab =
+export type FromWorkerMessage =
   | { readonly type: 'opened' }
-  | { readonly type: 'frames'; readonly frames: readonly OutFrame[] }
+  | { readonly type: 'frames'; readonly frames: readonly OutgoingFrame[] }
   | {
       readonly type: 'wantLink';
       readonly peer: NodeId;
       readonly owner: string;
       readonly wanted: boolean;
     }
-  | { readonly type: 'answers'; readonly answers: readonly LabAnswer[] }
+  | { readonly type: 'answers'; readonly answers: readonly WorkerResponse[] }
   /** A watch or session notice. It is sent before any reply that reflects the same change. */
-  | { readonly type: 'notice'; readonly run: RunId; readonly notice: Notice }
+  | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
   /** The result of a `step`. `error` is null on success. */
   | { readonly type: 'stepped'; readonly id: number; readonly error: StepError | null }
   /** Reports that the node has paused at the requested milestone. */
@@ -143,7 +143,7 @@ export type FromLab =
       /** The node's latest state event, or evidence of equivocation. */
       readonly events: readonly TraceEvent[];
       /** The number of messages that each fault has affected at this node, by fault id. */
-      readonly touched: { readonly [fault: string]: number };
+      readonly faultCounts: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }
   | ({ readonly type: 'failed' } & NodeFailure)
@@ -151,5 +151,5 @@ export type FromLab =
       readonly type: 'violation';
       readonly from: NodeId;
       readonly code: WireErrorCode;
-      readonly why: string;
+      readonly reason: string;
     };

@@ -1,24 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { virtualWorkerClock } from '../virtual-ports.js';
-import { LabChannels } from './lab-channels.js';
-import type { FromLab } from './messages.js';
-import { PageNetwork } from './page-network.js';
+import { WorkerChannels } from './lab-channels.js';
+import type { FromWorkerMessage } from './messages.js';
+import { WorkerNetwork } from './page-network.js';
 
 /** Creates a worker network and records the messages that it posts and the results of its link requests. */
 function pageNetwork() {
-  const posted: FromLab[] = [];
+  const posted: FromWorkerMessage[] = [];
   const answers: string[] = [];
   const time = new VirtualClock();
   const clock = virtualWorkerClock(time);
-  const channels = new LabChannels({
+  const channels = new WorkerChannels({
     soon: (run) => clock.soon(run),
     schedule: () => undefined,
-    sendByPage: () => undefined,
+    sendViaPage: () => undefined,
     onFrame: () => undefined,
     onViolation: () => undefined,
   });
-  const network = new PageNetwork({ post: (message) => posted.push(message), clock }, channels);
+  const network = new WorkerNetwork({ post: (message) => posted.push(message), clock }, channels);
   const connect = (peer: string, owner: string): void =>
     network.connect(peer, owner, (up) => answers.push(`${owner} ${peer} ${up ? 'up' : 'failed'}`));
   return { time, network, posted, answers, connect };

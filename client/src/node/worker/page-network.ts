@@ -1,27 +1,27 @@
 import type { NodeId } from '@quorate/shared/core';
 import { LinkRequests, type Network } from '@quorate/shared/host';
-import type { LabChannels } from './lab-channels.js';
-import type { OutFrame } from './messages.js';
-import type { LabWorkerPorts } from './ports.js';
+import type { WorkerChannels } from './lab-channels.js';
+import type { OutgoingFrame } from './messages.js';
+import type { NodeWorkerPorts } from './ports.js';
 
 /**
  * Maximum number of frames queued for the page in one event loop turn. The page has its own queues after this
  * one.
  */
-const outboxFramesMax = 8_192;
+const maxOutboxFrames = 8_192;
 
 /**
  * The runtime's network inside the worker. It sends frames over the worker's own data channels where
  * possible, and otherwise posts them to the page in one batch per event loop turn.
  */
-export class PageNetwork implements Network {
-  readonly #ports: Pick<LabWorkerPorts, 'post' | 'clock'>;
-  readonly #channels: LabChannels;
+export class WorkerNetwork implements Network {
+  readonly #ports: Pick<NodeWorkerPorts, 'post' | 'clock'>;
+  readonly #channels: WorkerChannels;
   readonly #peers = new Set<NodeId>();
   readonly #requests = new LinkRequests();
-  #outbox: OutFrame[] = [];
+  #outbox: OutgoingFrame[] = [];
 
-  constructor(ports: Pick<LabWorkerPorts, 'post' | 'clock'>, channels: LabChannels) {
+  constructor(ports: Pick<NodeWorkerPorts, 'post' | 'clock'>, channels: WorkerChannels) {
     this.#ports = ports;
     this.#channels = channels;
   }
@@ -36,11 +36,11 @@ export class PageNetwork implements Network {
   send(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
     if (!this.#peers.has(to)) return false;
     const isTaken = priority === 'protocol' ? this.#channels.send(to, frame) : null;
-    return isTaken ?? this.sendByPage(to, frame, priority);
+    return isTaken ?? this.sendViaPage(to, frame, priority);
   }
 
-  sendByPage(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
-    if (this.#outbox.length >= outboxFramesMax) return false;
+  sendViaPage(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
+    if (this.#outbox.length >= maxOutboxFrames) return false;
     if (this.#outbox.length === 0) this.#ports.clock.soon(() => this.#flush());
     this.#outbox.push({ to, frame, priority });
     return true;

@@ -3,7 +3,7 @@ import type { Clock } from '@quorate/shared/host';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
-import type { FromLab } from './messages.js';
+import type { FromWorkerMessage } from './messages.js';
 
 /** The worker thread's clock. Unlike the page's timers, its timers are not throttled in a hidden tab. */
 export type WorkerClock = Clock & {
@@ -12,7 +12,7 @@ export type WorkerClock = Clock & {
 };
 
 /** The lazily loaded module with the code that a run needs, mainly the protocols. */
-export type Registry = typeof import('./registry.js');
+export type ProtocolRegistry = typeof import('./registry.js');
 
 /** Asynchronous signing and signature verification. */
 export type Signatures = {
@@ -21,7 +21,7 @@ export type Signatures = {
     publicKey: Uint8Array,
     bytes: Uint8Array,
     signature: Uint8Array,
-    done: (holds: boolean) => void,
+    done: (isValid: boolean) => void,
   ): void;
 };
 
@@ -29,13 +29,13 @@ export type Signatures = {
  * The environment that a `NodeWorker` needs from its thread. If an operation fails, the port calls the
  * worker's `fail` instead of the callback.
  */
-export type LabWorkerPorts = {
+export type NodeWorkerPorts = {
   /** Posts a message to the page. */
-  readonly post: (message: FromLab) => void;
+  readonly post: (message: FromWorkerMessage) => void;
   /** Opens or creates the node's disk and calls `done` asynchronously. */
   readonly openDisk: (node: NodeId, options: OpenDiskOptions, done: (opened: OpenedDisk) => void) => void;
   /** Calls `done` with the protocol registry, loading it first if necessary. */
-  readonly findRegistry: (done: (registry: Registry) => void) => void;
+  readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
   readonly clock: WorkerClock;
   /** Returns ms since the Unix epoch from a clock that cannot be adjusted. Used only for the trace. */
   readonly wallMs: () => number;

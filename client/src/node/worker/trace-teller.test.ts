@@ -2,7 +2,7 @@ import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
 import { decodeEvents, encodeEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { TraceTeller } from './trace-teller.js';
+import { TraceReporter } from './trace-teller.js';
 
 let seq = 0;
 
@@ -11,7 +11,7 @@ function event(body: TraceBody): TraceEvent {
   return {
     ...body,
     node: 'n',
-    life: 1,
+    incarnation: 1,
     seq,
     count: 1,
     run: 'a',
@@ -25,26 +25,26 @@ function event(body: TraceBody): TraceEvent {
 function state(commitIndex: number, detail = 0): TraceEvent {
   const observation = {
     role: 'leader',
-    reign: 1,
+    epoch: 1,
     leader: 'n',
     firstIndex: 1,
     lastIndex: commitIndex,
     commitIndex,
     appliedIndex: commitIndex,
-    logReigns: [],
+    logEpochs: [],
     detail: { detail },
   };
   return event({ type: 'state', observation, timers: {} });
 }
 
-function teller() {
+function createReporter() {
   const time = new VirtualClock();
   const headlines: unknown[] = [];
   const chunks: number[] = [];
-  const touched: { [fault: string]: number } = {};
+  const faultCounts: { [fault: string]: number } = {};
   const decided: { [run: string]: readonly string[] } = {};
-  const made = new TraceTeller({
-    life: 1,
+  const reporter = new TraceReporter({
+    incarnation: 1,
     clock: {
       nowMs: () => time.now(),
       dateMs: () => time.dateMs(),
@@ -56,45 +56,45 @@ function teller() {
     },
     wallMs: () => time.now(),
     encodeEvents,
-    touched: () => touched,
-    words: (run) => ({ decided: decided[run] ?? [] }),
+    faultCounts: () => faultCounts,
+    decidedSummary: (run) => ({ decided: decided[run] ?? [] }),
     post: (message) => {
-      if (message.type === 'trace' && message.chunk.noise !== null)
-        chunks.push(decodeEvents(message.chunk.noise, 1_000_000).length);
+      if (message.type === 'trace' && message.chunk.detail !== null)
+        chunks.push(decodeEvents(message.chunk.detail, 1_000_000).length);
       if (message.type !== 'headlines') return;
-      const events = message.events.flatMap((told) =>
-        told.type === 'state' ? [told.observation.commitIndex, ...(told.decided ?? [])] : [told.type],
+      const events = message.events.flatMap((summary) =>
+        summary.type === 'state' ? [summary.observation.commitIndex, ...(summary.decided ?? [])] : [summary.type],
       );
-      headlines.push([...events, { ...message.touched }]);
+      headlines.push([...events, { ...message.faultCounts }]);
     },
   });
-  return { made, time, headlines, chunks, touched, decided };
+  return { reporter, time, headlines, chunks, faultCounts, decided };
 }
 
 test('sends at most five summaries per second, and only when they change', () => {
-  const { made, time, headlines, touched } = teller();
-  made.takeEvents([state(1), state(2)]);
-  made.takeEvents([state(3)]);
-  made.takeEvents([state(4)]);
+  const { reporter, time, headlines, faultCounts } = createReporter();
+  reporter.addEvents([state(1), state(2)]);
+  reporter.addEvents([state(3)]);
+  reporter.addEvents([state(4)]);
   time.advance(199);
   expect(headlines).toEqual([[2, {}]]);
   time.advance(1);
   expect(headlines.slice(1)).toEqual([[4, {}]]);
   // Only timers and counters have changed.
-  made.takeEvents([state(4, 1)]);
+  reporter.addEvents([state(4, 1)]);
   time.advance(1_000);
   expect(headlines).toHaveLength(2);
-  touched['f'] = 1;
-  made.takeEvents([state(4, 2)]);
+  faultCounts['f'] = 1;
+  reporter.addEvents([state(4, 2)]);
   expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
 });
 
 test('sends a summary when only the decided commands change, as in a broadcast without indexes', () => {
-  const { made, time, headlines, decided } = teller();
-  made.takeEvents([state(0)]);
+  const { reporter, time, headlines, decided } = createReporter();
+  reporter.addEvents([state(0)]);
   time.advance(200);
   decided['a'] = ['hello'];
-  made.takeEvents([state(0, 1)]);
+  reporter.addEvents([state(0, 1)]);
   expect(headlines).toEqual([
     [0, {}],
     [0, 'hello', {}],
@@ -103,9 +103,9 @@ test('sends a summary when only the decided commands change, as in a broadcast w
 
 test('sends evidence of equivocation immediately', () => {
   const bytes = { bytes: '', signature: '', from: 'm' };
-  const { made, headlines } = teller();
-  made.takeEvents([state(1)]);
-  made.takeEvents([
+  const { reporter, headlines } = createReporter();
+  reporter.addEvents([state(1)]);
+  reporter.addEvents([
     event({ type: 'evidence', signer: 'm', publicKey: '', slot: 's', statements: [bytes, bytes] }),
   ]);
   expect(headlines).toEqual([
@@ -115,23 +115,23 @@ test('sends evidence of equivocation immediately', () => {
 });
 
 test('flushes the trace once a second without a reader and immediately once there is one', () => {
-  const { made, time, chunks } = teller();
+  const { reporter, time, chunks } = createReporter();
   for (let i = 1; i <= 8; i += 1) {
-    made.takeEvents([state(i)]);
+    reporter.addEvents([state(i)]);
     time.advance(200);
   }
   expect(chunks).toEqual([5]);
-  made.read(true);
+  reporter.setLive(true);
   expect(chunks).toEqual([5, 3]);
-  for (let i = 1; i <= 3; i += 1) made.takeEvents([state(i)]);
+  for (let i = 1; i <= 3; i += 1) reporter.addEvents([state(i)]);
   time.advance(1_000);
   expect(chunks).toEqual([5, 3, 1, 1, 1]);
 });
 
 test('includes only the current run in a summary', () => {
-  const { made, time, headlines } = teller();
+  const { reporter, time, headlines } = createReporter();
   for (let run = 1; run <= 3; run += 1) {
-    made.takeEvents([{ ...state(run), run: `run ${run}` }]);
+    reporter.addEvents([{ ...state(run), run: `run ${run}` }]);
     time.advance(200);
   }
   expect(headlines).toEqual([

@@ -1,48 +1,48 @@
-import { Coalesced, type Index, type RunId, serverInstance } from '@quorate/shared/core';
+import { Throttle, type Index, type RunId, serverInstance } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { LabWorkerPorts } from './ports.js';
+import type { NodeWorkerPorts } from './ports.js';
 import { TraceWriter } from './trace-writer.js';
 
 /** The minimum interval between the summaries that a node sends to all tabs, in real ms. */
-const headlinesEveryMs = (): number => 200;
+const summaryIntervalMs = (): number => 200;
 /**
  * The flush interval, in real ms, for a trace without a live reader. Encoding and posting a chunk costs more
  * than its events do.
  */
-const unreadEveryMs = 1_000;
+const idleFlushIntervalMs = 1_000;
 
 type State = Extract<TraceEvent, { readonly type: 'state' }>;
 
-export type TraceTellerContext = Pick<LabWorkerPorts, 'post' | 'clock' | 'wallMs' | 'encodeEvents'> & {
-  readonly life: number;
+export type TraceReporterContext = Pick<NodeWorkerPorts, 'post' | 'clock' | 'wallMs' | 'encodeEvents'> & {
+  readonly incarnation: number;
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
-  readonly touched: () => { readonly [fault: string]: number };
+  readonly faultCounts: () => { readonly [fault: string]: number };
   /** Returns a run's most recently decided commands and their tally, as text. */
-  readonly words: (run: RunId) => Pick<State, 'decided' | 'tally'>;
+  readonly decidedSummary: (run: RunId) => Pick<State, 'decided' | 'tally'>;
 };
 
 /** Reports this node's activity to its page: a summary whenever it changes, and the full trace in chunks. */
-export class TraceTeller {
-  readonly #context: TraceTellerContext;
+export class TraceReporter {
+  readonly #context: TraceReporterContext;
   readonly #writer: TraceWriter;
-  readonly #telling: Coalesced;
+  readonly #summaryUpdates: Throttle;
   #events: TraceEvent[] = [];
   /** The latest state event of the server instance. A node takes part in only one run at a time. */
   #state: State | null = null;
   #applied: { readonly run: RunId; readonly entry: readonly [Index, string] } | null = null;
-  #told = JSON.stringify([null, {}]);
-  #isRead = false;
-  #isDue = false;
+  #lastSummaryKey = JSON.stringify([null, {}]);
+  #isLive = false;
+  #isFlushScheduled = false;
 
-  constructor(context: TraceTellerContext) {
-    const { clock, life, encodeEvents } = context;
+  constructor(context: TraceReporterContext) {
+    const { clock, incarnation, encodeEvents } = context;
     const timers = { after: (ms: number, run: () => void) => clock.schedule(ms, run) };
     this.#context = context;
-    this.#writer = new TraceWriter(life, encodeEvents);
-    this.#telling = new Coalesced(() => this.#tellNewest(), headlinesEveryMs, timers);
+    this.#writer = new TraceWriter(incarnation, encodeEvents);
+    this.#summaryUpdates = new Throttle(() => this.#sendSummaryIfChanged(), summaryIntervalMs, timers);
   }
 
-  takeEvents(events: readonly TraceEvent[]): void {
+  addEvents(events: readonly TraceEvent[]): void {
     for (const event of events) {
       this.#events.push(event);
       if (event.instance !== serverInstance) continue;
@@ -51,20 +51,20 @@ export class TraceTeller {
     }
     // Evidence of equivocation is sent to all tabs without delay.
     const evidence = events.filter(({ type }) => type === 'evidence');
-    if (evidence.length > 0) this.#tell(evidence);
-    this.#telling.ask();
-    if (this.#isRead) this.flush();
+    if (evidence.length > 0) this.#postSummary(evidence);
+    this.#summaryUpdates.request();
+    if (this.#isLive) this.flush();
     else this.#flushLater();
   }
 
   /** Sends the summary again if it has changed without an event, as the tally does when a tab is removed. */
   refreshSummary(): void {
-    this.#telling.ask();
+    this.#summaryUpdates.request();
   }
 
   /** Sets whether the trace has a live reader. If it has, events are flushed immediately. */
-  read(isRead: boolean): void {
-    this.#isRead = isRead;
+  setLive(isRead: boolean): void {
+    this.#isLive = isRead;
     if (isRead) this.flush();
   }
 
@@ -77,20 +77,20 @@ export class TraceTeller {
   }
 
   #flushLater(): void {
-    if (this.#isDue) return;
-    this.#isDue = true;
-    this.#context.clock.schedule(unreadEveryMs, () => {
-      this.#isDue = false;
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
+    this.#context.clock.schedule(idleFlushIntervalMs, () => {
+      this.#isFlushScheduled = false;
       this.flush();
     });
   }
 
-  #tellNewest(): void {
+  #sendSummaryIfChanged(): void {
     const summary = this.#summary();
-    const news = JSON.stringify([summary && partsOf(summary), this.#context.touched()]);
-    if (news === this.#told) return;
-    this.#told = news;
-    this.#tell(summary === null ? [] : [summary]);
+    const key = JSON.stringify([summary && significantFields(summary), this.#context.faultCounts()]);
+    if (key === this.#lastSummaryKey) return;
+    this.#lastSummaryKey = key;
+    this.#postSummary(summary === null ? [] : [summary]);
   }
 
   /**
@@ -102,11 +102,11 @@ export class TraceTeller {
     const { progress: _, slots: __, ...observation } = this.#state.observation;
     const { run } = this.#state;
     const applied = this.#applied?.run === run ? { applied: this.#applied.entry } : {};
-    return { ...this.#state, observation, timers: {}, ...applied, ...this.#context.words(run) };
+    return { ...this.#state, observation, timers: {}, ...applied, ...this.#context.decidedSummary(run) };
   }
 
-  #tell(events: readonly TraceEvent[]): void {
-    this.#context.post({ type: 'headlines', events, touched: this.#context.touched() });
+  #postSummary(events: readonly TraceEvent[]): void {
+    this.#context.post({ type: 'headlines', events, faultCounts: this.#context.faultCounts() });
   }
 }
 
@@ -114,9 +114,9 @@ export class TraceTeller {
  * Returns the fields whose change triggers a new summary. Counters are excluded, because heartbeats change
  * them constantly.
  */
-function partsOf({ run, observation, applied, decided, tally }: State): readonly unknown[] {
-  const { role, reign, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
+function significantFields({ run, observation, applied, decided, tally }: State): readonly unknown[] {
+  const { role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners } =
     observation;
-  const standing = [role, reign, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
-  return [run, applied, decided, tally, ...standing];
+  const fields = [role, epoch, leader, lastIndex, commitIndex, appliedIndex, voters, incoming, learners];
+  return [run, applied, decided, tally, ...fields];
 }

@@ -1,5 +1,5 @@
 import { serverInstance } from '@quorate/shared/core';
-import { kindOf, type TraceEvent } from '@quorate/shared/trace';
+import { classifyEvent, type TraceEvent } from '@quorate/shared/trace';
 
 /**
  * A batch of a node's trace events. It is encoded once, and pages store and forward it unchanged. `essential`
@@ -8,44 +8,44 @@ import { kindOf, type TraceEvent } from '@quorate/shared/trace';
  */
 export type TraceChunk = {
   /** The node's incarnation number, which increases each time its worker starts. */
-  readonly life: number;
+  readonly incarnation: number;
   /** The chunk's sequence number within the incarnation, starting at 1. */
   readonly number: number;
   /** When the chunk was written, in ms since the Unix epoch on this machine's clock. */
   readonly wallMs: number;
-  readonly story: Uint8Array;
-  readonly noise: Uint8Array | null;
+  readonly essential: Uint8Array;
+  readonly detail: Uint8Array | null;
 };
 
 /** Encodes a node's trace events into chunks. */
 export class TraceWriter {
-  readonly #life: number;
+  readonly #incarnation: number;
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
   /** The last log index reported as written and not yet shown as committed, or 0 if there is none. */
-  #toldUpTo = 0;
+  #lastWrittenIndex = 0;
   /** True if the server has changed role and has not emitted a state event since. */
   #hasNewRole = false;
 
-  constructor(life: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
-    this.#life = life;
+  constructor(incarnation: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
+    this.#incarnation = incarnation;
     this.#encode = encode;
   }
 
   write(events: readonly TraceEvent[], wallMs: number): TraceChunk {
     this.#number += 1;
-    const story: TraceEvent[] = [];
-    const noise: TraceEvent[] = [];
+    const essential: TraceEvent[] = [];
+    const detail: TraceEvent[] = [];
     for (const event of events) {
-      const reasons = [isStory(event), this.#isOfWords(event), this.#isOfRole(event)];
-      (reasons.includes(true) ? story : noise).push(event);
+      const reasons = [isEssential(event), this.#isCommandEvent(event), this.#isFirstStateInRole(event)];
+      (reasons.includes(true) ? essential : detail).push(event);
     }
     return {
-      life: this.#life,
+      incarnation: this.#incarnation,
       number: this.#number,
       wallMs,
-      story: this.#encode(story),
-      noise: this.#encode(noise),
+      essential: this.#encode(essential),
+      detail: this.#encode(detail),
     };
   }
 
@@ -53,14 +53,14 @@ export class TraceWriter {
    * Returns true for a `written` event and for the first state that shows it as committed. Without these, a
    * late reader would see no commands.
    */
-  #isOfWords(event: TraceEvent): boolean {
+  #isCommandEvent(event: TraceEvent): boolean {
     if (event.type === 'written') {
-      this.#toldUpTo = event.entries.at(-1)?.[0] ?? this.#toldUpTo;
+      this.#lastWrittenIndex = event.entries.at(-1)?.[0] ?? this.#lastWrittenIndex;
       return true;
     }
-    if (event.type !== 'state' || this.#toldUpTo === 0 || event.observation.commitIndex < this.#toldUpTo)
+    if (event.type !== 'state' || this.#lastWrittenIndex === 0 || event.observation.commitIndex < this.#lastWrittenIndex)
       return false;
-    this.#toldUpTo = 0;
+    this.#lastWrittenIndex = 0;
     return true;
   }
 
@@ -68,7 +68,7 @@ export class TraceWriter {
    * Returns true for the first state after a role change. Without it, a late reader who rewinds would see
    * nodes with no known state.
    */
-  #isOfRole({ type, instance }: TraceEvent): boolean {
+  #isFirstStateInRole({ type, instance }: TraceEvent): boolean {
     if (instance !== serverInstance || (type !== 'role' && type !== 'state')) return false;
     const isFirst = type === 'state' && this.#hasNewRole;
     this.#hasNewRole = type === 'role';
@@ -80,9 +80,9 @@ export class TraceWriter {
  * Returns true for events that are always retained. Invariant checks need reports and replicas' slots,
  * cluster time needs speed changes, and keyframes do not repeat partitions.
  */
-function isStory(event: TraceEvent): boolean {
+function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
-  const isJudged =
+  const isCheckerInput =
     event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
-  return kindOf(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isJudged;
+  return classifyEvent(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isCheckerInput;
 }

@@ -1,41 +1,41 @@
 import { type BroadcastId, type NodeId, OptionsError } from '@quorate/shared/core';
-import { type ByzantineFault, FaultError, parseByzantine, parseFault } from '@quorate/shared/faults';
+import { type ByzantineFault, FaultError, parseByzantineFault, parseFault } from '@quorate/shared/faults';
 import { CommandError, decodeResult } from '@quorate/shared/store';
 import { describeIssues, NameSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { CommandResult, QuorateErrorCode, StartOptions, Words } from '../../api/types.js';
-import { votersMax } from '../document/document.js';
+import type { CommandResult, QuorateErrorCode, StartOptions, PresetValues } from '../../api/types.js';
+import { maxVoters } from '../document/document.js';
 import type { Room } from '../room.js';
 
 /** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
-function inOurTerms<Made>(
+function mapError<Result>(
   code: QuorateErrorCode,
-  Known: new (...args: never[]) => Error,
-  make: () => Made,
-): Made {
+  errorClass: new (...args: never[]) => Error,
+  make: () => Result,
+): Result {
   try {
     return make();
   } catch (error) {
-    throw error instanceof Known ? new QuorateError(code, error.message) : error;
+    throw error instanceof errorClass ? new QuorateError(code, error.message) : error;
   }
 }
 
 export function checkFault(fault: unknown): ReturnType<typeof parseFault> {
-  return inOurTerms('bad-fault', FaultError, () => parseFault(fault));
+  return mapError('bad-fault', FaultError, () => parseFault(fault));
 }
 
 export function checkByzantine(fault: unknown): ByzantineFault {
-  return inOurTerms('bad-fault', FaultError, () => parseByzantine(fault));
+  return mapError('bad-fault', FaultError, () => parseByzantineFault(fault));
 }
 
 export function checkOptions(parse: () => unknown): unknown {
-  return inOurTerms('bad-options', OptionsError, parse);
+  return mapError('bad-options', OptionsError, parse);
 }
 
 /** Runs `make` to encode a log command, and converts a `CommandError` to `bad-command`. */
-export function encode(make: () => Uint8Array): Uint8Array {
-  return inOurTerms('bad-command', CommandError, make);
+export function encodeOrThrow(make: () => Uint8Array): Uint8Array {
+  return mapError('bad-command', CommandError, make);
 }
 
 /**
@@ -55,14 +55,14 @@ export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
 /**
  * Returns the id of a broadcast that was sent through the log, using its log index as the sequence number.
  */
-export function saidName(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
+export function broadcastIdOf(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
   if (result instanceof QuorateError) throw result;
   if (!('index' in result)) throw new QuorateError('bad-command', 'The store rejected the broadcast.');
-  return { origin, incarnation: 1, sequence: result.index };
+  return { origin, originIncarnation: 1, sequence: result.index };
 }
 
 /** Validates user input for preset values or a redacted word. Throws `bad-options` if it is invalid. */
-export function checkWords<Given extends Words | string>(
+export function checkPresetInput<Given extends PresetValues | string>(
   schema: v.GenericSchema<unknown, Given>,
   given: unknown,
 ): Given {
@@ -75,8 +75,8 @@ export function checkWords<Given extends Words | string>(
  * Validates and returns the given voters, or the present tabs if none are given. Throws a `QuorateError` if
  * they are not a valid voter set.
  */
-export function checkVoters(room: Room, given: StartOptions['voters'], min: number, most: number): NodeId[] {
-  const max = Math.min(most, votersMax);
+export function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
+  const max = Math.min(limit, maxVoters);
   const tabs = room.info().tabs.filter((tab) => !tab.watching);
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
   if (given !== undefined && !Array.isArray(given))

@@ -1,62 +1,62 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Change } from '../document/changes.js';
+import type { DocumentChange } from '../document/changes.js';
 import { createDocument } from '../document/document.js';
 import type { Room } from '../room.js';
-import { runEntry } from '../testing/run-entry.js';
-import { quietPage } from '../testing/virtual-page.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { createVirtualPage } from '../testing/virtual-page.js';
 import type { Done } from '../tools/done.js';
 import { RoomFaults } from './faults.js';
-import { RoomLies } from './lies.js';
+import { RoomByzantine } from './lies.js';
 import { RoomAccess } from './room-access.js';
 
 const nodes = ['a', 'b', 'c'].map((name) => name.padEnd(26, 'x'));
 const [a = '', b = ''] = nodes;
-const run = runEntry('run', nodes, { protocol: 'pbft' });
+const run = createRunEntry('run', nodes, { protocol: 'pbft' });
 
-let changes: Change[];
-let lies: string[];
+let changes: DocumentChange[];
+let byzantine: string[];
 let faults: RoomFaults;
 
 beforeEach(() => {
   changes = [];
-  lies = [];
+  byzantine = [];
   const room = {
-    page: quietPage(),
-    mayDrive: true,
+    page: createVirtualPage(),
+    canControl: true,
     document: { ...createDocument('maple-otter-42', a, 1), runs: [run] },
     runInView: run,
     info: () => ({ tabs: nodes.map((id) => ({ id })) }),
-    change: (change: Change, done: Done) => {
+    change: (change: DocumentChange, done: Done) => {
       changes.push(change);
       done(null);
     },
-    lies: {
+    byzantine: {
       add: (_: unknown, node: string, strategy: string, plan: number, done: Done) => {
-        lies.push(`${node} ${strategy} ${plan}`);
+        byzantine.push(`${node} ${strategy} ${plan}`);
         done(null);
       },
     },
   };
   const access = new RoomAccess();
   access.room = room as unknown as Room;
-  faults = new RoomFaults(access, new RoomLies(access));
+  faults = new RoomFaults(access, new RoomByzantine(access));
 });
 
 test('replaces network faults without affecting Byzantine behaviour', async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const [id] = await faults.set([cut]);
   expect(changes).toEqual([{ kind: 'faults', run: 'run', end: 'all', add: [{ id, fault: cut }] }]);
-  expect(lies).toEqual([]);
+  expect(byzantine).toEqual([]);
 });
 
 test("forwards a Byzantine fault to its node and returns the node's id as the fault id", async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
-  const liar = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
-  expect((await faults.set([liar, cut]))[1]).toBe(b);
-  expect(await faults.add({ ...liar, plan: 7 })).toBe(b);
-  expect([changes.length, lies]).toEqual([1, [`${b} silent 1`, `${b} silent 7`]]);
+  const byzantineNode = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
+  expect((await faults.set([byzantineNode, cut]))[1]).toBe(b);
+  expect(await faults.add({ ...byzantineNode, plan: 7 })).toBe(b);
+  expect([changes.length, byzantine]).toEqual([1, [`${b} silent 1`, `${b} silent 7`]]);
   // Setting only a Byzantine fault leaves the network faults unchanged.
-  await faults.set([liar]);
+  await faults.set([byzantineNode]);
   expect(changes).toHaveLength(1);
 });
 
@@ -67,5 +67,5 @@ test('rejects an unknown node or fault id without changing anything', async () =
     code: 'unknown-node',
   });
   await expect(faults.remove('nothing')).rejects.toMatchObject({ code: 'bad-fault' });
-  expect([changes, lies]).toEqual([[], []]);
+  expect([changes, byzantine]).toEqual([[], []]);
 });

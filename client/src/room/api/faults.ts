@@ -1,7 +1,7 @@
-import { anyNode, type ByzantineInput, type Fault, type FaultEntry } from '@quorate/shared/faults';
+import { anyNode, type ByzantineFaultInput, type Fault, type FaultEntry } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
-import type { Fault as FaultInput, FaultsApi, LiesApi } from '../../api/types.js';
-import { faultsMax, runsOn } from '../document/document.js';
+import type { Fault as FaultInput, FaultsApi, ByzantineApi } from '../../api/types.js';
+import { maxFaults, activeRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import { checkFault } from './checks.js';
 import type { RoomAccess } from './room-access.js';
@@ -13,51 +13,51 @@ import { changeRoom } from './when-done.js';
  */
 export class RoomFaults implements FaultsApi {
   readonly #access: RoomAccess;
-  readonly #lies: LiesApi;
-  #given = 0;
+  readonly #byzantine: ByzantineApi;
+  #faultCount = 0;
 
-  constructor(access: RoomAccess, lies: LiesApi) {
+  constructor(access: RoomAccess, byzantine: ByzantineApi) {
     this.#access = access;
-    this.#lies = lies;
+    this.#byzantine = byzantine;
   }
 
-  async set(faults: readonly FaultInput[], named?: string): Promise<readonly string[]> {
+  async set(faults: readonly FaultInput[], runId?: string): Promise<readonly string[]> {
     // Scripts can pass a value of any type.
     if (!Array.isArray(faults)) throw new QuorateError('bad-fault', 'Pass a list of faults.');
     const given: readonly FaultInput[] = faults;
-    const links = given.filter((fault) => !isLie(fault)).map((fault) => checkFault(fault));
-    const lies = given.filter(isLie);
-    const ids = links.length > 0 || lies.length === 0 ? await this.#replace(links, named) : [];
-    for (const lie of lies) await this.add(lie, named);
-    return [...ids, ...lies.map(({ node }) => node)];
+    const links = given.filter((fault) => !isByzantineFault(fault)).map((fault) => checkFault(fault));
+    const byzantine = given.filter(isByzantineFault);
+    const ids = links.length > 0 || byzantine.length === 0 ? await this.#replace(links, runId) : [];
+    for (const byzantineFault of byzantine) await this.add(byzantineFault, runId);
+    return [...ids, ...byzantine.map(({ node }) => node)];
   }
 
-  async add(given: FaultInput, named?: string): Promise<string> {
-    if (isLie(given)) {
+  async add(given: FaultInput, runId?: string): Promise<string> {
+    if (isByzantineFault(given)) {
       const { node, strategy, plan } = given;
-      await this.#lies.add(node, strategy, { plan, run: named });
+      await this.#byzantine.add(node, strategy, { plan, run: runId });
       return node;
     }
     const fault = checkFault(given);
-    const { room, run } = this.#access.drivesRun(named);
+    const { room, run } = this.#access.requireRunControl(runId);
     const add = this.#entries(room, [fault]);
     await changeRoom(room, { kind: 'faults', run: run.id, end: [], add });
     return add[0]?.id ?? '';
   }
 
   async remove(id: string): Promise<void> {
-    const { room, document } = this.#access.drives();
-    const run = runsOn(document).find(({ faults }) => faults.some((entry) => entry.id === id));
+    const { room, document } = this.#access.requireControl();
+    const run = activeRuns(document).find(({ faults }) => faults.some((entry) => entry.id === id));
     if (run === undefined) throw new QuorateError('bad-fault', `There is no fault ${id}.`);
     await changeRoom(room, { kind: 'faults', run: run.id, end: [id], add: [] });
   }
 
-  async clear(named?: string): Promise<void> {
-    await this.#replace([], named);
+  async clear(runId?: string): Promise<void> {
+    await this.#replace([], runId);
   }
 
-  async #replace(faults: readonly Fault[], named: string | undefined): Promise<readonly string[]> {
-    const { room, run } = this.#access.drivesRun(named);
+  async #replace(faults: readonly Fault[], runId: string | undefined): Promise<readonly string[]> {
+    const { room, run } = this.#access.requireRunControl(runId);
     const add = this.#entries(room, faults);
     await changeRoom(room, { kind: 'faults', run: run.id, end: 'all', add });
     return add.map(({ id }) => id);
@@ -68,24 +68,24 @@ export class RoomFaults implements FaultsApi {
    * counts are keyed by them.
    */
   #entries(room: Room, faults: readonly Fault[]): FaultEntry[] {
-    if (faults.length > faultsMax)
+    if (faults.length > maxFaults)
       throw new QuorateError(
         'bad-fault',
-        `At most ${faultsMax} faults can be active at a time. Use '*' for every node, or clear some.`,
+        `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
       );
     for (const end of faults.flatMap((fault) =>
       fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to],
     ))
-      if (end !== anyNode) this.#access.tab(end);
+      if (end !== anyNode) this.#access.requireTab(end);
     const page = room.page.scheduler.dateMs().toString(36);
     return faults.map((fault) => {
-      this.#given += 1;
-      return { id: `fault-${page}-${this.#given}`, fault };
+      this.#faultCount += 1;
+      return { id: `fault-${page}-${this.#faultCount}`, fault };
     });
   }
 }
 
 /** Returns true for a Byzantine fault. Accepts null and undefined, because scripts can pass anything. */
-function isLie(fault: Partial<FaultInput> | null | undefined): fault is ByzantineInput {
+function isByzantineFault(fault: Partial<FaultInput> | null | undefined): fault is ByzantineFaultInput {
   return fault?.kind === 'byzantine';
 }

@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { TabInfo } from '../../api/types.js';
-import type { Change } from '../document/changes.js';
-import { createDocument, type RoomDocument, type RunEntry, runInView, runOf } from '../document/document.js';
+import type { DocumentChange } from '../document/changes.js';
+import { createDocument, type RoomDocument, type RunEntry, runInView, runOfNode } from '../document/document.js';
 import type { Room } from '../room.js';
-import { runEntry } from '../testing/run-entry.js';
-import { quietPage } from '../testing/virtual-page.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { createVirtualPage } from '../testing/virtual-page.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { RoomGroups } from './groups.js';
 import { RoomAccess } from './room-access.js';
@@ -19,20 +19,20 @@ const tab = (n: number): TabInfo => ({
   watching: false,
   link: n === 0 ? 'self' : 'direct',
   presence: 'here',
-  lab: 'idle',
+  nodeState: 'idle',
   hidden: false,
   browser: '',
   roundTripMs: null,
 });
 
 const group = (number: number, ...nodes: number[]): RunEntry =>
-  runEntry(`run${number}`, nodes.map(node), { group: number });
+  createRunEntry(`run${number}`, nodes.map(node), { group: number });
 
-let asked: Change[];
+let requested: DocumentChange[];
 let document: RoomDocument;
-let mayDrive: boolean;
+let canControl: boolean;
 let picked: string | null;
-let desk: RoomGroups;
+let groups: RoomGroups;
 
 /** Sets up the host's tab (node 0) in a room of `count` tabs with the given runs. */
 function room(count: number, ...runs: RunEntry[]): void {
@@ -40,25 +40,25 @@ function room(count: number, ...runs: RunEntry[]): void {
   const tabs = Array.from({ length: count }, (_, n) => tab(n));
   const fake: Pick<
     Room,
-    'self' | 'mayDrive' | 'document' | 'run' | 'runInView' | 'change' | 'show' | 'page'
+    'self' | 'canControl' | 'document' | 'run' | 'runInView' | 'change' | 'show' | 'page'
   > & {
     readonly info: () => { readonly tabs: readonly TabInfo[] };
     readonly links: Pick<Room['links'], 'inOrderOfJoining'>;
   } = {
     self: node(0),
-    page: quietPage(),
-    get mayDrive() {
-      return mayDrive;
+    page: createVirtualPage(),
+    get canControl() {
+      return canControl;
     },
     document,
-    run: runOf(document, node(0)),
+    run: runOfNode(document, node(0)),
     get runInView() {
       return runInView(document, node(0), picked);
     },
     info: () => ({ tabs }),
     links: { inOrderOfJoining: (nodes) => [...nodes] },
     change: (change, done) => {
-      asked.push(change);
+      requested.push(change);
       done(null);
     },
     show: (run) => {
@@ -67,18 +67,18 @@ function room(count: number, ...runs: RunEntry[]): void {
   };
   const access = new RoomAccess();
   access.room = fake as unknown as Room;
-  desk = new RoomGroups(access, () => new ObservedRuns(node(0), () => true));
+  groups = new RoomGroups(access, () => new ObservedRuns(node(0), () => true));
 }
 
 beforeEach(() => {
-  asked = [];
-  mayDrive = true;
+  requested = [];
+  canControl = true;
   picked = null;
 });
 
 /** Returns the requested groups as lists of node numbers. */
-const begun = (): number[][] =>
-  asked.flatMap((change) =>
+const startedGroups = (): number[][] =>
+  requested.flatMap((change) =>
     change.kind === 'split'
       ? change.runs.map(({ servers }) => servers.map((id) => Number(/\d+/.exec(id)?.[0])))
       : [],
@@ -87,15 +87,15 @@ const begun = (): number[][] =>
 describe('splitting a room', () => {
   test('creates equal-sized groups in one change and leaves the remaining tabs as observers', async () => {
     room(8);
-    expect(await desk.split(3)).toHaveLength(2);
-    expect(asked).toHaveLength(1);
-    expect(begun()).toEqual([
+    expect(await groups.split(3)).toHaveLength(2);
+    expect(requested).toHaveLength(1);
+    expect(startedGroups()).toEqual([
       [1, 2, 3],
       [4, 5, 6],
     ]);
-    expect(asked[0]).toMatchObject({
+    expect(requested[0]).toMatchObject({
       runs: [
-        { group: 1, protocol: 'raft', running: true, faults: [], pace: 1 },
+        { group: 1, protocol: 'raft', requireRun: true, faults: [], pace: 1 },
         { group: 2, protocol: 'raft' },
       ],
     });
@@ -103,15 +103,15 @@ describe('splitting a room', () => {
 
   test('uses only tabs that are not in a group yet', async () => {
     room(7, group(1, 0, 1, 2));
-    await desk.split(3, { protocol: 'gossip' });
-    expect(begun()).toEqual([[3, 4, 5]]);
-    expect(asked[0]).toMatchObject({ runs: [{ protocol: 'gossip' }] });
+    await groups.split(3, { protocol: 'gossip' });
+    expect(startedGroups()).toEqual([[3, 4, 5]]);
+    expect(requested[0]).toMatchObject({ runs: [{ protocol: 'gossip' }] });
   });
 
   test('accepts explicit member lists', async () => {
     room(6);
-    await desk.split([[node(5)], [node(4), node(0), node(2)]]);
-    expect(begun()).toEqual([[5], [4, 0, 2]]);
+    await groups.split([[node(5)], [node(4), node(0), node(2)]]);
+    expect(startedGroups()).toEqual([[5], [4, 0, 2]]);
   });
 
   test.each<[string, unknown, unknown, string]>([
@@ -127,50 +127,50 @@ describe('splitting a room', () => {
     ['bad options', 3, { options: { electionTimeoutMinMs: 'soon' } }, 'bad-options'],
   ])('rejects %s', async (_, how, options, code) => {
     room(6);
-    await expect(desk.split(how as number, options as object)).rejects.toMatchObject({ code });
-    expect(asked).toEqual([]);
+    await expect(groups.split(how as number, options as object)).rejects.toMatchObject({ code });
+    expect(requested).toEqual([]);
   });
 
   test('rejects split and stop from a tab that may not control the cluster', async () => {
     room(6);
-    mayDrive = false;
-    await expect(desk.split(3)).rejects.toMatchObject({ code: 'not-host' });
-    await expect(desk.stop()).rejects.toMatchObject({ code: 'not-host' });
+    canControl = false;
+    await expect(groups.split(3)).rejects.toMatchObject({ code: 'not-host' });
+    await expect(groups.stop()).rejects.toMatchObject({ code: 'not-host' });
   });
 });
 
 describe('running groups', () => {
   test("lists groups by number and marks the tab's own group and the one in view", () => {
     room(6, group(2, 3, 4, 5), group(1, 0, 1, 2));
-    const shown = (): unknown[] => desk.list().map(({ name, own, shown }) => [name, own, shown]);
+    const shown = (): unknown[] => groups.list().map(({ name, own, shown }) => [name, own, shown]);
     expect(shown()).toEqual([
       ['Group 1', true, true],
       ['Group 2', false, false],
     ]);
-    desk.show('run2');
+    groups.show('run2');
     expect(shown()).toEqual([
       ['Group 1', true, false],
       ['Group 2', false, true],
     ]);
-    desk.show();
+    groups.show();
     expect(picked).toBeNull();
-    expect(() => desk.show('run3')).toThrow('Run run3 is not active.');
+    expect(() => groups.show('run3')).toThrow('Run run3 is not active.');
   });
 
   test('stops one group or all of them', async () => {
-    room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), running: false });
-    await desk.stop('run2');
-    await desk.stop();
-    expect(asked).toEqual([
+    room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), requireRun: false });
+    await groups.stop('run2');
+    await groups.stop();
+    expect(requested).toEqual([
       { kind: 'stopGroups', runs: ['run2'] },
       { kind: 'stopGroups', runs: ['run1', 'run2'] },
     ]);
-    await expect(desk.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
+    await expect(groups.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
   test('lists no groups when the run spans the whole room', async () => {
     room(3, { ...group(1, 0, 1, 2), group: null });
-    expect(desk.list()).toEqual([]);
-    await expect(desk.stop()).rejects.toMatchObject({ code: 'not-running' });
+    expect(groups.list()).toEqual([]);
+    await expect(groups.stop()).rejects.toMatchObject({ code: 'not-running' });
   });
 });

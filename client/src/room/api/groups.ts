@@ -1,11 +1,11 @@
 import { QuorateError } from '../../api/error.js';
-import { groupsMax, planGroups } from '../../api/plan-groups.js';
+import { maxGroups, planGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
-import { type RoomDocument, runOn, runsOn } from '../document/document.js';
+import { type RoomDocument, findActiveRun, activeRuns } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { ObservedRuns } from '../trace/observed-runs.js';
 import { checkVoters } from './checks.js';
-import { newRun, startable } from './new-run.js';
+import { newRun, requireProtocol } from './new-run.js';
 import type { RoomAccess } from './room-access.js';
 import { changeRoom, restartCrashed } from './when-done.js';
 
@@ -28,10 +28,10 @@ export class RoomGroups implements GroupsApi {
     const { room } = this.#access;
     if (room === null) return [];
     const [own, shown] = [room.run?.id, room.runInView?.id];
-    return runsOn(room.document).flatMap((run): readonly GroupInfo[] => {
+    return activeRuns(room.document).flatMap((run): readonly GroupInfo[] => {
       if (run.group === null) return [];
       const seen = this.#observed()?.of(run.id) ?? null;
-      const { leader = null, reign = 0, lastIndex = 0, commitIndex = 0 } = seen?.fromOutside(null) ?? {};
+      const { leader = null, epoch = 0, lastIndex = 0, commitIndex = 0 } = seen?.clusterStatus(null) ?? {};
       return [
         {
           run: run.id,
@@ -40,7 +40,7 @@ export class RoomGroups implements GroupsApi {
           protocol: run.protocol,
           voters: seen?.membership(run.voters).voters ?? run.voters,
           leader,
-          reign,
+          epoch,
           lastIndex,
           commitIndex,
           decided: seen?.decided() ?? [],
@@ -59,12 +59,12 @@ export class RoomGroups implements GroupsApi {
     how: number | readonly (readonly string[])[],
     given: GroupOptions = {},
   ): Promise<readonly string[]> {
-    const { room, document } = this.#access.drives();
+    const { room, document } = this.#access.requireControl();
     const { protocol = 'raft', options } = given;
-    const found = startable(protocol);
-    const lists = membersOf(room, document, how, found.voters.min);
-    if (runsOn(document).length + lists.length > groupsMax)
-      throw new QuorateError('too-large', `At most ${groupsMax} groups can run at a time.`);
+    const found = requireProtocol(protocol);
+    const lists = resolveGroups(room, document, how, found.voters.min);
+    if (activeRuns(document).length + lists.length > maxGroups)
+      throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
     const groups = lists.map((list) => checkVoters(room, list ?? [], found.voters.min, found.voters.max));
     const all = groups.flat();
     if (new Set(all).size !== all.length)
@@ -75,20 +75,20 @@ export class RoomGroups implements GroupsApi {
     return runs.map(({ id }) => id);
   }
 
-  async stop(named?: string): Promise<void> {
-    if (named !== undefined) {
-      const { room, run } = this.#access.drivesRun(named);
+  async stop(runId?: string): Promise<void> {
+    if (runId !== undefined) {
+      const { room, run } = this.#access.requireRunControl(runId);
       return changeRoom(room, { kind: 'stopGroups', runs: [run.id] });
     }
-    const { room, document } = this.#access.drives();
-    const runs = runsOn(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
+    const { room, document } = this.#access.requireControl();
+    const runs = activeRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
     if (runs.length === 0) throw new QuorateError('not-running', 'No groups are running. Split the room first.');
     return changeRoom(room, { kind: 'stopGroups', runs });
   }
 
   show(run?: string): void {
-    const room = this.#access.joined();
-    if (run !== undefined && runOn(room.document, run) === null)
+    const room = this.#access.requireRoom();
+    if (run !== undefined && findActiveRun(room.document, run) === null)
       throw new QuorateError('not-running', `Run ${String(run)} is not active.`);
     room.show(run ?? null);
   }
@@ -98,17 +98,17 @@ export class RoomGroups implements GroupsApi {
  * Returns the members of each new group: the given lists, or the free tabs divided into groups of the given
  * size.
  */
-function membersOf(
+function resolveGroups(
   room: Room,
   document: RoomDocument,
   how: number | readonly (readonly string[])[],
-  votersMin: number,
+  minVoters: number,
 ): readonly (readonly string[])[] {
   if (Array.isArray(how) && how.length > 0) return how;
-  if (typeof how !== 'number' || !Number.isSafeInteger(how) || (how !== 1 && how < votersMin)) {
+  if (typeof how !== 'number' || !Number.isSafeInteger(how) || (how !== 1 && how < minVoters)) {
     throw new QuorateError(
       'bad-voters',
-      `Pass a group size (1, or at least ${votersMin}) or lists of node ids.`,
+      `Pass a group size (1, or at least ${minVoters}) or lists of node ids.`,
     );
   }
   const free = freeTabs(room, document);
@@ -119,7 +119,7 @@ function membersOf(
 
 /** Returns the tabs that are in no group, in join order. */
 function freeTabs(room: Room, document: RoomDocument): readonly TabInfo[] {
-  const taken = new Set(runsOn(document).flatMap(({ servers }) => servers));
+  const taken = new Set(activeRuns(document).flatMap(({ servers }) => servers));
   const { tabs } = room.info();
   const order = room.links.inOrderOfJoining(tabs.map(({ id }) => id));
   return order.flatMap((id) => tabs.find((tab) => tab.id === id && !taken.has(id)) ?? []);

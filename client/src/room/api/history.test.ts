@@ -1,10 +1,10 @@
 import { checkLinearizability } from '@quorate/shared/check';
 import { describe, expect, test } from 'vitest';
-import { History } from './history.js';
+import { OperationHistory } from './history.js';
 
 describe('OperationHistory', () => {
   test("records an invocation and a completion for each operation in the checker's format", () => {
-    const history = new History('node1', 'run', () => 0);
+    const history = new OperationHistory('node1', 'run', () => 0);
     const put = history.invoke({ op: 'put', path: '/a', value: 1, ifVersion: 0 });
     const get = history.invoke({ op: 'get', path: '/a' });
     put({ ok: true, op: 'put', path: '/a', version: 1, index: 3 });
@@ -35,7 +35,7 @@ describe('OperationHistory', () => {
   });
 
   test('omits reads of ephemeral and sequential entries', () => {
-    const history = new History('node1', 'run', () => 0);
+    const history = new OperationHistory('node1', 'run', () => 0);
     const owner = { session: 1, client: 'node2', sessionMs: 10_000 };
     const found = { ok: true, op: 'get', value: 'ada', version: 1 } as const;
     history.invoke({ op: 'get', path: '/here/ada' })({ ...found, path: '/here/ada', owner });
@@ -44,11 +44,11 @@ describe('OperationHistory', () => {
   });
 
   test('omits a command that was not executed and records an unknown outcome when the store is full', () => {
-    const history = new History('node1', 'run', () => 0);
-    const kept = history.invoke({ op: 'put', path: '/a', value: 1 });
+    const history = new OperationHistory('node1', 'run', () => 0);
+    const stored = history.invoke({ op: 'put', path: '/a', value: 1 });
     history.invoke({ op: 'put', path: '/a', value: 2 })('not-taken');
     const reason = { reason: 'full', value: null, version: 0 } as const;
-    kept({ ok: false, op: 'put', path: '/a', ...reason });
+    stored({ ok: false, op: 'put', path: '/a', ...reason });
     expect(history.lines().map(({ op, type }) => [op, type])).toEqual([
       [1, 'invoke'],
       [1, 'info'],
@@ -56,7 +56,7 @@ describe('OperationHistory', () => {
   });
 
   test('evicts the oldest operations whole, leaving no completion without its invocation', () => {
-    const history = new History('node1', 'run', () => 0, 8);
+    const history = new OperationHistory('node1', 'run', () => 0, 8);
     const slow = history.invoke({ op: 'put', path: '/slow', value: 1 });
     for (let i = 0; i < 100; i += 1)
       history.invoke({ op: 'get', path: '/a' })({ ok: true, op: 'get', path: '/a', value: null, version: 0 });

@@ -1,16 +1,16 @@
-import { findFacts, runnableProtocols } from '@quorate/shared/facts';
+import { findManifest, runnableProtocols } from '@quorate/shared/facts';
 import { QuorateError } from '../../api/error.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
 import { checkOptions } from './checks.js';
 
-type FoundFacts = NonNullable<ReturnType<typeof findFacts>>;
+type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
 
 /**
  * Returns the manifest of the named protocol. Throws an `unknown-protocol` `QuorateError` if there is none.
  */
-export function startable(name: string | undefined): FoundFacts {
-  const found = findFacts(name ?? '');
+export function requireProtocol(name: string | undefined): FoundManifest {
+  const found = findManifest(name ?? '');
   if (found !== null) return found;
   const known = runnableProtocols().join(', ');
   throw new QuorateError(
@@ -20,8 +20,8 @@ export function startable(name: string | undefined): FoundFacts {
 }
 
 export function newRunId({ document, page }: Room, protocol: string): string {
-  const chance = Math.floor(page.random() * 2 ** 32).toString(36);
-  return `${protocol}-${(document?.version ?? 0) + 1}-${chance}`;
+  const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
+  return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
 
 /**
@@ -30,7 +30,7 @@ export function newRunId({ document, page }: Room, protocol: string): string {
 export function newRun(
   room: Room,
   document: RoomDocument,
-  protocol: FoundFacts,
+  protocol: FoundManifest,
   { voters, options, group }: Pick<RunEntry, 'voters' | 'options' | 'group'>,
 ): RunEntry {
   const parsed = checkOptions(() => protocol.parseOptions(options ?? {}));
@@ -42,10 +42,10 @@ export function newRun(
     servers: voters,
     // In a group, only voters take part.
     retired: [],
-    observers: group === null && protocol.voters.observe?.(parsed) === true,
-    salvaged: null,
+    observers: group === null && protocol.voters.allowsObservers?.(parsed) === true,
+    recoveredFrom: null,
     options: parsed,
-    running: true,
+    requireRun: true,
     pace: document.pace,
     paused: false,
     until: null,

@@ -2,31 +2,31 @@ import { majority, type NodeId } from '@quorate/shared/core';
 import type { Room } from '../room.js';
 
 /** How long a reloading tab may take to come back, in real ms. */
-const backWithinMs = 10_000;
+const reloadGraceMs = 10_000;
 
 /**
  * Calls `onStalled` when a change to these voters cannot complete, because a new voter or a majority has
  * gone. The protocol would also time out, but in cluster time, which takes too long in slow motion. Returns a
  * function that stops watching.
  */
-export function onceGone(
+export function onReconfigurationStalled(
   room: Room,
   voters: readonly NodeId[],
   newcomers: readonly NodeId[],
-  tell: () => void,
+  onStalled: () => void,
 ): () => void {
   let cancel: (() => void) | null = null;
-  const look = (): void => {
+  const check = (): void => {
     const up = voters.filter((node) => room.isUp(node));
-    const isInVain = up.length < majority(voters.length) || newcomers.some((node) => !up.includes(node));
-    if (isInVain) cancel ??= room.page.scheduler.after(backWithinMs, tell);
+    const isStalled = up.length < majority(voters.length) || newcomers.some((node) => !up.includes(node));
+    if (isStalled) cancel ??= room.page.scheduler.after(reloadGraceMs, onStalled);
     else {
       cancel?.();
       cancel = null;
     }
   };
-  look();
-  const stopListening = room.onChange(look);
+  check();
+  const stopListening = room.onChange(check);
   return () => {
     stopListening();
     cancel?.();

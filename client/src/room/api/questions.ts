@@ -1,25 +1,25 @@
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { QuestionInput, QuestionsApi } from '../../api/questions.js';
-import { AskedSchema, type Question } from '../document/question.js';
+import type { PollInput, PollsApi } from '../../api/questions.js';
+import { PollContentSchema, type Poll } from '../document/question.js';
 import type { Room } from '../room.js';
 import type { RoomAccess } from './room-access.js';
-import { changeRoom, whenDone } from './when-done.js';
+import { changeRoom, promisify } from './when-done.js';
 
-type Standing = { readonly room: Room; readonly question: Question };
+type CurrentPoll = { readonly room: Room; readonly poll: Poll };
 
 /** Implements `quorate.polls` for a room. */
-export class RoomQuestions implements QuestionsApi {
+export class RoomPolls implements PollsApi {
   readonly #access: RoomAccess;
 
   constructor(access: RoomAccess) {
     this.#access = access;
   }
 
-  async ask(given: QuestionInput): Promise<void> {
-    const room = this.#access.joined();
+  async open(given: PollInput): Promise<void> {
+    const room = this.#access.requireRoom();
     // Scripts can pass a value of any type.
-    const parsed = v.safeParse(AskedSchema, { facts: [], ...given, run: room.runInView?.id ?? null });
+    const parsed = v.safeParse(PollContentSchema, { nodeStates: [], ...given, run: room.runInView?.id ?? null });
     if (!parsed.success) {
       const [issue] = parsed.issues;
       throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The poll'}: ${issue.message}.`);
@@ -28,46 +28,46 @@ export class RoomQuestions implements QuestionsApi {
   }
 
   async answer(choice: number): Promise<void> {
-    const room = this.#access.joined();
-    if (room.lab === null)
+    const room = this.#access.requireRoom();
+    if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is only an observer. Join the room to answer.');
-    await whenDone((done) => room.answers.answer(choice, done));
+    await promisify((done) => room.answers.answer(choice, done));
   }
 
-  async talk(): Promise<void> {
-    const { room, question } = this.#own();
-    await whenDone((done) => room.answers.keepFirst(done));
-    await changeRoom(room, { kind: 'askOn', question: question.serial, phase: 'talk', outcome: null });
+  async discuss(): Promise<void> {
+    const { room, poll } = this.#ownPoll();
+    await promisify((done) => room.answers.recordFirstRound(done));
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'discuss', outcome: null });
   }
 
   async close(): Promise<void> {
-    const { room, question } = this.#own();
-    await changeRoom(room, { kind: 'askOn', question: question.serial, phase: 'closed', outcome: null });
+    const { room, poll } = this.#ownPoll();
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'closed', outcome: null });
   }
 
-  async tell(right: number | null): Promise<void> {
-    const { room, question } = this.#own();
+  async reveal(correctChoice: number | null): Promise<void> {
+    const { room, poll } = this.#ownPoll();
     const { first, last } = room.answers.counts() ?? { first: null, last: [] };
-    const outcome = { right, first, last };
-    await changeRoom(room, { kind: 'askOn', question: question.serial, phase: 'told', outcome });
+    const outcome = { correctChoice, first, last };
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'told', outcome });
   }
 
   async withdraw(): Promise<void> {
-    const { room, question } = this.#standing();
-    await changeRoom(room, { kind: 'withdraw', question: question.serial });
+    const { room, poll } = this.#currentPoll();
+    await changeRoom(room, { kind: 'withdraw', question: poll.serial });
   }
 
-  #standing(): Standing {
-    const room = this.#access.joined();
-    const question = room.document?.question ?? null;
-    if (question === null) throw new QuorateError('no-question', 'No poll is open.');
-    return { room, question };
+  #currentPoll(): CurrentPoll {
+    const room = this.#access.requireRoom();
+    const poll = room.document?.question ?? null;
+    if (poll === null) throw new QuorateError('no-poll', 'No poll is open.');
+    return { room, poll };
   }
 
   /** Returns the current poll if this tab opened it. Only that tab has the answers. */
-  #own(): Standing {
-    const standing = this.#standing();
-    if (standing.question.by === standing.room.self) return standing;
+  #ownPoll(): CurrentPoll {
+    const current = this.#currentPoll();
+    if (current.poll.by === current.room.self) return current;
     throw new QuorateError('not-allowed', 'Another tab opened this poll. You can withdraw it.');
   }
 }

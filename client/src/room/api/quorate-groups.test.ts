@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import { QuorateError } from '../../api/error.js';
 import type { TabInfo } from '../../api/types.js';
-import type { Lab, LabOutcome } from '../../node/index.js';
-import type { Change } from '../document/changes.js';
-import { createDocument, type RunEntry, runInView, runOf } from '../document/document.js';
-import type { OrderAction } from '../news/order.js';
+import type { NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { DocumentChange } from '../document/changes.js';
+import { createDocument, type RunEntry, runInView, runOfNode } from '../document/document.js';
+import type { NodeAction } from '../news/order.js';
 import type { Room } from '../room.js';
-import { runEntry } from '../testing/run-entry.js';
-import { quietPage } from '../testing/virtual-page.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { createVirtualPage } from '../testing/virtual-page.js';
 import type { Done } from '../tools/done.js';
 import { Telemetry } from '../trace/telemetry.js';
 import { Quorate } from './quorate.js';
@@ -15,7 +15,7 @@ import { Quorate } from './quorate.js';
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 
 const group = (number: number, ...nodes: number[]): RunEntry =>
-  runEntry(`run${number}`, nodes.map(node), { group: number, paused: true });
+  createRunEntry(`run${number}`, nodes.map(node), { group: number, paused: true });
 const one = group(1, 0, 1, 2);
 const two: RunEntry = {
   ...group(2, 3, 4, 5),
@@ -35,17 +35,17 @@ const tab = (n: number): TabInfo => ({
   link: 'direct',
   presence: 'here',
   // One node in each group was crashed manually.
-  lab: n === 1 || n === 4 ? 'crashed' : 'running',
+  nodeState: n === 1 || n === 4 ? 'crashed' : 'running',
   hidden: false,
   browser: '',
   roundTripMs: null,
 });
 
-let changes: Change[];
-let orders: [node: string, action: OrderAction][];
-let asked: unknown[];
+let changes: DocumentChange[];
+let orders: [node: string, action: NodeAction][];
+let requested: unknown[];
 /** The cluster's reply to a request from this tab's node. */
-let answer: LabOutcome;
+let answer: RequestOutcome;
 let refusal: QuorateError | null;
 let telemetry: Telemetry;
 let summaries: Telemetry;
@@ -53,7 +53,7 @@ let summaries: Telemetry;
 beforeEach(() => {
   changes = [];
   orders = [];
-  asked = [];
+  requested = [];
   answer = { ok: true, result: new Uint8Array() };
   refusal = null;
   telemetry = new Telemetry(100);
@@ -65,39 +65,39 @@ beforeEach(() => {
  */
 function enter(self: number, picked: string | null = null, runs: RunEntry[] = [one, two]): Quorate {
   const document = { ...createDocument('maple-otter-42', node(0), 1), runs };
-  const lab: Pick<Lab, 'alive' | 'control'> = {
+  const nodeHandle: Pick<NodeHandle, 'alive' | 'control'> = {
     alive: true,
     control: (run, action, done) => {
-      asked.push([run, action]);
+      requested.push([run, action]);
       done(answer);
     },
   };
-  for (const told of [telemetry, summaries]) told.followRuns(runs);
+  for (const source of [telemetry, summaries]) source.followRuns(runs);
   const quorate = new Quorate();
   const room = {
     self: node(self),
-    mayDrive: true,
+    canControl: true,
     document,
-    lab,
-    run: runOf(document, node(self)),
+    nodeHandle,
+    run: runOfNode(document, node(self)),
     runInView: runInView(document, node(self), picked),
     info: () => ({ tabs: Array.from({ length: 8 }, (_, n) => tab(n)) }),
     isUp: (id: string) => id !== node(1) && id !== node(4),
-    links: { askServers: () => undefined, inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
-    lies: { endAll: (_: RunEntry, done: Done) => done(null) },
+    links: { ensureServerLinks: () => undefined, inOrderOfJoining: (nodes: readonly string[]) => [...nodes] },
+    byzantine: { endAll: (_: RunEntry, done: Done) => done(null) },
     trace: {
       telemetry,
       summaries,
-      evidence: { provedLiars: () => new Set() },
-      lookForAWhile: () => undefined,
+      evidence: { provenByzantineNodes: () => new Set() },
+      followForScript: () => undefined,
     },
     onChange: () => () => undefined,
-    page: quietPage(),
-    change: (change: Change, done: Done) => {
+    page: createVirtualPage(),
+    change: (change: DocumentChange, done: Done) => {
       changes.push(change);
       done(null);
     },
-    order: (to: string, action: OrderAction, done: Done) => {
+    sendCommand: (to: string, action: NodeAction, done: Done) => {
       orders.push([to, action]);
       done(refusal);
     },
@@ -134,7 +134,7 @@ describe('cluster controls with groups', () => {
   });
 
   test('clears faults in one group without restarting crashed nodes in another', async () => {
-    await enter(0).calm();
+    await enter(0).clearFaults();
     expect(orders).toEqual([[node(1), 'restart']]);
     expect(changes).toEqual([{ kind: 'pause', run: 'run1', paused: false, until: null }]);
   });
@@ -157,16 +157,16 @@ describe('cluster controls with groups', () => {
 
 test("excludes a Byzantine node only from its own group's verdict", () => {
   const quorate = enter(0);
-  telemetry.heard(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
-  expect(quorate.safety('run1')?.leftOut).toEqual([]);
-  expect(quorate.safety('run2')?.leftOut).toEqual([node(3)]);
+  telemetry.receive(node(0), [{ type: 'started', recovered: false, node: node(0), run: 'run1', ...at }]);
+  expect(quorate.safety('run1')?.excluded).toEqual([]);
+  expect(quorate.safety('run2')?.excluded).toEqual([node(3)]);
 });
 
 describe('membership changes in a group', () => {
   test("reconfigures through the tab's own node, adding new servers first and retiring old ones afterwards", async () => {
     const voters = [0, 1, 6].map(node);
     await enter(0).reconfigure(voters);
-    expect(asked).toEqual([['run1', { kind: 'reconfigure', voters }]]);
+    expect(requested).toEqual([['run1', { kind: 'reconfigure', voters }]]);
     expect(changes).toEqual([
       { kind: 'addServers', run: 'run1', servers: [node(6)] },
       { kind: 'retireServers', run: 'run1', nodes: [node(2)] },
@@ -175,18 +175,18 @@ describe('membership changes in a group', () => {
 
   test("sends an outside tab's request through the group's leader once there is one", async () => {
     const action = { kind: 'transferLeadership', to: node(3) } as const;
-    const log = { firstIndex: 1, lastIndex: 1, commitIndex: 1, appliedIndex: 1, logReigns: [] };
-    const observation = { role: 'leader', reign: 1, leader: node(5), ...log, detail: {} };
+    const log = { firstIndex: 1, lastIndex: 1, commitIndex: 1, appliedIndex: 1, logEpochs: [] };
+    const observation = { role: 'leader', epoch: 1, leader: node(5), ...log, detail: {} };
     for (const [i, self] of [0, 7].entries()) {
       const done = enter(self, 'run2').transferLeadership(action.to);
       expect(orders).toEqual([]);
-      summaries.heard(node(5), [
+      summaries.receive(node(5), [
         { type: 'state', observation, timers: {}, node: node(5), run: 'run2', ...at, report: i + 1 },
       ]);
       await done;
       expect(orders.splice(0)).toEqual([[node(5), { kind: 'control', run: 'run2', action }]]);
     }
-    expect(asked).toEqual([]);
+    expect(requested).toEqual([]);
   });
 
   test('retires new servers after a definite failure but keeps them after a timeout', async () => {
@@ -204,7 +204,7 @@ describe('membership changes in a group', () => {
 
 test('rejects requests from a tab that is in no group with watching', async () => {
   const quorate = enter(7);
-  expect(quorate.status()).toMatchObject({ run: 'run1', group: 'Group 1', takesPart: false, role: null });
+  expect(quorate.status()).toMatchObject({ run: 'run1', group: 'Group 1', isMember: false, role: null });
   await expect(quorate.submit({ op: 'get', path: '/a' })).rejects.toMatchObject({ code: 'watching' });
   await expect(quorate.inputs()).rejects.toMatchObject({ code: 'watching' });
 });

@@ -1,4 +1,4 @@
-import { decodeAccepted } from '@quorate/shared/broadcast';
+import { decodeBroadcastReply } from '@quorate/shared/broadcast';
 import { decodeDecision } from '@quorate/shared/consensus/paxos';
 import {
   type BroadcastId,
@@ -7,113 +7,113 @@ import {
   type ProtocolKind,
   serverInstance,
 } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { InputRecording } from '@quorate/shared/host';
-import { encodeOperation, encodeSaid, isJson, isLook } from '@quorate/shared/store';
-import { previewMax, type TraceEvent } from '@quorate/shared/trace';
+import { encodeOperation, encodeChatCommand, isJson, isReadCommand } from '@quorate/shared/store';
+import { maxPreviewLength, type TraceEvent } from '@quorate/shared/trace';
 import { encodeValue, readPayload } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
-import { lackingMajority } from '../../api/majorities.js';
+import { votersWithoutMajority } from '../../api/majorities.js';
 import type {
-  Choice,
+  ChosenValue,
   Command,
   CommandResult,
   Evidence,
   FaultsApi,
   GroupsApi,
   Json,
-  LiesApi,
+  ByzantineApi,
   MembersApi,
   PauseReason,
   QuorateApi,
   RoomInfo,
-  Safety,
-  Salvaged,
+  SafetyReport,
+  UnsafeRecoveryResult,
   StartOptions,
   Status,
   StepInput,
-  Students,
+  StudentPermissions,
   WatchEvent,
   WatchOptions,
-  Words,
+  PresetValues,
 } from '../../api/types.js';
-import type { InputsOutcome, Lab, LabOutcome } from '../../node/index.js';
-import type { Change } from '../document/changes.js';
+import type { InputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { DocumentChange } from '../document/changes.js';
 import {
   hasServer,
-  paceMin,
+  minPace,
   pauseReasons,
   type RunEntry,
-  runsOn,
-  studentRights,
-  takesPart,
+  activeRuns,
+  studentPermissionLevels,
+  isRunMember,
 } from '../document/document.js';
-import { refuseSecond } from '../document/group-changes.js';
-import { HiddenWordSchema, WordsSchema } from '../document/words.js';
-import type { OrderAction } from '../news/order.js';
-import { resultOf } from '../orders/failures.js';
+import { assertNoneRunning } from '../document/group-changes.js';
+import { HiddenWordSchema, PresetValuesSchema } from '../document/words.js';
+import type { NodeAction } from '../news/order.js';
+import { resultOrError } from '../orders/failures.js';
 import type { Room } from '../room.js';
 import { nameKey } from '../tabs/unique-names.js';
-import { nothingSeen } from '../trace/observed.js';
+import { emptyObservedStatus } from '../trace/observed.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { SafetyRuns } from '../trace/safety-runs.js';
-import { checkName, checkVoters, checkWords, encode, readResult, saidName } from './checks.js';
+import { SafetyMonitor } from '../trace/safety-runs.js';
+import { checkName, checkVoters, checkPresetInput, encodeOrThrow, readResult, broadcastIdOf } from './checks.js';
 import { RoomFaults } from './faults.js';
 import { groupName, RoomGroups } from './groups.js';
-import { asPlain, History } from './history.js';
-import { RoomLies } from './lies.js';
-import { newRun, newRunId, startable } from './new-run.js';
-import { onceGone } from './once-gone.js';
-import { RoomQuestions } from './questions.js';
+import { toPlainCommand, OperationHistory } from './history.js';
+import { RoomByzantine } from './lies.js';
+import { newRun, newRunId, requireProtocol } from './new-run.js';
+import { onReconfigurationStalled } from './once-gone.js';
+import { RoomPolls } from './questions.js';
 import { RoomAccess } from './room-access.js';
 import { withServerRights } from './server-rights.js';
-import { findSpokesman } from './spokesman.js';
+import { waitForLeader } from './spokesman.js';
 import { checkStep } from './step-input.js';
-import { changeRoom, orderNode, restartCrashed, restartForNewRun, whenDone } from './when-done.js';
+import { changeRoom, sendNodeCommand, restartCrashed, restartForNewRun, promisify } from './when-done.js';
 
 /** The hint to show when a method is called that does not fit the protocol's kind. */
-const insteadOf: { readonly [kind in ProtocolKind]: string } = {
+const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
   log: 'This protocol replicates a log: use quorate.submit.',
   broadcast: 'This protocol has no store: use quorate.broadcast.',
   decision: 'This protocol chooses a single value: use quorate.propose.',
 };
 
 /** Returns the error for a script that passes a value that is not JSON. */
-function notJson(): QuorateError {
+function notJsonError(): QuorateError {
   return new QuorateError('bad-command', 'Pass a JSON value: a string, number, array or object.');
 }
 
-type Asks = { readonly room: Room; readonly run: RunEntry; readonly lab: Lab };
+type RequestTarget = { readonly room: Room; readonly run: RunEntry; readonly handle: NodeHandle };
 
 /** Sends a request to the cluster through this tab's node. Resolves to the result or an error. */
-async function ask(
-  { room, run, lab }: Asks,
+async function sendRequest(
+  { room, run, handle }: RequestTarget,
   kind: 'propose' | 'read',
   operation: Uint8Array,
 ): Promise<Uint8Array | QuorateError> {
-  room.links.askServers();
-  return resultOf(await new Promise<LabOutcome>((done) => lab.request(run.id, kind, operation, done)));
+  room.links.ensureServerLinks();
+  return resultOrError(await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)));
 }
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
   readonly #access = new RoomAccess();
-  readonly lies: LiesApi = new RoomLies(this.#access);
-  readonly faults: FaultsApi = new RoomFaults(this.#access, this.lies);
+  readonly byzantine: ByzantineApi = new RoomByzantine(this.#access);
+  readonly faults: FaultsApi = new RoomFaults(this.#access, this.byzantine);
   readonly groups: GroupsApi = new RoomGroups(this.#access, () => this.#observed);
-  readonly questions: QuorateApi['questions'] = new RoomQuestions(this.#access);
+  readonly polls: QuorateApi['polls'] = new RoomPolls(this.#access);
   readonly pace: QuorateApi['pace'] = { set: (pace, run) => this.#setPace(pace, run) };
   readonly members: MembersApi = {
     appoint: async (node) => {
-      const { tabs } = this.#access.joined().info();
+      const { tabs } = this.#access.requireRoom().info();
       if (tabs.some((tab) => tab.id === node && tab.watching))
         throw new QuorateError('watching', 'An observer has no key to sign with.');
-      await this.#change({ kind: 'appoint', node: this.#access.tab(node) });
+      await this.#change({ kind: 'appoint', node: this.#access.requireTab(node) });
     },
-    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.tab(node) }),
+    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.requireTab(node) }),
     rename: async (node, given) => {
       const name = checkName(given);
-      const { tabs } = this.#access.joined().info();
+      const { tabs } = this.#access.requireRoom().info();
       if (
         tabs.some(
           (tab) =>
@@ -127,14 +127,14 @@ export class Quorate implements QuorateApi {
           'name-taken',
           `Another node is already called ${name}. Choose a different name.`,
         );
-      await this.#change({ kind: 'rename', node: this.#access.tab(node), name });
+      await this.#change({ kind: 'rename', node: this.#access.requireTab(node), name });
     },
-    remove: async (node) => this.#change({ kind: 'remove', node: this.#access.tab(node) }),
-    readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.removed(node) }),
+    remove: async (node) => this.#change({ kind: 'remove', node: this.#access.requireTab(node) }),
+    readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.requireRemovedTab(node) }),
   };
-  #history: History | null = null;
+  #history: OperationHistory | null = null;
   #observed: ObservedRuns | null = null;
-  #safety = new SafetyRuns();
+  #safety = new SafetyMonitor();
 
   /** Connects the API to a room. */
   attach(room: Room): void {
@@ -142,32 +142,32 @@ export class Quorate implements QuorateApi {
     this.#history = null;
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    const safety = new SafetyRuns();
+    const safety = new SafetyMonitor();
     this.#safety = safety;
     const { telemetry, summaries } = room.trace;
     telemetry.on((events) =>
-      safety.takeEvents(events, runsOn(room.document), () => telemetry.events(), room.page.wallMs()),
+      safety.addEvents(events, activeRuns(room.document), () => telemetry.events(), room.page.wallMs()),
     );
     const observe = (events: readonly TraceEvent[]): void =>
-      observed.takeEvents(
+      observed.addEvents(
         events,
-        runsOn(room.document).map(({ id }) => id),
+        activeRuns(room.document).map(({ id }) => id),
       );
     observe(summaries.events());
     summaries.on(observe);
     // A restarted node recovers from disk, so discard the crashed incarnation's state.
     room.onChange(() => {
-      if (room.lab?.alive === false) observed.forgetOwn();
+      if (room.nodeHandle?.alive === false) observed.forgetOwn();
       observed.forget(room.document?.removed ?? []);
     });
   }
 
   nodeId(): string {
-    return this.#access.joined().self;
+    return this.#access.requireRoom().self;
   }
 
   room(): RoomInfo {
-    return this.#access.joined().info();
+    return this.#access.requireRoom().info();
   }
 
   status(): Status {
@@ -175,7 +175,7 @@ export class Quorate implements QuorateApi {
     const run = room?.runInView ?? null;
     const isOurs = run !== null && room?.run?.id === run.id;
     // An observer has no node, and none for another group's run, so rely on the document there.
-    const alive = !isOurs || (room?.lab?.alive ?? true);
+    const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
     const seen = run === null ? null : (this.#observed?.of(run.id) ?? null);
     const initial = run?.voters ?? [];
     const membership = seen?.membership(initial) ?? { voters: initial, incoming: [], learners: [] };
@@ -184,7 +184,7 @@ export class Quorate implements QuorateApi {
       options: run?.options ?? null,
       run: run?.id ?? null,
       group: run === null || run.group === null ? null : groupName(run.group),
-      takesPart: isOurs && room?.lab !== null,
+      isMember: isOurs && room?.nodeHandle !== null,
       running: run !== null && alive,
       ...membership,
       nodes: seen?.nodes() ?? {},
@@ -192,23 +192,23 @@ export class Quorate implements QuorateApi {
       paused: run?.paused ?? false,
       until: run?.until?.milestone ?? null,
       stoppedAt: run?.stoppedAt ?? null,
-      salvaged: run?.salvaged ?? null,
-      traced: room?.trace.telemetry.seen ?? 0,
+      recoveredFrom: run?.recoveredFrom ?? null,
+      traceCursor: room?.trace.telemetry.totalCount ?? 0,
     };
-    if (room === null || !base.running || seen === null) return { ...base, ...nothingSeen };
-    if (!isOurs) return { ...base, ...seen.fromOutside(null) };
+    if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
+    if (!isOurs) return { ...base, ...seen.clusterStatus(null) };
     const { voters, incoming, learners } = membership;
-    if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.own() };
-    if (learners.includes(room.self)) return { ...base, ...seen.own(), role: 'learner' };
-    return { ...base, ...seen.fromOutside(room.lab === null ? null : clientInstance) };
+    if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
+    if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
+    return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstance) };
   }
 
   async start(given: StartOptions): Promise<string> {
-    const { room, document } = this.#access.drives();
+    const { room, document } = this.#access.requireControl();
     // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
-    refuseSecond(runsOn(document));
-    const found = startable(protocol);
+    assertNoneRunning(activeRuns(document));
+    const found = requireProtocol(protocol);
     const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
     const run = newRun(room, document, found, { voters: chosen, options, group: null });
     await restartForNewRun(room, chosen);
@@ -216,14 +216,14 @@ export class Quorate implements QuorateApi {
     return run.id;
   }
 
-  async stop(named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
+  async stop(runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
     await changeRoom(room, { kind: 'stop', run: run.id });
   }
 
-  async reconfigure(given: readonly string[], named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    const found = findFacts(run.protocol);
+  async reconfigure(given: readonly string[], runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const found = findManifest(run.protocol);
     if (found === null || !Array.isArray(given))
       throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
     // Two voters tolerate no crash, but are a valid step between one and three.
@@ -235,11 +235,11 @@ export class Quorate implements QuorateApi {
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
     const before = (this.#observed?.of(run.id)?.membership(run.voters) ?? run).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
-    const callOff = (): void => {
+    const cancel = (): void => {
       // The original request reports whether it was cancelled or had progressed too far.
       this.#control(room, run, { kind: 'reconfigure', voters: before }).catch(() => undefined);
     };
-    const stopWatching = onceGone(room, voters, newcomers, callOff);
+    const stopWatching = onReconfigurationStalled(room, voters, newcomers, cancel);
     try {
       await this.#control(room, run, { kind: 'reconfigure', voters });
     } finally {
@@ -247,158 +247,158 @@ export class Quorate implements QuorateApi {
     }
   }
 
-  async transferLeadership(to: string, named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
+  async transferLeadership(to: string, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
     await this.#control(room, run, { kind: 'transferLeadership', to });
   }
 
-  async salvage(named?: string): Promise<Salvaged> {
-    const { room, run } = this.#access.drivesRun(named);
+  async unsafeRecovery(runId?: string): Promise<UnsafeRecoveryResult> {
+    const { room, run } = this.#access.requireRunControl(runId);
     const observed = this.#observed?.of(run.id) ?? null;
-    const known = observed?.membership(run.voters) ?? { voters: run.voters, incoming: [], learners: [] };
-    const left = room.info().tabs.filter((tab) => tab.presence === 'here' && tab.lab === 'running');
-    const isLeft = (id: string): boolean => left.some((tab) => tab.id === id);
-    if (lackingMajority(known, isLeft) === null) {
+    const complete = observed?.membership(run.voters) ?? { voters: run.voters, incoming: [], learners: [] };
+    const surviving = room.info().tabs.filter((tab) => tab.presence === 'here' && tab.nodeState === 'running');
+    const survives = (id: string): boolean => surviving.some((tab) => tab.id === id);
+    if (votersWithoutMajority(complete, survives) === null) {
       throw new QuorateError(
-        'majority-here',
+        'majority-present',
         'A majority of the voters is present, so no recovery is needed.',
       );
     }
     // Any node that has the log may have the best copy, including learners.
-    const holders = [...new Set([...known.voters, ...known.incoming, ...known.learners])].filter(isLeft);
-    const kept = observed?.mostAdvanced(holders) ?? null;
-    if (kept === null) throw new QuorateError('unreachable', 'No surviving voter has a known log.');
-    const survivors = [...new Set([kept.node, ...holders])].slice(0, findFacts(run.protocol)?.voters.max);
-    const salvaged = { ...kept, run: run.id };
+    const holders = [...new Set([...complete.voters, ...complete.incoming, ...complete.learners])].filter(survives);
+    const best = observed?.mostAdvanced(holders) ?? null;
+    if (best === null) throw new QuorateError('unreachable', 'No surviving voter has a known log.');
+    const survivors = [...new Set([best.node, ...holders])].slice(0, findManifest(run.protocol)?.voters.max);
+    const recoveredFrom = { ...best, run: run.id };
     const next: RunEntry = {
       ...run,
       id: newRunId(room, run.protocol),
-      voters: [kept.node],
+      voters: [best.node],
       servers: survivors,
       retired: [],
-      salvaged,
+      recoveredFrom,
       paused: false,
       until: null,
       stoppedAt: null,
       faults: [],
       revealed: [],
     };
-    await changeRoom(room, { kind: 'salvage', run: run.id, next });
+    await changeRoom(room, { kind: 'unsafeRecovery', run: run.id, next });
     if (survivors.length > 1) await this.#changeVoters(room, next, survivors);
-    return salvaged;
+    return recoveredFrom;
   }
 
   async submit(command: Command): Promise<CommandResult> {
-    const operation = encode(() => encodeOperation(command));
-    const asks = this.#asks('log');
-    const { room, run } = asks;
+    const operation = encodeOrThrow(() => encodeOperation(command));
+    const target = this.#target('log');
+    const { room, run } = target;
     if (this.#history?.run !== run.id)
-      this.#history = new History(room.self, run.id, () => room.page.wallMs());
-    const plain = asPlain(command);
-    const known = plain === null ? undefined : this.#history.invoke(plain);
-    const kind = isLook(command) ? 'read' : 'propose';
-    const answer = await ask(asks, kind, operation);
+      this.#history = new OperationHistory(room.self, run.id, () => room.page.wallMs());
+    const plain = toPlainCommand(command);
+    const complete = plain === null ? undefined : this.#history.invoke(plain);
+    const kind = isReadCommand(command) ? 'read' : 'propose';
+    const answer = await sendRequest(target, kind, operation);
     if (answer instanceof QuorateError) {
       const isUnknown = answer.code !== 'busy' && answer.code !== 'too-large';
-      known?.(isUnknown ? 'unknown' : 'not-taken');
+      complete?.(isUnknown ? 'unknown' : 'not-taken');
       const outcome = isUnknown ? ` The outcome of ${command.op} ${command.path} is unknown.` : '';
       throw new QuorateError(answer.code, answer.message + outcome);
     }
     const result = readResult(answer);
-    known?.(result instanceof QuorateError ? 'unknown' : result);
+    complete?.(result instanceof QuorateError ? 'unknown' : result);
     if (result instanceof QuorateError) throw result;
     return result;
   }
 
   async openSession(): Promise<void> {
-    const answer = await ask(this.#asks('log'), 'propose', new Uint8Array());
+    const answer = await sendRequest(this.#target('log'), 'propose', new Uint8Array());
     if (answer instanceof QuorateError) throw answer;
   }
 
-  async submitAt(node: string, command: Command, named?: string): Promise<void> {
-    const operation = encode(() => encodeOperation(command));
-    const { room, run } = this.#access.drivesRun(named);
-    const kind = findFacts(run.protocol)?.kind ?? 'log';
-    if (kind !== 'log') throw new QuorateError('unsupported', insteadOf[kind]);
+  async submitAt(node: string, command: Command, runId?: string): Promise<void> {
+    const operation = encodeOrThrow(() => encodeOperation(command));
+    const { room, run } = this.#access.requireRunControl(runId);
+    const kind = findManifest(run.protocol)?.kind ?? 'log';
+    if (kind !== 'log') throw new QuorateError('unsupported', wrongKindHints[kind]);
     const action = {
-      kind: isLook(command) ? ('read' as const) : ('propose' as const),
+      kind: isReadCommand(command) ? ('read' as const) : ('propose' as const),
       operation: new Uint8Array(operation),
     };
-    await orderNode(room, node, { kind: 'control', run: run.id, action });
+    await sendNodeCommand(room, node, { kind: 'control', run: run.id, action });
   }
 
   async watch(
     path: string,
-    told: (event: WatchEvent) => void,
+    onChange: (event: WatchEvent) => void,
     { of = 'value', sessionMs }: WatchOptions = {},
   ): Promise<CommandResult> {
-    if (typeof told !== 'function')
+    if (typeof onChange !== 'function')
       throw new QuorateError('bad-command', 'Pass a callback: quorate.watch(path, callback).');
-    const { run, lab } = this.#asks('log');
+    const { run, handle } = this.#target('log');
     const command = { op: 'watch', path, of } as const;
     const result = await this.submit(sessionMs === undefined ? command : { ...command, sessionMs });
-    const tell = async (index: number | null): Promise<void> => {
+    const notify = async (index: number | null): Promise<void> => {
       // Yield first, so that an error in the script cannot affect the node.
       await undefined;
-      told({ path: result.path, of, index });
+      onChange({ path: result.path, of, index });
     };
-    if ('index' in result) lab.watches.add(run.id, result.index, (index) => void tell(index));
+    if ('index' in result) handle.watches.add(run.id, result.index, (index) => void notify(index));
     return result;
   }
 
   async broadcast(value: Json): Promise<BroadcastId> {
-    if (!isJson(value)) throw notJson();
-    const asks = this.#asks('log', 'broadcast');
-    const { room, run } = asks;
-    const isLog = findFacts(run.protocol)?.kind === 'log';
-    const payload = isLog ? encode(() => encodeSaid(room.self, value)) : encodeValue(value);
-    const answer = await ask(asks, 'propose', payload);
+    if (!isJson(value)) throw notJsonError();
+    const target = this.#target('log', 'broadcast');
+    const { room, run } = target;
+    const isLog = findManifest(run.protocol)?.kind === 'log';
+    const payload = isLog ? encodeOrThrow(() => encodeChatCommand(room.self, value)) : encodeValue(value);
+    const answer = await sendRequest(target, 'propose', payload);
     if (answer instanceof QuorateError) throw answer;
-    return isLog ? saidName(room.self, readResult(answer)) : decodeAccepted(answer);
+    return isLog ? broadcastIdOf(room.self, readResult(answer)) : decodeBroadcastReply(answer);
   }
 
-  async propose(value: Json): Promise<Choice> {
-    if (!isJson(value)) throw notJson();
-    const answer = await ask(this.#asks('decision'), 'propose', encodeValue(value));
+  async propose(value: Json): Promise<ChosenValue> {
+    if (!isJson(value)) throw notJsonError();
+    const answer = await sendRequest(this.#target('decision'), 'propose', encodeValue(value));
     if (answer instanceof QuorateError) throw answer;
     const { by, payload } = decodeDecision(answer);
-    return { value: readPayload(payload, previewMax) as Json, by };
+    return { value: readPayload(payload, maxPreviewLength) as Json, by };
   }
 
   /** Returns the room, run and node for a request. Throws unless the protocol is of one of `kinds`. */
-  #asks(...kinds: readonly ProtocolKind[]): Asks {
-    const room = this.#access.joined();
-    const { run, lab } = room;
-    if (lab === null)
+  #target(...kinds: readonly ProtocolKind[]): RequestTarget {
+    const room = this.#access.requireRoom();
+    const { run, nodeHandle: handle } = room;
+    if (handle === null)
       throw new QuorateError('watching', 'This page is only an observer. Join the room to submit commands.');
-    if (run === null) throw noRun(room);
-    if (!lab.alive)
+    if (run === null) throw noRunError(room);
+    if (!handle.alive)
       throw new QuorateError('crashed', 'This node has crashed. Restart it first: quorate.restart().');
-    const kind = findFacts(run.protocol)?.kind ?? 'log';
-    if (!kinds.includes(kind)) throw new QuorateError('unsupported', insteadOf[kind]);
-    return { room, run, lab };
+    const kind = findManifest(run.protocol)?.kind ?? 'log';
+    if (!kinds.includes(kind)) throw new QuorateError('unsupported', wrongKindHints[kind]);
+    return { room, run, handle };
   }
 
   history(): ReturnType<QuorateApi['history']> {
     return this.#history?.lines() ?? [];
   }
 
-  safety(named?: string): Safety | null {
+  safety(runId?: string): SafetyReport | null {
     const { room } = this.#access;
-    const runs = room === null ? [] : runsOn(room.document);
-    const run = named === undefined ? room?.runInView : runs.find(({ id }) => id === named);
+    const runs = room === null ? [] : activeRuns(room.document);
+    const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
-    room.trace.lookForAWhile(run.id);
+    room.trace.followForScript(run.id);
     // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
-    const proved = room.trace.evidence.provedLiars(run.id);
+    const proved = room.trace.evidence.provenByzantineNodes(run.id);
     const removed = room.document?.removed.filter((node) => hasServer(run, node));
     return this.#safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   }
 
   trace(since?: number): readonly TraceEvent[] {
-    const room = this.#access.joined();
-    room.trace.lookForAWhile();
+    const room = this.#access.requireRoom();
+    room.trace.followForScript();
     return room.trace.telemetry.events(since);
   }
 
@@ -407,11 +407,11 @@ export class Quorate implements QuorateApi {
   }
 
   async inputs(instance: string = serverInstance): Promise<InputRecording> {
-    const room = this.#access.joined();
-    const { lab, run } = room;
-    if (lab === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
-    if (run === null) throw noRun(room);
-    const recording = await new Promise<InputsOutcome>((done) => lab.inputs(run.id, instance, done));
+    const room = this.#access.requireRoom();
+    const { nodeHandle: handle, run } = room;
+    if (handle === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
+    if (run === null) throw noRunError(room);
+    const recording = await new Promise<InputsOutcome>((done) => handle.inputs(run.id, instance, done));
     if (recording === 'crashed')
       throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
     if (recording === null)
@@ -422,23 +422,23 @@ export class Quorate implements QuorateApi {
     return recording;
   }
 
-  async permit(given: Students): Promise<void> {
-    const students = studentRights.find((right) => right === given);
-    if (students === undefined)
-      throw new QuorateError('bad-options', `Use one of: ${studentRights.join(', ')}.`);
-    await this.#change({ kind: 'permit', students });
+  async setStudentPermissions(given: StudentPermissions): Promise<void> {
+    const permissions = studentPermissionLevels.find((right) => right === given);
+    if (permissions === undefined)
+      throw new QuorateError('bad-options', `Use one of: ${studentPermissionLevels.join(', ')}.`);
+    await this.#change({ kind: 'permit', permissions });
   }
 
-  async setWords(given: Words): Promise<void> {
-    await this.#change({ kind: 'words', words: checkWords(WordsSchema, given) });
+  async setPresets(given: PresetValues): Promise<void> {
+    await this.#change({ kind: 'words', presets: checkPresetInput(PresetValuesSchema, given) });
   }
 
   async hideWord(word: string): Promise<void> {
-    await this.#change({ kind: 'hideWord', word: checkWords(HiddenWordSchema, word) });
+    await this.#change({ kind: 'hideWord', word: checkPresetInput(HiddenWordSchema, word) });
   }
 
   async showWord(word: string): Promise<void> {
-    await this.#change({ kind: 'showWord', word: checkWords(HiddenWordSchema, word) });
+    await this.#change({ kind: 'showWord', word: checkPresetInput(HiddenWordSchema, word) });
   }
 
   async endRoom(): Promise<void> {
@@ -446,95 +446,95 @@ export class Quorate implements QuorateApi {
   }
 
   async crash(node?: string): Promise<void> {
-    const room = this.#access.joined();
-    await orderNode(room, node ?? room.self, 'crash');
+    const room = this.#access.requireRoom();
+    await sendNodeCommand(room, node ?? room.self, 'crash');
   }
 
   async restart(node?: string): Promise<void> {
-    const room = this.#access.joined();
-    await orderNode(room, node ?? room.self, 'restart');
+    const room = this.#access.requireRoom();
+    await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 
-  async reveal(node: string, named?: string): Promise<void> {
-    const { room, run } = this.#access.seesRun(named);
-    const liar = this.#access.tab(node);
-    await whenDone((done) => room.lies.reveal(run, liar, done));
+  async reveal(node: string, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRun(runId);
+    const target = this.#access.requireTab(node);
+    await promisify((done) => room.byzantine.reveal(run, target, done));
   }
 
-  async calm(named?: string): Promise<void> {
-    const { room } = this.#access.drives();
-    const run = named === undefined ? room.runInView : this.#access.drivesRun(named).run;
+  async clearFaults(runId?: string): Promise<void> {
+    const { room } = this.#access.requireControl();
+    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     if (run !== null && run.faults.length > 0)
       await changeRoom(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
-    if (run !== null) await whenDone((done) => room.lies.endAll(run, done));
+    if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
     if (run !== null && (run.paused || run.until !== null))
       await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
-    await restartCrashed(room, (node) => run === null || takesPart(run, node));
+    await restartCrashed(room, (node) => run === null || isRunMember(run, node));
   }
 
-  async pause(named?: string, reason?: PauseReason): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
+  async pause(runId?: string, reason?: PauseReason): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
     // Scripts can pass a value of any type.
     if (reason !== undefined && !pauseReasons.includes(reason))
       throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
-    const why = reason === undefined ? {} : { reason };
-    await changeRoom(room, { kind: 'pause', run: run.id, paused: true, until: null, ...why });
+    const extra = reason === undefined ? {} : { reason };
+    await changeRoom(room, { kind: 'pause', run: run.id, paused: true, until: null, ...extra });
   }
 
-  async resume(named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
+  async resume(runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
     await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
   }
 
-  async stopIntroductions(): Promise<void> {
-    await this.#change({ kind: 'introductions', wanted: false });
+  async stopSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: false });
   }
 
-  async resumeIntroductions(): Promise<void> {
-    await this.#change({ kind: 'introductions', wanted: true });
+  async resumeSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: true });
   }
 
-  async step(next: StepInput, named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    const order = checkStep(next);
-    if ('until' in order) {
+  async step(next: StepInput, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const step = checkStep(next);
+    if ('until' in step) {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
-      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: order.until, committed });
+      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: step.until, committed });
     }
     if (!run.paused) throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
-    if (!takesPart(run, order.node))
-      throw new QuorateError('unknown-node', `${order.node} is not part of that run.`);
-    await orderNode(room, order.node, order.step);
+    if (!isRunMember(run, step.node))
+      throw new QuorateError('unknown-node', `${step.node} is not part of that run.`);
+    await sendNodeCommand(room, step.node, step.step);
   }
 
-  #change(change: Change): Promise<void> {
-    return changeRoom(this.#access.joined(), change);
+  #change(change: DocumentChange): Promise<void> {
+    return changeRoom(this.#access.requireRoom(), change);
   }
 
   /** Sends a control request through this tab's node if it is in the run, or else through the leader. */
   async #control(room: Room, run: RunEntry, action: ControlAction): Promise<void> {
-    if (room.lab === null)
+    if (room.nodeHandle === null)
       throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
-    if (!takesPart(run, room.self)) {
-      const leader = () => this.#observed?.of(run.id)?.fromOutside(null).leader ?? null;
-      return orderNode(room, await findSpokesman(room, run, leader), control(run, action));
+    if (!isRunMember(run, room.self)) {
+      const leader = () => this.#observed?.of(run.id)?.clusterStatus(null).leader ?? null;
+      return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
     }
-    room.links.askServers();
-    const { lab } = room;
-    const result = resultOf(await new Promise<LabOutcome>((done) => lab.control(run.id, action, done)));
+    room.links.ensureServerLinks();
+    const { nodeHandle: handle } = room;
+    const result = resultOrError(await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)));
     if (result instanceof QuorateError) throw result;
   }
 
-  async #setPace(given: number, named?: string): Promise<void> {
+  async #setPace(given: number, runId?: string): Promise<void> {
     const pace = given > 1 ? 1 / given : given;
-    if (typeof given !== 'number' || !(pace >= paceMin)) {
+    if (typeof given !== 'number' || !(pace >= minPace)) {
       throw new QuorateError(
         'bad-pace',
         'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',
       );
     }
-    const { room } = this.#access.drives();
-    const run = named === undefined ? room.runInView : this.#access.drivesRun(named).run;
+    const { room } = this.#access.requireControl();
+    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     await changeRoom(
       room,
       run === null || run.group === null ? { kind: 'pace', pace } : { kind: 'groupPace', run: run.id, pace },
@@ -545,13 +545,13 @@ export class Quorate implements QuorateApi {
 const noEvidence: readonly Evidence[] = [];
 
 /** Returns the error that explains why this tab's node is in no run. */
-function noRun({ document }: Room): QuorateError {
-  return runsOn(document).length === 0
+function noRunError({ document }: Room): QuorateError {
+  return activeRuns(document).length === 0
     ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
     : new QuorateError('watching', 'This tab is in no group and can only observe.');
 }
 
-function control({ id: run }: RunEntry, action: ControlAction): OrderAction {
+function control({ id: run }: RunEntry, action: ControlAction): NodeAction {
   return action.kind === 'reconfigure'
     ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
     : { kind: 'control', run, action };

@@ -1,15 +1,15 @@
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { RoomInfo, Safety, Status, TabInfo } from '../../api/types.js';
-import { nothingSeen } from '../trace/observed.js';
+import type { RoomInfo, SafetyReport, Status, TabInfo } from '../../api/types.js';
+import { emptyObservedStatus } from '../trace/observed.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { type JudgedRun, SafetyRuns } from '../trace/safety-runs.js';
+import { type CheckedRun, SafetyMonitor } from '../trace/safety-runs.js';
 import { Quorate } from './quorate.js';
 
 /** The data of a finished run that `RecordedQuorate` exposes. */
-export type ToldRun = JudgedRun & {
+export type RecordedRunData = CheckedRun & {
   /** Byzantine nodes, whose reports are excluded from invariant checks. */
-  readonly liars: readonly string[];
+  readonly byzantineNodes: readonly string[];
   readonly names: { readonly [node: string]: string };
   readonly hiddenWords: readonly string[];
   readonly events: readonly TraceEvent[];
@@ -17,30 +17,30 @@ export type ToldRun = JudgedRun & {
 
 /** A read-only `window.quorate` for a recorded run. Queries work and actions fail. */
 export class RecordedQuorate extends Quorate {
-  readonly #run: ToldRun;
-  readonly #safety = new SafetyRuns();
+  readonly #run: RecordedRunData;
+  readonly #safety = new SafetyMonitor();
   readonly #status: Status;
   readonly #room: RoomInfo;
 
-  constructor(run: ToldRun) {
+  constructor(run: RecordedRunData) {
     super();
     this.#run = run;
-    this.#safety.takeEvents([], [run], () => run.events, 0);
+    this.#safety.addEvents([], [run], () => run.events, 0);
     const runs = new ObservedRuns('', () => true);
-    runs.takeEvents(run.events, [run.id]);
+    runs.addEvents(run.events, [run.id]);
     const observed = runs.of(run.id);
-    const asBegun = { voters: run.voters, incoming: [], learners: [] };
+    const initialMembership = { voters: run.voters, incoming: [], learners: [] };
     this.#status = {
       ...super.status(),
-      ...(observed?.fromOutside(null) ?? nothingSeen),
-      ...(observed?.membership(run.voters) ?? asBegun),
+      ...(observed?.clusterStatus(null) ?? emptyObservedStatus),
+      ...(observed?.membership(run.voters) ?? initialMembership),
       protocol: run.protocol,
       options: run.options,
       run: run.id,
       running: true,
       nodes: observed?.nodes() ?? {},
       paused: true,
-      traced: run.events.length,
+      traceCursor: run.events.length,
     };
     const { protocol: lastProtocol, hiddenWords, names } = run;
     this.#room = { ...emptyRoom, lastProtocol, hiddenWords, tabs: Object.entries(names).map(tabOf) };
@@ -54,8 +54,8 @@ export class RecordedQuorate extends Quorate {
     return this.#status;
   }
 
-  override safety(): Safety | null {
-    return findFacts(this.#run.protocol) === null ? null : this.#safety.verdict(this.#run, this.#run.liars);
+  override safety(): SafetyReport | null {
+    return findManifest(this.#run.protocol) === null ? null : this.#safety.verdict(this.#run, this.#run.byzantineNodes);
   }
 
   override trace(since = 0): readonly TraceEvent[] {
@@ -67,26 +67,26 @@ const emptyRoom: RoomInfo = {
   code: '',
   host: false,
   coHost: false,
-  mayDrive: false,
-  students: 'nothing',
-  words: null,
+  canControl: false,
+  studentPermissions: 'nothing',
+  presets: null,
   hiddenWords: [],
   hostKey: null,
   trust: null,
-  astray: false,
+  hostMismatch: false,
   version: 1,
-  refused: [],
-  unproven: [],
+  rejectedUpdates: [],
+  authFailures: [],
   server: 'offline',
-  introductions: true,
-  question: null,
-  replayed: null,
-  enlarged: null,
+  signalingEnabled: true,
+  poll: null,
+  projectorReplay: null,
+  projectorOverlay: null,
   lastProtocol: null,
   tabs: [],
   removed: [],
-  unreached: [],
-  liars: [],
+  unreachable: [],
+  byzantineNodes: [],
 };
 
 /** Creates a `TabInfo` that is always present. The trace shows which nodes had gone by the end. */
@@ -100,7 +100,7 @@ function tabOf([id, name]: readonly [string, string]): TabInfo {
     watching: false,
     link: 'direct',
     presence: 'here',
-    lab: 'running',
+    nodeState: 'running',
     hidden: false,
     browser: '',
     roundTripMs: null,

@@ -1,9 +1,9 @@
 import { QuorateError } from '../../api/error.js';
-import { type RoomDocument, type RunEntry, runOn } from '../document/document.js';
-import { notTheHost } from '../document/rights.js';
+import { type RoomDocument, type RunEntry, findActiveRun } from '../document/document.js';
+import { notHostError } from '../document/rights.js';
 import type { Room } from '../room.js';
 
-export type Driven = { readonly room: Room; readonly document: RoomDocument };
+export type ControlledRoom = { readonly room: Room; readonly document: RoomDocument };
 
 /**
  * The precondition checks shared by API methods: that the tab is in a room, that it has permission, and that
@@ -14,47 +14,47 @@ export class RoomAccess {
   room: Room | null = null;
 
   /** Returns the room. Throws `not-in-room` if this tab has not joined one. */
-  joined(): Room {
+  requireRoom(): Room {
     if (this.room === null)
       throw new QuorateError('not-in-room', 'This tab is not in a room. Host or join one first.');
     return this.room;
   }
 
   /** Returns the room and its document. Throws `not-host` if this tab may not control the cluster. */
-  drives(): Driven {
-    const room = this.joined();
-    if (!room.mayDrive || room.document === null) throw notTheHost();
+  requireControl(): ControlledRoom {
+    const room = this.requireRoom();
+    if (!room.canControl || room.document === null) throw notHostError();
     return { room, document: room.document };
   }
 
   /** Like `requireRun`, but also throws `not-host` if this tab may not control the cluster. */
-  drivesRun(named?: string): Driven & { readonly run: RunEntry } {
-    this.drives();
-    return this.seesRun(named);
+  requireRunControl(runId?: string): ControlledRoom & { readonly run: RunEntry } {
+    this.requireControl();
+    return this.requireRun(runId);
   }
 
   /** Returns the given run, by default the one in view. Throws `not-running` if it is not active. */
-  seesRun(named?: string): Driven & { readonly run: RunEntry } {
-    const room = this.joined();
+  requireRun(runId?: string): ControlledRoom & { readonly run: RunEntry } {
+    const room = this.requireRoom();
     const { document } = room;
-    const run = named === undefined ? room.runInView : runOn(document, named);
+    const run = runId === undefined ? room.runInView : findActiveRun(document, runId);
     if (document !== null && run !== null) return { room, document, run };
-    const why = named === undefined ? 'No protocol is running. Start one first.' : `Run ${String(named)} is not active.`;
-    throw new QuorateError('not-running', why);
+    const message = runId === undefined ? 'No protocol is running. Start one first.' : `Run ${String(runId)} is not active.`;
+    throw new QuorateError('not-running', message);
   }
 
   /** Returns the id if it belongs to a tab in this room. Throws `unknown-node` otherwise. */
-  tab(given: string): string {
-    const { tabs } = this.joined().info();
-    if (tabs.some((tab) => tab.id === given)) return given;
+  requireTab(given: string): string {
+    const { tabs } = this.requireRoom().info();
+    if (tabs.some((requireTab) => requireTab.id === given)) return given;
     throw new QuorateError('unknown-node', `There is no tab ${String(given)} in this room.`);
   }
 
   /**
    * Returns the id if it belongs to a tab that was removed from this room. Throws `unknown-node` otherwise.
    */
-  removed(given: string): string {
-    if (this.joined().document?.removed.includes(given) === true) return given;
+  requireRemovedTab(given: string): string {
+    if (this.requireRoom().document?.removed.includes(given) === true) return given;
     throw new QuorateError('unknown-node', `No tab ${String(given)} was removed from this room.`);
   }
 }

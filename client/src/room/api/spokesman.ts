@@ -1,18 +1,18 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { RunEntry } from '../document/document.js';
-import { failureSentences } from '../orders/failures.js';
+import { requestErrorMessages } from '../orders/failures.js';
 import type { Room } from '../room.js';
 
 /** How long to wait for a group to elect a leader, in real ms. It equals the request timeout. */
-const leaderlessMsMax = 60_000;
+const leaderTimeoutMs = 60_000;
 
 /**
  * Resolves to a group's leader, waiting for an election if necessary. A tab outside the group sends
  * membership changes and leadership transfers through that node. The leader would reject them from any other
  * member, which may belong to a student.
  */
-export function findSpokesman(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
+export function waitForLeader(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
   return new Promise((resolve, reject) => {
     if (!run.servers.some((node) => room.isUp(node)))
       return reject(new QuorateError('unreachable', 'No member of that group is present.'));
@@ -25,9 +25,9 @@ export function findSpokesman(room: Room, run: RunEntry, leader: () => NodeId | 
       stopWaiting();
       resolve(elected);
     });
-    const stopWaiting = room.page.scheduler.after(leaderlessMsMax, () => {
+    const stopWaiting = room.page.scheduler.after(leaderTimeoutMs, () => {
       stopListening();
-      reject(new QuorateError('timeout', failureSentences.timeout));
+      reject(new QuorateError('timeout', requestErrorMessages.timeout));
     });
   });
 }

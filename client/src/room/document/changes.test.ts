@@ -1,34 +1,34 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { groupsMax } from '../../api/plan-groups.js';
-import { changed, open, person } from '../testing/cast.js';
-import { runEntry } from '../testing/run-entry.js';
-import { applyChange, type Change } from './changes.js';
-import { namesMax, type RoomDocument, type RunEntry, removedMax, runOf, signersMax } from './document.js';
-import { coHostsMax, type RoomVersion, type Signer } from './signed.js';
-import { hiddenWordsMax } from './words.js';
+import { maxGroups } from '../../api/plan-groups.js';
+import { signChange, openTestRoom, createSigner } from '../testing/cast.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { applyChange, type DocumentChange } from './changes.js';
+import { maxRenamedTabs, type RoomDocument, type RunEntry, maxRemovedTabs, runOfNode, maxSigners } from './document.js';
+import { maxCoHosts, type RoomVersion, type Signer } from './signed.js';
+import { maxHiddenWords } from './words.js';
 
 let host: Signer;
 let version: RoomVersion;
 
 beforeAll(async () => {
-  host = await person();
-  version = await open(host);
+  host = await createSigner();
+  version = await openTestRoom(host);
 });
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
-const run = (id: string): RunEntry => runEntry(id, [node(1)]);
+const run = (id: string): RunEntry => createRunEntry(id, [node(1)]);
 
 /** Returns the room-wide run. */
-const currentRun = (document: RoomDocument): RunEntry | null => runOf(document, node(0));
+const currentRun = (document: RoomDocument): RunEntry | null => runOfNode(document, node(0));
 
 /** Returns the version that results from the host making these changes. */
-async function after(changes: readonly Change[], base = version): Promise<RoomVersion> {
+async function after(changes: readonly DocumentChange[], base = version): Promise<RoomVersion> {
   let last = base;
-  for (const change of changes) last = await changed(last, host, change);
+  for (const change of changes) last = await signChange(last, host, change);
   return last;
 }
 
-const codeOf = (base: RoomVersion, change: Change): string | null => {
+const codeOf = (base: RoomVersion, change: DocumentChange): string | null => {
   try {
     applyChange(base, change, host.node, 1);
     return null;
@@ -90,35 +90,35 @@ describe('applyChange', () => {
     expect(currentRun(cleared.document)?.faults).toEqual([]);
     const stopped = await after([{ kind: 'stop', run: 'one' }], cleared);
     expect(currentRun(stopped.document)).toBeNull();
-    const late: readonly Change[] = [
+    const late: readonly DocumentChange[] = [
       { kind: 'stop', run: 'one' },
       { kind: 'pause', run: 'one', paused: true, until: null },
       { kind: 'addServers', run: 'one', servers: [node(3)] },
-      { kind: 'salvage', run: 'one', next: run('two') },
+      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
       { kind: 'faults', run: 'one', end: 'all', add: [] },
     ];
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
   test('stops the old run and starts a new one on unsafe recovery', async () => {
-    const salvaged = await after([
+    const recovered = await after([
       { kind: 'start', run: run('one') },
-      { kind: 'salvage', run: 'one', next: run('two') },
+      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
     ]);
-    expect(salvaged.document.runs.map(({ id, running }) => [id, running])).toEqual([
+    expect(recovered.document.runs.map(({ id, requireRun }) => [id, requireRun])).toEqual([
       ['one', false],
       ['two', true],
     ]);
   });
 
   test('enforces the limits on names, removed tabs, co-hosts and hidden words', async () => {
-    const many = (count: number, change: (n: number) => Change): Change[] =>
+    const many = (count: number, change: (n: number) => DocumentChange): DocumentChange[] =>
       Array.from({ length: count }, (_, n) => change(n));
-    const cases: [number, (n: number) => Change][] = [
-      [namesMax, (n) => ({ kind: 'rename', node: node(n), name: `name ${n}` })],
-      [removedMax, (n) => ({ kind: 'remove', node: node(n) })],
-      [coHostsMax, (n) => ({ kind: 'appoint', node: node(n) })],
-      [hiddenWordsMax, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
+    const cases: [number, (n: number) => DocumentChange][] = [
+      [maxRenamedTabs, (n) => ({ kind: 'rename', node: node(n), name: `name ${n}` })],
+      [maxRemovedTabs, (n) => ({ kind: 'remove', node: node(n) })],
+      [maxCoHosts, (n) => ({ kind: 'appoint', node: node(n) })],
+      [maxHiddenWords, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
     ];
     for (const [most, change] of cases) {
       const full = await after(many(most, change));
@@ -146,11 +146,11 @@ describe('applyChange', () => {
   });
 
   test('evicts the change counts of former signers but never of current ones', async () => {
-    const others = Array.from({ length: signersMax - 1 }, (_, n) => ({ by: node(n), count: 1 }));
+    const others = Array.from({ length: maxSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
     const next = applyChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
-    expect(next).toHaveLength(signersMax);
+    expect(next).toHaveLength(maxSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
   });
@@ -164,42 +164,42 @@ describe('groups', () => {
     servers: nodes.map(node),
   });
   const [one, two] = [group('one', 1, 1, 2, 3), group('two', 2, 4, 5, 6)];
-  const split = { kind: 'split', runs: [one, two] } as const satisfies Change;
-  const onIn = (base: RoomVersion): (string | number | null)[][] =>
-    base.document.runs.filter(({ running }) => running).map(({ id, group: number }) => [id, number]);
+  const split = { kind: 'split', runs: [one, two] } as const satisfies DocumentChange;
+  const activeIn = (base: RoomVersion): (string | number | null)[][] =>
+    base.document.runs.filter(({ requireRun }) => requireRun).map(({ id, group: number }) => [id, number]);
   const entry = (base: RoomVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
   test('starts all groups in one version, and never alongside a room-wide run', async () => {
     const begun = await after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
-    expect(onIn(begun)).toEqual([
+    expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
     ]);
     expect(codeOf(begun, { kind: 'start', run: run('room') })).toBe('already-running');
     const whole = await after([{ kind: 'start', run: { ...run('room'), group: 7 } }]);
-    expect(onIn(whole)).toEqual([['room', null]]);
+    expect(activeIn(whole)).toEqual([['room', null]]);
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
   test('keeps a node out of two groups at start, on addServers and on unsafe recovery', async () => {
     const begun = await after([split]);
-    const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies Change;
+    const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
     expect(codeOf(begun, over)).toBe('in-another-group');
     expect(codeOf(version, { kind: 'split', runs: [one, group('three', 3, 3)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(4)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(1), node(7)] })).toBeNull();
     const next = group('next', 1, 1, 5);
-    expect(codeOf(begun, { kind: 'salvage', run: 'one', next })).toBe('in-another-group');
+    expect(codeOf(begun, { kind: 'unsafeRecovery', run: 'one', next })).toBe('in-another-group');
     const free = await after([{ kind: 'stop', run: 'two' }], begun);
-    expect(codeOf(free, { kind: 'salvage', run: 'one', next })).toBeNull();
+    expect(codeOf(free, { kind: 'unsafeRecovery', run: 'one', next })).toBeNull();
     expect(codeOf(free, over)).toBeNull();
   });
 
   test('gives a group the next free number when its preferred number is taken', async () => {
     const begun = await after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
-    expect(onIn(begun)).toEqual([
+    expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
       ['three', 3],
@@ -208,15 +208,15 @@ describe('groups', () => {
   });
 
   test('enforces the maximum number of groups', async () => {
-    const many = Array.from({ length: groupsMax }, (_, n) => group(`group${n}`, n + 1, n));
+    const many = Array.from({ length: maxGroups }, (_, n) => group(`group${n}`, n + 1, n));
     const full = await after([{ kind: 'split', runs: many }]);
-    expect(codeOf(full, { kind: 'split', runs: [group('more', 1, groupsMax)] })).toBe('too-large');
+    expect(codeOf(full, { kind: 'split', runs: [group('more', 1, maxGroups)] })).toBe('too-large');
   });
 
   test("changes one group's faults, speed, pause state and nodes without affecting another", async () => {
     const begun = await after([split]);
     const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
-    const changes: readonly Change[] = [
+    const changes: readonly DocumentChange[] = [
       { kind: 'faults', run: 'one', end: [], add: [fault] },
       { kind: 'groupPace', run: 'one', pace: 0.5 },
       { kind: 'pause', run: 'one', paused: true, until: null },
@@ -232,7 +232,7 @@ describe('groups', () => {
       last = next;
     }
     expect(entry(last, 'one')).toMatchObject({
-      running: false,
+      requireRun: false,
       pace: 0.5,
       paused: true,
       servers: [2, 3, 7].map(node),
@@ -259,25 +259,25 @@ describe('groups', () => {
       { kind: 'stop', run: 'one' },
       { kind: 'split', runs: [group('three', 3, 7)] },
     ]);
-    const stop = { kind: 'stopGroups', runs: ['one', 'two'] } as const satisfies Change;
+    const stop = { kind: 'stopGroups', runs: ['one', 'two'] } as const satisfies DocumentChange;
     const stopped = await after([{ ...stop, runs: [...stop.runs] }], begun);
-    expect(onIn(stopped)).toEqual([['three', 3]]);
+    expect(activeIn(stopped)).toEqual([['three', 3]]);
     expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
   });
 
   test("keeps a group's number after unsafe recovery", async () => {
-    const salvaged = await after([
+    const recovered = await after([
       split,
-      { kind: 'salvage', run: 'two', next: { ...group('next', 9, 4), group: null } },
+      { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
     ]);
-    expect(onIn(salvaged)).toEqual([
+    expect(activeIn(recovered)).toEqual([
       ['one', 1],
       ['next', 2],
     ]);
   });
 
   test("records a server's latest revealed Byzantine strategies while the run is active", async () => {
-    const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): Change => ({
+    const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',
       node: node(n),
@@ -289,7 +289,7 @@ describe('groups', () => {
       { node: node(1), strategy: 'random', ended: false },
       { node: node(1), strategy: 'replay', ended: false },
     ]);
-    const recant: Change = { kind: 'recant', run: 'a', node: node(1), strategies: ['random', 'silent'] };
+    const recant: DocumentChange = { kind: 'endByzantine', run: 'a', node: node(1), strategies: ['random', 'silent'] };
     expect(currentRun((await after([recant], revealed)).document)?.revealed).toEqual([
       { node: node(1), strategy: 'random', ended: true },
       { node: node(1), strategy: 'replay', ended: false },

@@ -1,69 +1,69 @@
 import { CounterSchema, type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
-import { liarSpecSchema } from '@quorate/shared/faults';
+import { byzantineSpecSchema } from '@quorate/shared/faults';
 import { milestones } from '@quorate/shared/host';
 import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { groupsMax } from '../../api/plan-groups.js';
+import { maxGroups } from '../../api/plan-groups.js';
 import {
-  changeRun,
-  changesBy,
+  updateRun,
+  changeCountOf,
   FaultEntrySchema,
-  faultsMax,
-  namesMax,
+  maxFaults,
+  maxRenamedTabs,
   PaceSchema,
   pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,
-  removedMax,
-  runOn,
-  runsOn,
+  maxRemovedTabs,
+  findActiveRun,
+  activeRuns,
   ServersSchema,
-  signersMax,
-  studentRights,
+  maxSigners,
+  studentPermissionLevels,
   withRun,
 } from './document.js';
-import { leftAfter, refuseSecond, refuseStrangers, splitAfter, stoppedAfter } from './group-changes.js';
-import { AskedSchema, OutcomeSchema, questionPhases, takesAnswers } from './question.js';
+import { removeGroupMembers, assertNoneRunning, assertNotInOtherGroup, startGroups, stopGroups } from './group-changes.js';
+import { PollContentSchema, PollOutcomeSchema, pollPhases, acceptsAnswers } from './question.js';
 import {
-  askedAfter,
-  nextPhaseAfter,
-  questionAfter,
-  recountedAfter,
-  withdrawnAfter,
+  openPoll,
+  advancePoll,
+  pollIfRunActive,
+  recountPoll,
+  withdrawPoll,
 } from './question-changes.js';
 import { RunIdSchema } from './run-id.js';
-import { coHostsMax, type RoomVersion } from './signed.js';
-import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
+import { maxCoHosts, type RoomVersion } from './signed.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './words.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
-const lies = { run: RunIdSchema, node: NodeIdSchema, strategies: liarSpecSchema.entries.strategies };
+const byzantineFields = { run: RunIdSchema, node: NodeIdSchema, strategies: byzantineSpecSchema.entries.strategies };
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
  * The changes that can be made to the room document. Changes are plain data, so a tab that cannot sign can
  * send one to a tab that can, and a change that loses to a concurrent one can be reapplied.
  */
-export const ChangeSchema = v.variant('kind', [
+export const DocumentChangeSchema = v.variant('kind', [
   /** Starts a run for the whole room. */
   v.object({ kind: v.literal('start'), run: RunEntrySchema }),
   /** Starts several concurrent runs, each with its own nodes. */
   v.object({
     kind: v.literal('split'),
-    runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(groupsMax)),
+    runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
   /** Stops the groups that were running when the request was made. Groups started since then continue. */
   v.object({
     kind: v.literal('stopGroups'),
-    runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(groupsMax)),
+    runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
   v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServersSchema }),
   /** Revokes the server rights of nodes that have no vote. In a group they also leave it, and are free to join another. */
   v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServersSchema }),
   /** Unsafe recovery: stops a run and starts another from its surviving state. */
-  v.object({ kind: v.literal('salvage'), run: RunIdSchema, next: RunEntrySchema }),
+  v.object({ kind: v.literal('unsafeRecovery'), run: RunIdSchema, next: RunEntrySchema }),
   /** Pauses or resumes a run. `until` is the milestone at which it pauses again, or null for none. */
   v.object({
     kind: v.literal('pause'),
@@ -84,33 +84,33 @@ export const ChangeSchema = v.variant('kind', [
     kind: v.literal('faults'),
     run: RunIdSchema,
     /** The ids of the faults to remove, or `all`. */
-    end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(faultsMax))]),
-    add: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
+    end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(maxFaults))]),
+    add: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   }),
   /** Makes a node's Byzantine strategies public. */
-  v.object({ kind: v.literal('reveal'), ...lies }),
+  v.object({ kind: v.literal('reveal'), ...byzantineFields }),
   /** Announces that a revealed node no longer uses these Byzantine strategies. */
-  v.object({ kind: v.literal('recant'), ...lies }),
+  v.object({ kind: v.literal('endByzantine'), ...byzantineFields }),
   /** Sets whether tabs stay connected to the signaling server. */
-  v.object({ kind: v.literal('introductions'), wanted: v.boolean() }),
+  v.object({ kind: v.literal('signalingEnabled'), wanted: v.boolean() }),
   /** Opens a poll, replacing the previous one. */
-  v.object({ kind: v.literal('ask'), question: AskedSchema }),
+  v.object({ kind: v.literal('ask'), question: PollContentSchema }),
   /** Moves the poll to a later phase. `outcome` is set when the result is revealed. */
   v.object({
-    kind: v.literal('askOn'),
+    kind: v.literal('advancePoll'),
     question: CounterSchema,
-    phase: v.picklist(questionPhases),
-    outcome: v.nullable(OutcomeSchema),
+    phase: v.picklist(pollPhases),
+    outcome: v.nullable(PollOutcomeSchema),
   }),
   /** Corrects the counts of a revealed result. */
   v.object({
     kind: v.literal('recount'),
     question: CounterSchema,
-    ...v.omit(OutcomeSchema, ['right']).entries,
+    ...v.omit(PollOutcomeSchema, ['right']).entries,
   }),
   v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
-  v.object({ kind: v.literal('permit'), students: v.picklist(studentRights) }),
-  v.object({ kind: v.literal('words'), words: WordsSchema }),
+  v.object({ kind: v.literal('permit'), permissions: v.picklist(studentPermissionLevels) }),
+  v.object({ kind: v.literal('words'), presets: PresetValuesSchema }),
   /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
@@ -122,29 +122,29 @@ export const ChangeSchema = v.variant('kind', [
   v.object({ kind: v.literal('dismiss'), node: NodeIdSchema }),
   v.object({ kind: v.literal('end') }),
 ]);
-export type Change = v.InferOutput<typeof ChangeSchema>;
-export type ChangeKind = Change['kind'];
+export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;
+export type ChangeKind = DocumentChange['kind'];
 
 type Runs = RoomDocument['runs'];
-type Made<Kind extends ChangeKind> = Extract<Change, { kind: Kind }>;
+type ChangeOf<Kind extends ChangeKind> = Extract<DocumentChange, { kind: Kind }>;
 type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
 /**
  * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
  * `QuorateError` if the change no longer applies.
  */
-export function applyChange(version: RoomVersion, change: Change, signer: NodeId, nowMs: number): Applied {
+export function applyChange(version: RoomVersion, change: DocumentChange, signer: NodeId, nowMs: number): Applied {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = fieldsAfter(version, change, signer);
-  refuseRevival(document, fields.runs ?? []);
-  const { runs, question } = { ...document, ...fields };
+  assertNoRevivedRun(document, fields.runs ?? []);
+  const { runs, question: poll } = { ...document, ...fields };
   return {
     coHosts: coHostsAfter(charter.coHosts, document, change),
     document: {
       ...document,
       ...fields,
-      question: questionAfter({ runs, question }),
+      question: pollIfRunActive({ runs, question: poll }),
       version: nextCounter(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
       changes: countChange(version, signer),
@@ -156,60 +156,60 @@ export function applyChange(version: RoomVersion, change: Change, signer: NodeId
  * Throws if a stopped run would become active again. Its nodes have deleted their state and could contradict
  * what they signed.
  */
-function refuseRevival({ runs }: RoomDocument, after: Runs): void {
-  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
-  if (after.some((run) => run.running && isOver(run.id)))
+function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
+  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.requireRun);
+  if (after.some((run) => run.requireRun && isOver(run.id)))
     throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
-function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Partial<RoomDocument> {
+function fieldsAfter(version: RoomVersion, change: DocumentChange, signer: NodeId): Partial<RoomDocument> {
   const { document } = version;
   switch (change.kind) {
     case 'start':
-      refuseSecond(runsOn(document));
+      assertNoneRunning(activeRuns(document));
       return { runs: withRun(document.runs, { ...change.run, group: null }) };
     case 'split':
-      return { runs: splitAfter(document, change.runs) };
+      return { runs: startGroups(document, change.runs) };
     case 'stop':
-      return { runs: changeRun(document.runs, running(document, change.run).id, { running: false }) };
+      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { requireRun: false }) };
     case 'stopGroups':
-      return { runs: stoppedAfter(document, change.runs) };
+      return { runs: stopGroups(document, change.runs) };
     case 'addServers':
       return { runs: serversAfter(document, change) };
     case 'retireServers':
       return { runs: retiredAfter(document, change) };
-    case 'salvage':
-      return { runs: salvagedAfter(document, change) };
+    case 'unsafeRecovery':
+      return { runs: recoveredAfter(document, change) };
     case 'pause':
       return { runs: pausedAfter(document, change) };
     case 'reached':
       return { runs: reachedAfter(document, change) };
     case 'pace':
-      return { pace: change.pace, runs: roomsPaceAfter(document.runs, change.pace) };
+      return { pace: change.pace, runs: roomPaceAfter(document.runs, change.pace) };
     case 'groupPace':
       return {
-        runs: changeRun(document.runs, running(document, change.run).id, { pace: change.pace }),
+        runs: updateRun(document.runs, requireRun(document, change.run).id, { pace: change.pace }),
       };
     case 'faults':
       return { runs: faultsAfter(document, change) };
     case 'reveal':
       return { runs: revealedAfter(document, change) };
-    case 'recant':
-      return { runs: recantedAfter(document, change) };
-    case 'introductions':
-      return { introductions: change.wanted };
+    case 'endByzantine':
+      return { runs: byzantineEndedAfter(document, change) };
+    case 'signalingEnabled':
+      return { signalingEnabled: change.wanted };
     case 'ask':
-      return askedAfter(document, change.question, signer);
-    case 'askOn':
-      return nextPhaseAfter(document, change.question, change.phase, change.outcome);
+      return openPoll(document, change.question, signer);
+    case 'advancePoll':
+      return advancePoll(document, change.question, change.phase, change.outcome);
     case 'recount':
-      return recountedAfter(document, change.question, change);
+      return recountPoll(document, change.question, change);
     case 'withdraw':
-      return withdrawnAfter(document, change.question);
+      return withdrawPoll(document, change.question);
     case 'permit':
-      return { students: change.students };
+      return { students: change.permissions };
     case 'words':
-      return { words: change.words };
+      return { words: change.presets };
     case 'hideWord':
       return { hiddenWords: hiddenAfter(document, change.word) };
     case 'showWord':
@@ -221,118 +221,118 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
     case 'readmit':
       return { removed: document.removed.filter((node) => node !== change.node) };
     case 'end':
-      return { ended: true, runs: document.runs.map((run) => ({ ...run, running: false })) };
+      return { ended: true, runs: document.runs.map((run) => ({ ...run, requireRun: false })) };
     case 'appoint':
     case 'dismiss':
       return {};
   }
 }
 
-function running(document: RoomDocument, id: RunId): RunEntry {
-  const run = runOn(document, id);
+function requireRun(document: RoomDocument, id: RunId): RunEntry {
+  const run = findActiveRun(document, id);
   if (run !== null) return run;
   throw new QuorateError('not-running', 'That run has been stopped.');
 }
 
-function serversAfter(document: RoomDocument, { run: id, servers }: Made<'addServers'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) refuseStrangers(document, run, servers);
+function serversAfter(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, servers);
   const all = v.safeParse(ServersSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
   const retired = run.retired.filter((node) => !servers.includes(node));
-  return changeRun(document.runs, id, { servers: all.output, retired });
+  return updateRun(document.runs, id, { servers: all.output, retired });
 }
 
-function retiredAfter(document: RoomDocument, { run: id, nodes }: Made<'retireServers'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) return leftAfter(document, run, nodes);
+function retiredAfter(document: RoomDocument, { run: id, nodes }: ChangeOf<'retireServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) return removeGroupMembers(document, run, nodes);
   const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
-  return changeRun(document.runs, id, { retired });
+  return updateRun(document.runs, id, { retired });
 }
 
-function salvagedAfter(document: RoomDocument, { run: id, next }: Made<'salvage'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) refuseStrangers(document, run, next.servers);
-  return withRun(changeRun(document.runs, id, { running: false }), { ...next, group: run.group });
+function recoveredAfter(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
+  return withRun(updateRun(document.runs, id, { requireRun: false }), { ...next, group: run.group });
 }
 
-function roomsPaceAfter(runs: Runs, pace: number): Runs {
-  return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
+function roomPaceAfter(runs: Runs, pace: number): Runs {
+  return runs.map((run) => (run.requireRun && run.group === null ? { ...run, pace } : run));
 }
 
 function pausedAfter(
   document: RoomDocument,
-  { run: id, paused, until, committed = 0, reason }: Made<'pause'>,
+  { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
 ): Runs {
-  const { question } = document;
-  if (!paused && question?.run === id && takesAnswers(question))
+  const { question: poll } = document;
+  if (!paused && poll?.run === id && acceptsAnswers(poll))
     throw new QuorateError(
-      'question-stands',
+      'poll-open',
       'A poll is open. Close it first.',
     );
-  const wish = until === null ? null : { milestone: until, committed, serial: document.version };
+  const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
-  return changeRun(document.runs, running(document, id).id, { paused, until: wish, stoppedAt });
+  return updateRun(document.runs, requireRun(document, id).id, { paused, until: stopCondition, stoppedAt });
 }
 
-function reachedAfter(document: RoomDocument, { run: id, serial }: Made<'reached'>): Runs {
-  const { until } = running(document, id);
+function reachedAfter(document: RoomDocument, { run: id, serial }: ChangeOf<'reached'>): Runs {
+  const { until } = requireRun(document, id);
   if (until?.serial !== serial)
     throw new QuorateError(
       'nothing-waits',
       'The run has already paused or is now waiting for another milestone.',
     );
-  return changeRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
+  return updateRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
 }
 
-function faultsAfter(document: RoomDocument, { run: id, end, add }: Made<'faults'>): Runs {
-  const before = running(document, id).faults;
-  const kept = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
-  const faults = [...kept.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
-  if (faults.length > faultsMax) {
+function faultsAfter(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {
+  const before = requireRun(document, id).faults;
+  const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
+  const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
+  if (faults.length > maxFaults) {
     throw new QuorateError(
       'bad-fault',
-      `At most ${faultsMax} faults can be active at a time. Use '*' for every node, or clear some.`,
+      `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
     );
   }
-  return changeRun(document.runs, id, { faults });
+  return updateRun(document.runs, id, { faults });
 }
 
-function revealedAfter(document: RoomDocument, { run: id, node, strategies }: Made<'reveal'>): Runs {
-  const { revealed, servers } = running(document, id);
+function revealedAfter(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'reveal'>): Runs {
+  const { revealed, servers } = requireRun(document, id);
   if (!servers.includes(node))
     throw new QuorateError(
       'unknown-node',
       `${node} has no server in that run, so it cannot be Byzantine.`,
     );
-  const others = revealed.filter((liar) => liar.node !== node);
-  return changeRun(document.runs, id, {
+  const others = revealed.filter((entry) => entry.node !== node);
+  return updateRun(document.runs, id, {
     revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))],
   });
 }
 
-function recantedAfter(document: RoomDocument, { run: id, node, strategies }: Made<'recant'>): Runs {
-  const revealed = running(document, id).revealed.map((liar) =>
-    liar.node === node && strategies.includes(liar.strategy) ? { ...liar, ended: true } : liar,
+function byzantineEndedAfter(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'endByzantine'>): Runs {
+  const revealed = requireRun(document, id).revealed.map((entry) =>
+    entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
   );
-  return changeRun(document.runs, id, { revealed });
+  return updateRun(document.runs, id, { revealed });
 }
 
 function hiddenAfter({ hiddenWords }: RoomDocument, word: string): RoomDocument['hiddenWords'] {
   if (hiddenWords.includes(word)) return hiddenWords;
-  if (hiddenWords.length >= hiddenWordsMax)
+  if (hiddenWords.length >= maxHiddenWords)
     throw new QuorateError(
       'too-large',
-      `At most ${hiddenWordsMax} words can be hidden. Show one of them again first.`,
+      `At most ${maxHiddenWords} words can be hidden. Show one of them again first.`,
     );
   return [...hiddenWords, word];
 }
 
 function namesAfter({ names }: RoomDocument, node: NodeId, name: string): RoomDocument['names'] {
   const others = names.filter((entry) => entry.node !== node);
-  if (others.length >= namesMax)
-    throw new QuorateError('too-large', `At most ${namesMax} tabs of a room can be renamed.`);
+  if (others.length >= maxRenamedTabs)
+    throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
   return [...others, { node, name }];
 }
 
@@ -345,30 +345,30 @@ function removedAfter({ document, charter }: RoomVersion, node: NodeId): RoomDoc
     );
   }
   if (removed.includes(node)) return removed;
-  if (removed.length >= removedMax)
-    throw new QuorateError('too-large', `At most ${removedMax} tabs can be removed from a room.`);
+  if (removed.length >= maxRemovedTabs)
+    throw new QuorateError('too-large', `At most ${maxRemovedTabs} tabs can be removed from a room.`);
   return [...removed, node];
 }
 
 function coHostsAfter(
   coHosts: readonly NodeId[],
   { host, removed }: RoomDocument,
-  change: Change,
+  change: DocumentChange,
 ): readonly NodeId[] {
   if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
   if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
   if (removed.includes(change.node))
     throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
-  if (coHosts.length >= coHostsMax)
-    throw new QuorateError('too-large', `A room has at most ${coHostsMax} co-hosts.`);
+  if (coHosts.length >= maxCoHosts)
+    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
   return [...coHosts, change.node];
 }
 
 /** Increments the change count of `signer`. If the list is full, former signers are evicted. */
 function countChange({ document, charter }: RoomVersion, signer: NodeId): RoomDocument['changes'] {
-  const count = nextCounter(changesBy(document, signer));
+  const count = nextCounter(changeCountOf(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
-  while (changes.length > signersMax) {
+  while (changes.length > maxSigners) {
     const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
     changes.splice(former, 1);
   }

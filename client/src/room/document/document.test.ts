@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { groupsMax } from '../../api/plan-groups.js';
-import { runEntry } from '../testing/run-entry.js';
+import { maxGroups } from '../../api/plan-groups.js';
+import { createRunEntry } from '../testing/run-entry.js';
 import {
-  changeRun,
+  updateRun,
   createDocument,
   type RunEntry,
   runInView,
-  runOf,
-  runOn,
-  runsMax,
-  runsOn,
+  runOfNode,
+  findActiveRun,
+  maxRuns,
+  activeRuns,
   withRun,
 } from './document.js';
 
 const host = 'a'.repeat(26);
 const fresh = createDocument('maple-otter-42', host, 1000);
 
-const run = (id: string, running: boolean): RunEntry => runEntry(id, [host], { running });
+const run = (id: string, requireRun: boolean): RunEntry => createRunEntry(id, [host], { requireRun });
 
 const [ada, jun, leo] = ['b', 'c', 'd'].map((letter) => letter.repeat(26)) as [string, string, string];
 
@@ -29,9 +29,9 @@ describe('a room-wide run', () => {
   const runs = [run('one', false), run('two', true), run('three', false)];
 
   test('assigns every node to the newest active run', () => {
-    for (const node of [host, ada]) expect(runOf({ ...fresh, runs }, node)?.id).toBe('two');
-    expect(runOf({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
-    expect(runOf(null, host)).toBeNull();
+    for (const node of [host, ada]) expect(runOfNode({ ...fresh, runs }, node)?.id).toBe('two');
+    expect(runOfNode({ ...fresh, runs: [run('one', false)] }, host)).toBeNull();
+    expect(runOfNode(null, host)).toBeNull();
   });
 
   test('stays in view regardless of the selected run', () => {
@@ -45,16 +45,16 @@ describe('groups', () => {
   const document = { ...fresh, runs };
 
   test('lists active groups in order of their numbers', () => {
-    expect(runsOn(document).map(({ id }) => id)).toEqual(['group1', 'group2']);
-    expect(runOn(document, 'group2')?.group).toBe(2);
-    expect(runOn(document, 'group3')).toBeNull();
-    expect(runsMax).toBeGreaterThan(groupsMax);
+    expect(activeRuns(document).map(({ id }) => id)).toEqual(['group1', 'group2']);
+    expect(findActiveRun(document, 'group2')?.group).toBe(2);
+    expect(findActiveRun(document, 'group3')).toBeNull();
+    expect(maxRuns).toBeGreaterThan(maxGroups);
   });
 
   test('assigns each node to its own group and other nodes to none', () => {
-    expect(runOf(document, host)?.id).toBe('group1');
-    expect(runOf(document, jun)?.id).toBe('group2');
-    expect(runOf(document, leo)).toBeNull();
+    expect(runOfNode(document, host)?.id).toBe('group1');
+    expect(runOfNode(document, jun)?.id).toBe('group2');
+    expect(runOfNode(document, leo)).toBeNull();
   });
 
   test("shows a node's own group unless another active group is selected", () => {
@@ -68,14 +68,14 @@ describe('groups', () => {
 
 describe('the list of runs', () => {
   test('updates only the given run', () => {
-    const runs = changeRun([run('one', true), run('two', true)], 'two', { paused: true });
+    const runs = updateRun([run('one', true), run('two', true)], 'two', { paused: true });
     expect(runs.map((entry) => entry.paused)).toEqual([false, true]);
   });
 
   test('evicts the oldest stopped run and keeps active ones', () => {
-    const many = Array.from({ length: runsMax }, (_, i) => run(`run${i}`, i === 0));
+    const many = Array.from({ length: maxRuns }, (_, i) => run(`run${i}`, i === 0));
     const runs = withRun(many, run('new', true));
-    expect(runs).toHaveLength(runsMax);
+    expect(runs).toHaveLength(maxRuns);
     expect(runs.map((entry) => entry.id)).toContain('run0');
     expect(runs.map((entry) => entry.id)).not.toContain('run1');
     expect(withRun(runs, { ...run('new', true), paused: true }).at(-1)?.paused).toBe(true);

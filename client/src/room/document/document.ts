@@ -1,29 +1,29 @@
-import { CounterSchema, type NodeId, protocolNames, type RunId, speedMin } from '@quorate/shared/core';
-import { faultSchema, strategies } from '@quorate/shared/faults';
+import { CounterSchema, type NodeId, protocolNames, type RunId, minSpeed } from '@quorate/shared/core';
+import { faultSchema, byzantineStrategies } from '@quorate/shared/faults';
 import { milestones } from '@quorate/shared/host';
 import { NameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import type { RoomInfo, Words } from '../../api/types.js';
-import { QuestionSchema } from './question.js';
+import type { RoomInfo, PresetValues } from '../../api/types.js';
+import { PollSchema } from './question.js';
 import { RunIdSchema } from './run-id.js';
-import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './words.js';
 
 /** The slowest speed, at which one millisecond of cluster time takes a second. */
-export const paceMin = speedMin;
+export const minPace = minSpeed;
 /**
  * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
  * with some to spare.
  */
-export const faultsMax = 128;
+export const maxFaults = 128;
 /** Maximum number of voters in a run. In a broadcast protocol, additional tabs take part without a vote. */
-export const votersMax = 9;
+export const maxVoters = 9;
 /** Maximum number of nodes that have had a server in one run, counting voters and prospective voters. */
-const serversMax = 64;
+const maxServers = 64;
 /**
  * Maximum number of runs in the document; it exceeds the number of concurrent groups. The oldest stopped run
  * is evicted first.
  */
-export const runsMax = 16;
+export const maxRuns = 16;
 
 /**
  * The reasons why a scenario can pause a run: to ask a poll, or to collect a command from each side of a
@@ -31,16 +31,16 @@ export const runsMax = 16;
  */
 export const pauseReasons = ['question', 'words'] as const;
 
-export const PaceSchema = v.pipe(v.number(), v.minValue(paceMin), v.maxValue(1));
+export const PaceSchema = v.pipe(v.number(), v.minValue(minPace), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The list of nodes that have a server in a run. */
-export const ServersSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(serversMax));
+export const ServersSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
-export const RevealedSchema = v.object({
+export const RevealedByzantineSchema = v.object({
   node: NodeIdSchema,
-  strategy: v.picklist(strategies),
+  strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),
 });
 export const RunEntrySchema = v.object({
@@ -49,13 +49,13 @@ export const RunEntrySchema = v.object({
   /** The group number, or null for a run of the whole room. Only a group's servers take part in it. */
   group: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(999))), null),
   /** The run's initial voters. Only the protocol knows the current ones. */
-  voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(votersMax)),
+  voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxVoters)),
   /**
    * The nodes that have a server in this run: the initial voters and every node added as a prospective voter.
    */
   servers: ServersSchema,
   /** Those of `servers` that have lost their vote, or never obtained it. Other servers ignore their messages. */
-  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(serversMax)), []),
+  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
   /** True if all other participants also run a server, without a vote. */
   observers: v.optional(v.boolean(), false),
   /**
@@ -63,16 +63,16 @@ export const RunEntrySchema = v.object({
    * log up to `lastIndex`, which is known to be committed up to `committedIndex`. Null if the run started
    * empty.
    */
-  salvaged: v.nullable(
+  recoveredFrom: v.nullable(
     v.object({ run: RunIdSchema, node: NodeIdSchema, lastIndex: indexSchema, committedIndex: indexSchema }),
   ),
   /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
-  running: v.boolean(),
+  requireRun: v.boolean(),
   pace: PaceSchema,
   paused: v.boolean(),
   /**
-   * The milestone at which the run will pause (see `Until`), or null for none. `serial` distinguishes
+   * The milestone at which the run will pause (see `PauseCondition`), or null for none. `serial` distinguishes
    * consecutive requests.
    */
   until: v.optional(
@@ -90,25 +90,25 @@ export const RunEntrySchema = v.object({
    * manually.
    */
   stoppedAt: v.optional(v.nullable(v.picklist([...milestones, ...pauseReasons])), null),
-  faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
+  faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
    */
-  revealed: v.optional(v.pipe(v.array(RevealedSchema), v.maxLength(serversMax * strategies.length)), []),
+  revealed: v.optional(v.pipe(v.array(RevealedByzantineSchema), v.maxLength(maxServers * byzantineStrategies.length)), []),
 });
 
 /**
  * The permission levels for students: nothing, crashing and restarting their own node, or all the controls of
  * a lesson.
  */
-export const studentRights = ['nothing', 'own-node', 'everything'] as const;
+export const studentPermissionLevels = ['nothing', 'own-node', 'everything'] as const;
 
 /** Maximum number of tabs that the host and co-hosts can rename: one for each tab in a full room. */
-export const namesMax = 128;
+export const maxRenamedTabs = 128;
 /** Maximum number of tabs that can be removed from a room. */
-export const removedMax = 128;
+export const maxRemovedTabs = 128;
 /** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
-export const signersMax = 16;
+export const maxSigners = 16;
 
 /**
  * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
@@ -126,23 +126,23 @@ export const RoomDocumentSchema = v.object({
   /**
    * How many changes from each signer this version includes. A signer uses its count to detect lost changes.
    */
-  changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(signersMax)),
-  students: v.picklist(studentRights),
-  names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(namesMax)),
-  removed: v.pipe(v.array(NodeIdSchema), v.maxLength(removedMax)),
+  changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(maxSigners)),
+  students: v.picklist(studentPermissionLevels),
+  names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(maxRenamedTabs)),
+  removed: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRemovedTabs)),
   /** True if the host has ended the room permanently. */
   ended: v.boolean(),
   /** The speed at which future runs start. */
   pace: PaceSchema,
-  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(runsMax)),
+  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRuns)),
   /** False if all tabs must run without the signaling server. Documents from older versions omit it. */
-  introductions: v.optional(v.boolean(), true),
+  signalingEnabled: v.optional(v.boolean(), true),
   /** The current poll, or null if there is none. */
-  question: v.optional(v.nullable(QuestionSchema), null),
+  question: v.optional(v.nullable(PollSchema), null),
   /** The preset values. If null, each tab uses the defaults for its language. */
-  words: v.optional(v.nullable(WordsSchema), null),
+  words: v.optional(v.nullable(PresetValuesSchema), null),
   /** Words that are redacted on every screen. */
-  hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(hiddenWordsMax)), []),
+  hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
 
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
@@ -153,7 +153,7 @@ export function createDocument(
   code: string,
   host: NodeId,
   changedAtMs: number,
-  words: Words | null = null,
+  presets: PresetValues | null = null,
 ): RoomDocument {
   return {
     code,
@@ -167,49 +167,49 @@ export function createDocument(
     ended: false,
     pace: 1,
     runs: [],
-    introductions: true,
+    signalingEnabled: true,
     question: null,
-    words,
+    words: presets,
     hiddenWords: [],
   };
 }
 
 /** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
-export function agreedOn(
+export function roomSettingsOf(
   document: RoomDocument | null,
-): Pick<RoomInfo, 'students' | 'words' | 'hiddenWords' | 'version' | 'introductions' | 'lastProtocol'> {
+): Pick<RoomInfo, 'studentPermissions' | 'presets' | 'hiddenWords' | 'version' | 'signalingEnabled' | 'lastProtocol'> {
   return {
-    students: document?.students ?? 'own-node',
-    words: document?.words ?? null,
+    studentPermissions: document?.students ?? 'own-node',
+    presets: document?.words ?? null,
     hiddenWords: document?.hiddenWords ?? [],
     version: document?.version ?? 0,
-    introductions: document?.introductions ?? true,
+    signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
   };
 }
 
 /** Returns how many of `signer`'s changes the document includes. */
-export function changesBy(document: RoomDocument, signer: NodeId): number {
+export function changeCountOf(document: RoomDocument, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
 /** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
-export function runsOn(document: RoomDocument | null): RunEntry[] {
-  const running = document?.runs.filter((run) => run.running) ?? [];
+export function activeRuns(document: RoomDocument | null): RunEntry[] {
+  const running = document?.runs.filter((run) => run.requireRun) ?? [];
   return running.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
 
 /** Returns the run with this id, or null if it is not active. */
-export function runOn(document: RoomDocument | null, id: RunId | null): RunEntry | null {
-  return document?.runs.find((run) => run.running && run.id === id) ?? null;
+export function findActiveRun(document: RoomDocument | null, id: RunId | null): RunEntry | null {
+  return document?.runs.find((run) => run.requireRun && run.id === id) ?? null;
 }
 
 /**
  * Returns the active run that `node` takes part in: its group, or the newest room-wide run, which includes
  * voters and non-voters. Returns null if the node is in no group.
  */
-export function runOf(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  return document?.runs.findLast((run) => run.running && takesPart(run, node)) ?? null;
+export function runOfNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
+  return document?.runs.findLast((run) => run.requireRun && isRunMember(run, node)) ?? null;
 }
 
 export function hasServer(
@@ -219,7 +219,7 @@ export function hasServer(
   return observers || servers.includes(node);
 }
 
-export function takesPart({ group, servers }: Pick<RunEntry, 'group' | 'servers'>, node: NodeId): boolean {
+export function isRunMember({ group, servers }: Pick<RunEntry, 'group' | 'servers'>, node: NodeId): boolean {
   return group === null || servers.includes(node);
 }
 
@@ -230,9 +230,9 @@ export function takesPart({ group, servers }: Pick<RunEntry, 'group' | 'servers'
 export function runInView(
   document: RoomDocument | null,
   node: NodeId,
-  picked: RunId | null,
+  selected: RunId | null,
 ): RunEntry | null {
-  return runOn(document, picked) ?? runOf(document, node) ?? runsOn(document)[0] ?? null;
+  return findActiveRun(document, selected) ?? runOfNode(document, node) ?? activeRuns(document)[0] ?? null;
 }
 
 /** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
@@ -240,13 +240,13 @@ export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] 
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
-  while (replaced.length > runsMax) {
-    const oldest = replaced.findIndex((run) => !run.running);
+  while (replaced.length > maxRuns) {
+    const oldest = replaced.findIndex((run) => !run.requireRun);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
   return replaced;
 }
 
-export function changeRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
+export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
   return runs.map((run) => (run.id === id ? { ...run, ...change } : run));
 }

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { groupsMax } from '../../api/plan-groups.js';
-import { changeRun, type RoomDocument, type RunEntry, runsOn, withRun } from './document.js';
+import { maxGroups } from '../../api/plan-groups.js';
+import { updateRun, type RoomDocument, type RunEntry, activeRuns, withRun } from './document.js';
 
 type Runs = RoomDocument['runs'];
 
@@ -9,15 +9,15 @@ type Runs = RoomDocument['runs'];
  * Returns the runs after starting all these groups in one version. A group keeps its number unless it is
  * already taken. Throws a `QuorateError` if a room-wide run is active or a node is already in another group.
  */
-export function splitAfter(document: RoomDocument, groups: readonly RunEntry[]): Runs {
+export function startGroups(document: RoomDocument, groups: readonly RunEntry[]): Runs {
   let { runs } = document;
   for (const group of groups) {
-    const on = runsOn({ ...document, runs });
-    refuseSecond(on.filter((run) => run.group === null));
-    refuseMembers(on, [...group.servers, ...group.voters]);
-    if (on.length >= groupsMax)
-      throw new QuorateError('too-large', `At most ${groupsMax} groups can run at a time.`);
-    runs = withRun(runs, { ...group, group: numberFor(group.group, on) });
+    const active = activeRuns({ ...document, runs });
+    assertNoneRunning(active.filter((run) => run.group === null));
+    assertNotMembers(active, [...group.servers, ...group.voters]);
+    if (active.length >= maxGroups)
+      throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
+    runs = withRun(runs, { ...group, group: numberFor(group.group, active) });
   }
   return runs;
 }
@@ -26,28 +26,28 @@ export function splitAfter(document: RoomDocument, groups: readonly RunEntry[]):
  * Returns the runs after stopping those of the given groups that are still active. Throws a `QuorateError` if
  * none is.
  */
-export function stoppedAfter({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
-  const isMeant = ({ id, running, group }: RunEntry): boolean =>
-    running && group !== null && ids.includes(id);
-  if (!runs.some(isMeant)) throw new QuorateError('not-running', 'Those groups have been stopped.');
-  return runs.map((run) => (isMeant(run) ? { ...run, running: false } : run));
+export function stopGroups({ runs }: RoomDocument, ids: readonly RunId[]): Runs {
+  const isSelected = ({ id, requireRun, group }: RunEntry): boolean =>
+    requireRun && group !== null && ids.includes(id);
+  if (!runs.some(isSelected)) throw new QuorateError('not-running', 'Those groups have been stopped.');
+  return runs.map((run) => (isSelected(run) ? { ...run, requireRun: false } : run));
 }
 
 /** Returns the runs after these former voters have left the group, which frees them to join another. */
-export function leftAfter({ runs }: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): Runs {
+export function removeGroupMembers({ runs }: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): Runs {
   const servers = group.servers.filter((node) => !nodes.includes(node));
   if (servers.length === 0) throw new QuorateError('bad-voters', 'A group must keep at least one member.');
-  return changeRun(runs, group.id, { servers });
+  return updateRun(runs, group.id, { servers });
 }
 
 /** Throws a `QuorateError` if any of these nodes belongs to a group other than `group`. */
-export function refuseStrangers(document: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): void {
-  const others = runsOn(document).filter(({ id }) => id !== group.id);
-  refuseMembers(others, nodes);
+export function assertNotInOtherGroup(document: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): void {
+  const others = activeRuns(document).filter(({ id }) => id !== group.id);
+  assertNotMembers(others, nodes);
 }
 
-function refuseMembers(on: readonly RunEntry[], nodes: readonly NodeId[]): void {
-  for (const { group, servers } of on) {
+function assertNotMembers(active: readonly RunEntry[], nodes: readonly NodeId[]): void {
+  for (const { group, servers } of active) {
     const member = group === null ? undefined : nodes.find((node) => servers.includes(node));
     if (member === undefined) continue;
     throw new QuorateError(
@@ -58,15 +58,15 @@ function refuseMembers(on: readonly RunEntry[], nodes: readonly NodeId[]): void 
 }
 
 /** Throws an `already-running` `QuorateError` unless the list of active runs is empty. */
-export function refuseSecond([run]: readonly RunEntry[]): void {
+export function assertNoneRunning([run]: readonly RunEntry[]): void {
   if (run === undefined) return;
   throw new QuorateError('already-running', `${run.protocol} is already running. Stop it first: quorate.stop().`);
 }
 
 /** Returns a group's preferred number, or the next free one. */
-function numberFor(wished: number | null, on: readonly RunEntry[]): number {
-  const taken = new Set(on.map(({ group }) => group));
-  let number = wished ?? 1;
+function numberFor(preferred: number | null, active: readonly RunEntry[]): number {
+  const taken = new Set(active.map(({ group }) => group));
+  let number = preferred ?? 1;
   while (taken.has(number)) number = nextCounter(number);
   return number;
 }

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounter } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import { changeRun, type RoomDocument, runOn } from './document.js';
-import { type Asked, type Outcome, type Question, questionPhases, takesAnswers } from './question.js';
+import { updateRun, type RoomDocument, findActiveRun } from './document.js';
+import { type PollContent, type PollOutcome, type Poll, pollPhases, acceptsAnswers } from './question.js';
 
 type Fields = Pick<RoomDocument, 'question' | 'runs'>;
 
@@ -9,56 +9,56 @@ type Fields = Pick<RoomDocument, 'question' | 'runs'>;
  * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
  * that it is about.
  */
-export function askedAfter(document: RoomDocument, asked: Asked, by: NodeId): Fields {
-  const question: Question = {
-    ...asked,
+export function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
+  const poll: Poll = {
+    ...content,
     serial: nextCounter(document.version),
     by,
     phase: 'open',
     outcome: null,
   };
-  if (asked.run === null) return { question, runs: document.runs };
-  if (runOn(document, asked.run) === null)
+  if (content.run === null) return { question: poll, runs: document.runs };
+  if (findActiveRun(document, content.run) === null)
     throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  return { question, runs: changeRun(document.runs, asked.run, { paused: true, until: null }) };
+  return { question: poll, runs: updateRun(document.runs, content.run, { paused: true, until: null }) };
 }
 
 /**
  * Returns the document fields after moving the poll to a later phase; it never moves back. The run resumes
  * when the poll stops accepting answers.
  */
-export function nextPhaseAfter(
+export function advancePoll(
   document: RoomDocument,
   serial: number,
-  phase: Question['phase'],
-  outcome: Outcome | null,
+  phase: Poll['phase'],
+  outcome: PollOutcome | null,
 ): Fields {
-  const question = standing(document, serial);
-  if (questionPhases.indexOf(phase) <= questionPhases.indexOf(question.phase))
-    throw new QuorateError('no-question', 'The poll has already reached that phase.');
-  const isOver = !takesAnswers({ ...question, phase });
-  const goesOn = isOver && takesAnswers(question) && question.run !== null;
+  const poll = requirePoll(document, serial);
+  if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
+    throw new QuorateError('no-poll', 'The poll has already reached that phase.');
+  const isOver = !acceptsAnswers({ ...poll, phase });
+  const resumesRun = isOver && acceptsAnswers(poll) && poll.run !== null;
   return {
-    question: { ...question, phase, outcome },
-    runs: goesOn
-      ? changeRun(document.runs, question.run ?? '', { paused: false, stoppedAt: null })
+    question: { ...poll, phase, outcome },
+    runs: resumesRun
+      ? updateRun(document.runs, poll.run ?? '', { paused: false, stoppedAt: null })
       : document.runs,
   };
 }
 
 /** Returns the poll with corrected counts in its revealed result. */
-export function recountedAfter(
+export function recountPoll(
   document: RoomDocument,
   serial: number,
-  { first, last }: Omit<Outcome, 'right'>,
+  { first, last }: Omit<PollOutcome, 'correctChoice'>,
 ): Pick<Fields, 'question'> {
-  const question = standing(document, serial);
-  return { question: { ...question, outcome: question.outcome && { ...question.outcome, first, last } } };
+  const poll = requirePoll(document, serial);
+  return { question: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
 }
 
 /** Returns the document fields after removing the poll. A run that was paused for it stays paused. */
-export function withdrawnAfter(document: RoomDocument, serial: number): Partial<Fields> {
-  standing(document, serial);
+export function withdrawPoll(document: RoomDocument, serial: number): Partial<Fields> {
+  requirePoll(document, serial);
   return { question: null };
 }
 
@@ -66,12 +66,12 @@ export function withdrawnAfter(document: RoomDocument, serial: number): Partial<
  * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
  * acting on the next run.
  */
-export function questionAfter({ question, runs }: Fields): Question | null {
-  const run = question?.run ?? null;
-  return run === null || runs.some(({ id, running }) => id === run && running) ? question : null;
+export function pollIfRunActive({ question: poll, runs }: Fields): Poll | null {
+  const run = poll?.run ?? null;
+  return run === null || runs.some(({ id, requireRun }) => id === run && requireRun) ? poll : null;
 }
 
-function standing({ question }: RoomDocument, serial: number): Question {
-  if (question?.serial === serial) return question;
-  throw new QuorateError('no-question', 'That poll has ended.');
+function requirePoll({ question: poll }: RoomDocument, serial: number): Poll {
+  if (poll?.serial === serial) return poll;
+  throw new QuorateError('no-poll', 'That poll has ended.');
 }

@@ -7,25 +7,25 @@ import { RunIdSchema } from './run-id.js';
  * The phases of a poll, in order: answering, discussion (answers may change), closed (the run resumes), and
  * outcome revealed.
  */
-export const questionPhases = ['open', 'talk', 'closed', 'told'] as const;
+export const pollPhases = ['open', 'discuss', 'closed', 'told'] as const;
 
-const choicesMax = 10;
-const text = (lengthMax: number) => v.pipe(v.string(), v.maxLength(lengthMax));
-const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(choicesMax - 1));
+const maxChoices = 10;
+const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
+const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxChoices - 1));
 /** The number of answers for each choice. */
-const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(choicesMax));
+const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(maxChoices));
 
 /** The content of a poll. The UI turns `topic` into the wording of the question. */
-const asked = {
+const pollContent = {
   /** The run that is paused while answers are collected, or null if the poll is not about a run. */
   run: v.nullable(RunIdSchema),
   topic: text(32),
   /** The nodes and values that the question's text refers to. */
   about: v.pipe(v.array(text(200)), v.maxLength(4)),
   /** The choices: node ids, values, or the names of the topic's predefined answers. */
-  choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(choicesMax)),
+  choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(maxChoices)),
   /** The state of each node when the poll opened. Every participant sees the same values. */
-  facts: v.pipe(
+  nodeStates: v.pipe(
     v.array(
       v.object({
         node: NodeIdSchema,
@@ -34,46 +34,46 @@ const asked = {
          * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no
          * election timer.
          */
-        patience: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
+        timeoutRemaining: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
         /** The latest command that other nodes have and this node is missing. */
-        lacks: v.nullable(text(64)),
+        missingCommand: v.nullable(text(64)),
       }),
     ),
-    v.maxLength(choicesMax),
+    v.maxLength(maxChoices),
   ),
 };
-export const AskedSchema = v.object(asked);
-export type Asked = v.InferOutput<typeof AskedSchema>;
+export const PollContentSchema = v.object(pollContent);
+export type PollContent = v.InferOutput<typeof PollContentSchema>;
 
-export const OutcomeSchema = v.object({
+export const PollOutcomeSchema = v.object({
   /**
    * The index of the correct choice. Null if there is none, because the question was a custom one or a user
    * interfered with the run.
    */
-  right: v.nullable(ChoiceSchema),
+  correctChoice: v.nullable(ChoiceSchema),
   /** The counts before the discussion phase, or null if there was no discussion. */
   first: v.nullable(CountsSchema),
   last: CountsSchema,
 });
-export type Outcome = v.InferOutput<typeof OutcomeSchema>;
+export type PollOutcome = v.InferOutput<typeof PollOutcomeSchema>;
 
-export const QuestionSchema = v.object({
-  ...asked,
+export const PollSchema = v.object({
+  ...pollContent,
   /** Distinguishes consecutive polls. */
   serial: CounterSchema,
   /** The tab that opened the poll. Answers are sent only to that tab. */
   by: NodeIdSchema,
-  phase: v.picklist(questionPhases),
+  phase: v.picklist(pollPhases),
   /** The published result, or null until it is revealed. */
-  outcome: v.nullable(OutcomeSchema),
+  outcome: v.nullable(PollOutcomeSchema),
 });
-export type Question = v.InferOutput<typeof QuestionSchema>;
+export type Poll = v.InferOutput<typeof PollSchema>;
 
 /** An answer to a poll: the poll's serial number and the index of the selected choice. */
-export const AnswerSchema = v.object({ serial: CounterSchema, choice: ChoiceSchema });
-export type Answer = v.InferOutput<typeof AnswerSchema>;
+export const PollAnswerSchema = v.object({ serial: CounterSchema, choice: ChoiceSchema });
+export type PollAnswer = v.InferOutput<typeof PollAnswerSchema>;
 
 /** Returns true if answers can still be submitted or changed. */
-export function takesAnswers({ phase }: Question): boolean {
-  return phase === 'open' || phase === 'talk';
+export function acceptsAnswers({ phase }: Poll): boolean {
+  return phase === 'open' || phase === 'discuss';
 }

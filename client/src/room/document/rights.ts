@@ -5,30 +5,30 @@ import type { ChangeKind } from './changes.js';
 import type { RoomVersion } from './signed.js';
 
 /** A tab's role in its room. Every tab other than the host and co-hosts is a student, including observers. */
-export type Role = 'host' | 'co-host' | 'student';
+export type RoomRole = 'host' | 'co-host' | 'student';
 
 /**
  * The permission that each kind of change requires. `control` changes are open to students only if they have
  * full permissions. `owner` changes concern one node and are open to that node's tab, the host and co-hosts.
  */
-const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
+const requiredRole: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'control' | 'owner' } = {
   start: 'control',
   split: 'control',
   stop: 'control',
   stopGroups: 'control',
   addServers: 'control',
   retireServers: 'control',
-  salvage: 'control',
+  unsafeRecovery: 'control',
   pause: 'control',
   reached: 'control',
   pace: 'control',
   groupPace: 'control',
   faults: 'control',
   reveal: 'owner',
-  recant: 'owner',
-  introductions: 'control',
+  endByzantine: 'owner',
+  signalingEnabled: 'control',
   ask: 'co-host',
-  askOn: 'co-host',
+  advancePoll: 'co-host',
   recount: 'co-host',
   withdraw: 'co-host',
   permit: 'co-host',
@@ -46,7 +46,7 @@ const whose: { readonly [Kind in ChangeKind]: 'host' | 'co-host' | 'control' | '
 /** The error code for a denied action, or null if the action is allowed. */
 type Refusal = QuorateErrorCode | null;
 
-export function roleOf(version: RoomVersion | null, node: NodeId): Role {
+export function roleOf(version: RoomVersion | null, node: NodeId): RoomRole {
   if (version?.document.host === node) return 'host';
   return version?.charter.coHosts.includes(node) === true ? 'co-host' : 'student';
 }
@@ -55,7 +55,7 @@ export function roleOf(version: RoomVersion | null, node: NodeId): Role {
  * Checks whether `node` may control the cluster (start runs, inject faults, set the speed, crash other
  * nodes). Returns an error code, or null if it may.
  */
-export function labRefusal(version: RoomVersion | null, node: NodeId): Refusal {
+export function checkControlPermission(version: RoomVersion | null, node: NodeId): Refusal {
   if (version === null || isRemoved(version, node)) return 'not-host';
   return roleOf(version, node) !== 'student' || version.document.students === 'everything'
     ? null
@@ -63,21 +63,21 @@ export function labRefusal(version: RoomVersion | null, node: NodeId): Refusal {
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
-export function driversOf({ document, charter }: RoomVersion): readonly NodeId[] | null {
+export function controllersOf({ document, charter }: RoomVersion): readonly NodeId[] | null {
   return document.students === 'everything' ? null : [document.host, ...charter.coHosts];
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */
-export function changeRefusal(
+export function checkChangePermission(
   version: RoomVersion | null,
   node: NodeId,
   change: { readonly kind: ChangeKind; readonly node?: NodeId },
 ): Refusal {
-  const needed = whose[change.kind];
+  const needed = requiredRole[change.kind];
   if (needed === 'control')
-    return version !== null && change.kind !== 'reached' && isHeldBack(version, node)
-      ? 'question-stands'
-      : labRefusal(version, node);
+    return version !== null && change.kind !== 'reached' && isBlockedByPoll(version, node)
+      ? 'poll-open'
+      : checkControlPermission(version, node);
   const role = roleOf(version, node);
   // Any tab may reveal that its own node is Byzantine.
   if (needed === 'owner' && change.node === node && version !== null && !isRemoved(version, node))
@@ -86,10 +86,10 @@ export function changeRefusal(
 }
 
 /** Checks whether `node` may crash or restart `target`. Returns an error code, or null if it may. */
-export function orderRefusal(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
+export function checkCommandPermission(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
   // A student must not change the situation that a poll is about.
-  if (version !== null && isHeldBack(version, node)) return 'question-stands';
-  if (node !== target) return labRefusal(version, node);
+  if (version !== null && isBlockedByPoll(version, node)) return 'poll-open';
+  if (node !== target) return checkControlPermission(version, node);
   // Until a room document arrives, a tab controls its own node.
   if (version === null || roleOf(version, node) !== 'student') return null;
   return version.document.students === 'nothing' ? 'not-allowed' : null;
@@ -99,18 +99,18 @@ export function orderRefusal(version: RoomVersion | null, node: NodeId, target: 
  * Checks whether `node` may make `target` Byzantine or reveal it. Only the host and co-hosts may target other
  * nodes. Returns an error code, or null if it may.
  */
-export function lieRefusal(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
-  if (node === target) return orderRefusal(version, node, target);
+export function checkByzantinePermission(version: RoomVersion | null, node: NodeId, target: NodeId): Refusal {
+  if (node === target) return checkCommandPermission(version, node, target);
   return roleOf(version, node) === 'student' || isRemoved(version, node) ? 'not-host' : null;
 }
 
 /** Returns true if `node` is a student and must wait until the current poll's outcome is revealed. */
-function isHeldBack(version: RoomVersion, node: NodeId): boolean {
-  const { question } = version.document;
-  return question !== null && question.phase !== 'told' && roleOf(version, node) === 'student';
+function isBlockedByPoll(version: RoomVersion, node: NodeId): boolean {
+  const { question: poll } = version.document;
+  return poll !== null && poll.phase !== 'told' && roleOf(version, node) === 'student';
 }
 
-export function notTheHost(code: QuorateErrorCode = 'not-host'): QuorateError {
+export function notHostError(code: QuorateErrorCode = 'not-host'): QuorateError {
   return new QuorateError(code, 'Only the host and co-hosts of the room can do that.');
 }
 

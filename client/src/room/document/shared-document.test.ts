@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { whenDone } from '../api/when-done.js';
-import { changed, code, made, open, person, verify } from '../testing/cast.js';
-import { runEntry } from '../testing/run-entry.js';
-import type { Change } from './changes.js';
+import { promisify } from '../api/when-done.js';
+import { signChange, testRoomCode, signSync, openTestRoom, createSigner, verify } from '../testing/cast.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import type { DocumentChange } from './changes.js';
 import { hostKeyOf } from './host-key.js';
 import { SharedDocument } from './shared-document.js';
-import { compareVersions, foundRoom, type RoomVersion, type Signer } from './signed.js';
+import { compareVersions, signFirstVersion, type RoomVersion, type Signer } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
@@ -17,10 +17,10 @@ let first: RoomVersion;
 let base: RoomVersion;
 
 beforeAll(async () => {
-  [host, ada, jun, eve] = await Promise.all([person(), person(), person(), person()]);
-  first = await open(host);
-  base = await changed(first, host, { kind: 'appoint', node: ada.node });
-  base = await changed(base, host, { kind: 'appoint', node: jun.node });
+  [host, ada, jun, eve] = await Promise.all([createSigner(), createSigner(), createSigner(), createSigner()]);
+  first = await openTestRoom(host);
+  base = await signChange(first, host, { kind: 'appoint', node: ada.node });
+  base = await signChange(base, host, { kind: 'appoint', node: jun.node });
 });
 
 type Refused = [from: string, code: string];
@@ -30,7 +30,7 @@ type Tab = {
   readonly refused: Refused[];
   readonly made: RoomVersion[];
   /** The versions that this tab has to broadcast. */
-  readonly toTell: RoomVersion[];
+  readonly toBroadcast: RoomVersion[];
 };
 
 let nowMs = 10_000;
@@ -38,47 +38,47 @@ beforeEach(() => {
   nowMs = 10_000;
 });
 
-function tab(signer: Signer | null, kept: RoomVersion | null, hostKey: string | null = null): Tab {
+function tab(signer: Signer | null, stored: RoomVersion | null, hostKey: string | null = null): Tab {
   const refused: Refused[] = [];
   const versions: RoomVersion[] = [];
-  const toTell: RoomVersion[] = [];
+  const toBroadcast: RoomVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
   const plane = new SharedDocument({
-    code,
+    code: testRoomCode,
     self,
     signer,
     verify,
     hostKey,
-    kept,
-    onVersion: (version, mustTell) => {
-      if (mustTell) toTell.push(version);
+    stored,
+    onVersion: (version, mustBroadcast) => {
+      if (mustBroadcast) toBroadcast.push(version);
       if (version.signer === signer?.node) versions.push(version);
     },
-    onRefused: (from, kind) => refused.push([from, kind]),
+    onRejected: (from, kind) => refused.push([from, kind]),
     onChange: () => undefined,
     dateMs: () => nowMs++,
   });
-  return { self, plane, refused, made: versions, toTell };
+  return { self, plane, refused, made: versions, toBroadcast };
 }
 
-function change(on: Tab, what: Change, by = on.self): Promise<void> {
-  return whenDone((done) => on.plane.change(what, by, done));
+function change(on: Tab, what: DocumentChange, by = on.self): Promise<void> {
+  return promisify((done) => on.plane.change(what, by, done));
 }
 
 /** Offers a version to a tab and waits until it has been processed. */
-async function tell(to: Tab, from: string, version: RoomVersion): Promise<void> {
+async function deliver(to: Tab, from: string, version: RoomVersion): Promise<void> {
   to.plane.offer(from, version.signed);
-  await new Promise<void>((done) => to.plane.settled(done));
+  await new Promise<void>((done) => to.plane.whenSettled(done));
 }
 
-const slower: Change = { kind: 'pace', pace: 0.5 };
+const slower: DocumentChange = { kind: 'pace', pace: 0.5 };
 
 describe('receiving document versions', () => {
   test('adopts a newer signed version and ignores duplicates', async () => {
     const student = tab(eve, null);
-    await tell(student, 'p', first);
-    await tell(student, 'p', first);
-    await tell(student, 'q', base);
+    await deliver(student, 'p', first);
+    await deliver(student, 'p', first);
+    await deliver(student, 'q', base);
     expect(student.plane.version?.digest).toBe(base.digest);
     expect(student.refused).toEqual([]);
   });
@@ -86,26 +86,26 @@ describe('receiving document versions', () => {
   test('rebroadcasts its first version even if it arrived by room broadcast', async () => {
     const student = tab(eve, null);
     student.plane.offer('p', first.signed, false);
-    await new Promise<void>((done) => student.plane.settled(done));
+    await new Promise<void>((done) => student.plane.whenSettled(done));
     student.plane.offer('p', base.signed, false);
-    await new Promise<void>((done) => student.plane.settled(done));
-    expect(student.toTell.map(({ digest }) => digest)).toEqual([first.digest]);
+    await new Promise<void>((done) => student.plane.whenSettled(done));
+    expect(student.toBroadcast.map(({ digest }) => digest)).toEqual([first.digest]);
   });
 
   test('rejects a forged version, notifies the sender and records the rejection', async () => {
     const student = tab(eve, base);
-    const forged = { ...first.signed, body: (await changed(base, host, slower)).signed.body };
+    const forged = { ...first.signed, body: (await signChange(base, host, slower)).signed.body };
     student.plane.offer('bad', forged);
-    await new Promise<void>((done) => student.plane.settled(done));
-    const newer = (await changed(base, host, slower)).signed;
+    await new Promise<void>((done) => student.plane.whenSettled(done));
+    const newer = (await signChange(base, host, slower)).signed;
     student.plane.offer('bad', { ...newer, signature: new Uint8Array(64) });
-    await new Promise<void>((done) => student.plane.settled(done));
+    await new Promise<void>((done) => student.plane.whenSettled(done));
     expect(student.refused).toEqual([
       ['bad', 'forged'],
       ['bad', 'forged'],
     ]);
     expect(student.plane.version).toBe(base);
-    expect(student.plane.refused.map(({ kind, from }) => [kind, from])).toEqual([
+    expect(student.plane.rejectedUpdates.map(({ kind, from }) => [kind, from])).toEqual([
       ['forged', 'bad'],
       ['forged', 'bad'],
     ]);
@@ -113,48 +113,48 @@ describe('receiving document versions', () => {
 
   test('rejects a replayed old version but tolerates one from a peer that was away', async () => {
     const student = tab(eve, first);
-    await tell(student, 'p', base);
-    await tell(student, 'away', first);
-    await tell(student, 'p', first);
+    await deliver(student, 'p', base);
+    await deliver(student, 'away', first);
+    await deliver(student, 'p', first);
     // The old version may have taken a longer route.
     expect(student.refused).toEqual([]);
     expect(student.plane.version?.digest).toBe(base.digest);
     nowMs += 5_000;
-    await tell(student, 'p', first);
+    await deliver(student, 'p', first);
     expect(student.refused).toEqual([['p', 'older']]);
     expect(student.plane.version?.digest).toBe(base.digest);
     // A peer may repeat its own version briefly, but after that it must have the newer one.
     const late = tab(eve, base);
-    await tell(late, 'p', first);
-    await tell(late, 'p', first);
+    await deliver(late, 'p', first);
+    await deliver(late, 'p', first);
     expect(late.refused).toEqual([]);
     nowMs += 5_000;
-    await tell(late, 'p', first);
+    await deliver(late, 'p', first);
     expect(late.refused).toEqual([['p', 'older']]);
     // A tab that was frozen works through the versions that it missed, in order.
-    const next = await changed(base, host, slower);
-    const ahead = tab(eve, await changed(next, host, slower));
+    const next = await signChange(base, host, slower);
+    const ahead = tab(eve, await signChange(next, host, slower));
     nowMs += 60_000;
-    await tell(ahead, 'thawed', base);
-    await tell(ahead, 'thawed', next);
+    await deliver(ahead, 'thawed', base);
+    await deliver(ahead, 'thawed', next);
     expect(ahead.refused).toEqual([]);
     // A new link resets what is known about the peer.
     student.plane.forget('p');
-    await tell(student, 'p', first);
+    await deliver(student, 'p', first);
     expect(student.refused).toHaveLength(1);
   });
 
   test('temporarily ignores a peer that has sent many forged versions', async () => {
     const student = tab(eve, base);
-    const newer = await changed(base, host, slower);
+    const newer = await signChange(base, host, slower);
     for (let i = 0; i < 20; i += 1) {
       student.plane.offer('bad', { ...newer.signed, signature: new Uint8Array(64).fill(i) });
-      await new Promise<void>((done) => student.plane.settled(done));
+      await new Promise<void>((done) => student.plane.whenSettled(done));
     }
     expect(student.refused).toHaveLength(5);
-    expect(student.plane.refused).toHaveLength(1);
-    expect(student.plane.refused[0]).toMatchObject({ kind: 'forged', times: 5 });
-    await tell(student, 'good', newer);
+    expect(student.plane.rejectedUpdates).toHaveLength(1);
+    expect(student.plane.rejectedUpdates[0]).toMatchObject({ kind: 'forged', count: 5 });
+    await deliver(student, 'good', newer);
     expect(student.plane.version?.digest).toBe(newer.digest);
   });
 
@@ -163,34 +163,34 @@ describe('receiving document versions', () => {
     let version = first;
     for (let i = 0; i < 10; i += 1) {
       student.plane.offer('p', version.signed);
-      version = await changed(version, host, slower);
+      version = await signChange(version, host, slower);
     }
     student.plane.offer('p', version.signed);
-    await new Promise<void>((done) => student.plane.settled(done));
+    await new Promise<void>((done) => student.plane.whenSettled(done));
     expect(student.plane.version?.document.version).toBe(11);
   });
 
   test("rejects another host's room when the invite link names a host, and reports the mismatch until the right one arrives", async () => {
     const student = tab(jun, null, hostKeyOf(host.node));
-    const false1 = made((done) => foundRoom(eve, { ...first.document, host: eve.node }, done));
-    await tell(student, 'p', false1);
+    const otherHosts = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node }, done));
+    await deliver(student, 'p', otherHosts);
     expect(student.plane.version).toBeNull();
-    expect(student.plane.isAstray).toBe(true);
+    expect(student.plane.hasHostMismatch).toBe(true);
     expect(student.refused).toEqual([['p', 'other-host']]);
-    await tell(student, 'q', base);
+    await deliver(student, 'q', base);
     expect(student.plane.version?.digest).toBe(base.digest);
-    expect(student.plane.isAstray).toBe(false);
-    await tell(student, 'p', false1);
+    expect(student.plane.hasHostMismatch).toBe(false);
+    await deliver(student, 'p', otherHosts);
     expect(student.plane.version?.digest).toBe(base.digest);
   });
 
   test('trusts the first host that it sees when joining by code and rejects any other', async () => {
     const student = tab(jun, null);
-    await tell(student, 'p', first);
-    await tell(
+    await deliver(student, 'p', first);
+    await deliver(
       student,
       'q',
-      made((done) => foundRoom(eve, { ...first.document, host: eve.node, version: 99 }, done)),
+      signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node, version: 99 }, done)),
     );
     expect(student.plane.version?.digest).toBe(first.digest);
     expect(student.refused).toEqual([['q', 'other-host']]);
@@ -198,8 +198,8 @@ describe('receiving document versions', () => {
 });
 
 test('keeps the newer of two versions that are verified concurrently', async () => {
-  const next = await changed(base, host, slower);
-  const last = await changed(next, host, { kind: 'permit', students: 'nothing' });
+  const next = await signChange(base, host, slower);
+  const last = await signChange(next, host, { kind: 'permit', permissions: 'nothing' });
   for (const [one, other] of [
     [next, last],
     [last, next],
@@ -207,24 +207,24 @@ test('keeps the newer of two versions that are verified concurrently', async () 
     const student = tab(eve, base);
     student.plane.offer('p', one.signed);
     student.plane.offer('q', other.signed);
-    await new Promise<void>((done) => student.plane.settled(done));
+    await new Promise<void>((done) => student.plane.whenSettled(done));
     expect(student.plane.version?.digest).toBe(last.digest);
   }
 });
 
 describe('arbitrary delivery order', () => {
   test('always holds the newest validly signed version received and never an invalid one', async () => {
-    const two = await changed(base, ada, slower);
+    const two = await signChange(base, ada, slower);
     const good = [
       first,
       base,
       two,
-      await changed(base, jun, slower),
-      await changed(two, host, { kind: 'permit', students: 'everything' }),
-      await changed(two, host, { kind: 'dismiss', node: ada.node }),
-      await changed(two, jun, { kind: 'pace', pace: 0.125 }),
+      await signChange(base, jun, slower),
+      await signChange(two, host, { kind: 'permit', permissions: 'everything' }),
+      await signChange(two, host, { kind: 'dismiss', node: ada.node }),
+      await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
-    const other = made((done) => foundRoom(eve, { ...first.document, host: eve.node, version: 1_000 }, done));
+    const other = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done));
     const bad = [
       ...good.map(({ signed }) => ({ ...signed, signature: signed.signature.map((byte) => byte ^ 1) })),
       ...good.map(({ signed }) => ({
@@ -239,21 +239,21 @@ describe('arbitrary delivery order', () => {
     });
     const all = [...good.map(({ signed }) => signed), ...bad];
     await fc.assert(
-      fc.asyncProperty(offers, async (told) => {
+      fc.asyncProperty(offers, async (sequence) => {
         nowMs = 10_000;
         const student = tab(eve, null, hostKeyOf(host.node));
         let newest: RoomVersion | null = null;
-        for (const { from, at } of told) {
+        for (const { from, at } of sequence) {
           const before = student.plane.version;
           const signed = all[at % all.length];
           if (signed === undefined) continue;
           // Advance time so that the rate limit on bad versions does not affect this test.
           nowMs += 20_000;
           student.plane.offer(from, signed);
-          await new Promise<void>((done) => student.plane.settled(done));
-          const honest: RoomVersion | undefined = good.find((version) => version.signed === signed);
-          if (honest !== undefined && (newest === null || compareVersions(honest, newest) > 0))
-            newest = honest;
+          await new Promise<void>((done) => student.plane.whenSettled(done));
+          const valid: RoomVersion | undefined = good.find((version) => version.signed === signed);
+          if (valid !== undefined && (newest === null || compareVersions(valid, newest) > 0))
+            newest = valid;
           const after = student.plane.version;
           if (before !== null && after !== null)
             expect(compareVersions(after, before)).toBeGreaterThanOrEqual(0);
@@ -279,11 +279,11 @@ describe('making a document change', () => {
   test("makes a student's requested change only if students have full permissions", async () => {
     const byHost = tab(host, base);
     await expect(change(byHost, slower, eve.node)).rejects.toMatchObject({ code: 'not-host' });
-    await change(byHost, { kind: 'permit', students: 'everything' });
+    await change(byHost, { kind: 'permit', permissions: 'everything' });
     await change(byHost, slower, eve.node);
     expect(byHost.plane.version?.document.pace).toBe(0.5);
     for (const wanted of [
-      { kind: 'permit', students: 'nothing' },
+      { kind: 'permit', permissions: 'nothing' },
       { kind: 'remove', node: jun.node },
       { kind: 'rename', node: jun.node, name: 'x' },
       { kind: 'appoint', node: eve.node },
@@ -304,7 +304,7 @@ describe('making a document change', () => {
     const byHost = tab(host, base);
     await Promise.all([
       change(byHost, slower),
-      change(byHost, { kind: 'permit', students: 'nothing' }),
+      change(byHost, { kind: 'permit', permissions: 'nothing' }),
       change(byHost, { kind: 'rename', node: eve.node, name: 'Eve' }),
     ]);
     expect(byHost.plane.version?.document).toMatchObject({
@@ -317,34 +317,34 @@ describe('making a document change', () => {
   test('reapplies a change that lost to a concurrent one', async () => {
     const byHost = tab(host, base);
     const byAda = tab(ada, base);
-    await Promise.all([change(byHost, { kind: 'permit', students: 'nothing' }), change(byAda, slower)]);
+    await Promise.all([change(byHost, { kind: 'permit', permissions: 'nothing' }), change(byAda, slower)]);
     const [fromHost] = byHost.made;
     const [fromAda] = byAda.made;
     if (fromHost === undefined || fromAda === undefined) throw new Error('no version was signed');
     // The host's version wins on both tabs, and Ada reapplies her change.
-    await Promise.all([tell(byHost, ada.node, fromAda), tell(byAda, host.node, fromHost)]);
+    await Promise.all([deliver(byHost, ada.node, fromAda), deliver(byAda, host.node, fromHost)]);
     expect(byHost.plane.version?.digest).toBe(fromHost.digest);
     await expect.poll(() => byAda.made.length).toBe(2);
     const again = byAda.made[1];
     if (again === undefined) throw new Error('the change was not reapplied');
-    await tell(byHost, ada.node, again);
+    await deliver(byHost, ada.node, again);
     for (const { plane } of [byHost, byAda])
       expect(plane.version?.document).toMatchObject({ pace: 0.5, students: 'nothing' });
     expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
   });
 
   test('merges concurrent group starts, or records a conflict if they share a node', async () => {
-    const split = (id: string, ...members: Signer[]): Change => {
+    const split = (id: string, ...members: Signer[]): DocumentChange => {
       const voters = members.map(({ node }) => node);
-      return { kind: 'split', runs: [runEntry(id, voters, { group: 1 })] };
+      return { kind: 'split', runs: [createRunEntry(id, voters, { group: 1 })] };
     };
     const groupsOf = ({ plane }: Tab): unknown[] | undefined =>
       plane.version?.document.runs.map(({ id, group }) => [id, group]);
-    const beginBoth = async (byHost: Change, byAda: Change): Promise<readonly [Tab, Tab]> => {
+    const beginBoth = async (byHost: DocumentChange, byAda: DocumentChange): Promise<readonly [Tab, Tab]> => {
       const tabs = [tab(host, base), tab(ada, base)] as const;
       await Promise.all([change(tabs[0], byHost), change(tabs[1], byAda)]);
       const [fromHost] = tabs[0].made;
-      if (fromHost !== undefined) await tell(tabs[1], host.node, fromHost);
+      if (fromHost !== undefined) await deliver(tabs[1], host.node, fromHost);
       return tabs;
     };
 
@@ -356,7 +356,7 @@ describe('making a document change', () => {
         ['two', 2],
       ]);
     const [, clash] = await beginBoth(split('one', host, jun), split('two', ada, jun));
-    await expect.poll(() => clash.plane.refused).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await expect.poll(() => clash.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
     expect(groupsOf(clash)).toEqual([['one', 1]]);
   });
 
@@ -369,7 +369,7 @@ describe('making a document change', () => {
     const byAda = tab(slow, base);
     const done = change(byAda, slower);
     await expect.poll(() => held.length).toBe(1);
-    await tell(byAda, host.node, await changed(base, host, { kind: 'permit', students: 'nothing' }));
+    await deliver(byAda, host.node, await signChange(base, host, { kind: 'permit', permissions: 'nothing' }));
     held[0]?.();
     await expect.poll(() => held.length).toBe(2);
     held[1]?.();
@@ -382,27 +382,27 @@ describe('making a document change', () => {
   });
 
   test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
-    const open = await changed(base, host, { kind: 'permit', students: 'everything' });
-    const dismissed = tab(ada, await changed(open, host, { kind: 'dismiss', node: ada.node }));
+    const open = await signChange(base, host, { kind: 'permit', permissions: 'everything' });
+    const dismissed = tab(ada, await signChange(open, host, { kind: 'dismiss', node: ada.node }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
   test('records a change that cannot be reapplied', async () => {
     const byAda = tab(ada, base);
     await change(byAda, slower);
-    await tell(byAda, host.node, await changed(base, host, { kind: 'end' }));
-    await expect.poll(() => byAda.plane.refused).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await deliver(byAda, host.node, await signChange(base, host, { kind: 'end' }));
+    await expect.poll(() => byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
     const dismissed = tab(ada, base);
     await change(dismissed, slower);
-    await tell(dismissed, host.node, await changed(base, host, { kind: 'dismiss', node: ada.node }));
-    await expect.poll(() => dismissed.plane.refused).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await deliver(dismissed, host.node, await signChange(base, host, { kind: 'dismiss', node: ada.node }));
+    await expect.poll(() => dismissed.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
   });
 
   test('records a change from an earlier page load that the room has lost', async () => {
-    const kept = await changed(base, ada, slower);
-    const byAda = tab(ada, kept);
-    await tell(byAda, host.node, await changed(base, host, { kind: 'permit', students: 'nothing' }));
-    expect(byAda.plane.refused).toMatchObject([{ kind: 'lost', from: host.node }]);
+    const stored = await signChange(base, ada, slower);
+    const byAda = tab(ada, stored);
+    await deliver(byAda, host.node, await signChange(base, host, { kind: 'permit', permissions: 'nothing' }));
+    expect(byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 
   test('converges on one version with all three concurrent changes, in any delivery order', async () => {
@@ -432,7 +432,7 @@ describe('making a document change', () => {
               for (const [from, to] of order) {
                 const version = tabs[from]?.plane.version ?? null;
                 const other = tabs[to];
-                if (version !== null && other !== undefined) await tell(other, `${from}`, version);
+                if (version !== null && other !== undefined) await deliver(other, `${from}`, version);
               }
               return isOne();
             },
@@ -440,7 +440,7 @@ describe('making a document change', () => {
           )
           .toBe(true);
         for (const { plane, refused } of tabs) {
-          expect(plane.refused).toEqual([]);
+          expect(plane.rejectedUpdates).toEqual([]);
           expect(refused).toEqual([]);
         }
       }),

@@ -1,17 +1,17 @@
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { Refused } from '../../api/types.js';
-import { PeerBudgets } from '../../mesh/index.js';
+import type { RejectedUpdate } from '../../api/types.js';
+import { PeerRateLimiter } from '../../mesh/index.js';
 import { CountedLog } from '../tools/counted-log.js';
-import { type Done, orRefusal } from '../tools/done.js';
-import { InOrder } from '../tools/in-order.js';
+import { type Done, catchQuorateError } from '../tools/done.js';
+import { FairTaskQueue } from '../tools/in-order.js';
 import { refusalLimits } from '../tools/refusals.js';
-import { applyChange, type Change } from './changes.js';
-import { changesBy } from './document.js';
-import { changeRefusal, notTheHost, roleOf } from './rights.js';
+import { applyChange, type DocumentChange } from './changes.js';
+import { changeCountOf } from './document.js';
+import { checkChangePermission, notHostError, roleOf } from './rights.js';
 import {
   compareVersions,
-  ForgedError,
+  InvalidVersionError,
   type RoomVersion,
   readVersion,
   type SignedDocument,
@@ -25,26 +25,26 @@ import {
  * Maximum number of this tab's own changes that are remembered so that they can be reapplied after a
  * conflict.
  */
-const ownChangesMax = 64;
+const maxOwnChanges = 64;
 /** Maximum number of rejected versions and changes that are remembered. */
-const refusedMax = 32;
+const maxRejections = 32;
 /** Maximum number of queued changes per requesting tab. */
-const waitingMax = 64;
+const maxQueuedChanges = 64;
 /** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
-const ownNodeChangeLimits = { messagesMax: 32, messagesPerSecond: 1 } as const;
+const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
 /**
  * Maximum number of attempts for a change. If another version arrives during signing, the change is reapplied
  * on top of it.
  */
-const triesMax = 16;
+const maxAttempts = 16;
 /**
  * After this many real ms, no copy of an older version can still be in flight, however many links it crosses.
  */
-const spreadMs = 5_000;
+const propagationMs = 5_000;
 /**
  * Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first.
  */
-const tellersMax = 256;
+const maxTrackedPeers = 256;
 
 export type SharedDocumentOptions = {
   readonly code: string;
@@ -58,18 +58,18 @@ export type SharedDocumentOptions = {
    */
   readonly hostKey: string | null;
   /** The verified version that this tab loaded from disk, if any. */
-  readonly kept: RoomVersion | null;
+  readonly stored: RoomVersion | null;
   /** Called when a version takes effect. `mustBroadcast` is true if other tabs may not have received it. */
-  readonly onVersion: (version: RoomVersion, mustTell: boolean) => void;
+  readonly onVersion: (version: RoomVersion, mustBroadcast: boolean) => void;
   /** Called when a version sent by `from` is rejected. */
-  readonly onRefused: (from: NodeId, code: Refused['kind'], message: string) => void;
+  readonly onRejected: (from: NodeId, code: RejectedUpdate['kind'], message: string) => void;
   /** Called when other state that the UI shows has changed. */
   readonly onChange: () => void;
   /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
 };
 
-type Offer = { readonly signed: SignedDocument; readonly mustTell: boolean };
+type Offer = { readonly signed: SignedDocument; readonly mustBroadcast: boolean };
 
 /**
  * The state of one peer's incoming versions. One is verified at a time, and only the latest of those that
@@ -81,10 +81,10 @@ type Incoming = {
   /** Callbacks to run once no version is queued or being verified. */
   readonly onSettled: (() => void)[];
   /** The newest version that the peer has sent over this link. */
-  told: RoomVersion | null;
+  newestReceived: RoomVersion | null;
 };
 
-type OwnChange = { readonly number: number; readonly change: Change };
+type OwnChange = { readonly number: number; readonly change: DocumentChange };
 
 /**
  * This tab's replica of the room document. It adopts newer signed versions, signs new ones if this tab is
@@ -93,8 +93,8 @@ type OwnChange = { readonly number: number; readonly change: Change };
  */
 export class SharedDocument {
   readonly #options: SharedDocumentOptions;
-  readonly #log = new CountedLog<Omit<Refused, 'times'>>(
-    refusedMax,
+  readonly #log = new CountedLog<Omit<RejectedUpdate, 'count'>>(
+    maxRejections,
     (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
   );
   readonly #incoming = new Map<NodeId, Incoming>();
@@ -102,28 +102,28 @@ export class SharedDocument {
    * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
    * while.
    */
-  readonly #failures = new PeerBudgets(refusalLimits);
+  readonly #failures = new PeerRateLimiter(refusalLimits);
   /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
   readonly #hostKey: string | null;
   #version: RoomVersion | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
-  readonly #changing = new InOrder(waitingMax);
-  readonly #ownNodeChanges = new PeerBudgets(ownNodeChangeLimits);
+  readonly #changing = new FairTaskQueue(maxQueuedChanges);
+  readonly #ownNodeChanges = new PeerRateLimiter(ownNodeChangeLimits);
   /**
    * True if another host's version arrived while this tab had none, so the server or the invite link led to
    * the wrong room.
    */
-  #isAstray = false;
+  #hasHostMismatch = false;
 
   constructor(options: SharedDocumentOptions) {
     this.#options = options;
-    const { self, kept, hostKey } = options;
+    const { self, stored, hostKey } = options;
     // A removed tab may have been readmitted since, so discard its version and wait for one from the same
     // host.
-    const isOut = kept?.document.removed.includes(self) === true;
-    this.#version = isOut ? null : kept;
-    this.#hostKey = isOut ? kept.document.host : hostKey;
+    const wasRemoved = stored?.document.removed.includes(self) === true;
+    this.#version = wasRemoved ? null : stored;
+    this.#hostKey = wasRemoved ? stored.document.host : hostKey;
     this.#inForceSinceMs = options.dateMs();
   }
 
@@ -131,33 +131,33 @@ export class SharedDocument {
     return this.#version;
   }
 
-  get refused(): readonly Refused[] {
+  get rejectedUpdates(): readonly RejectedUpdate[] {
     return this.#log.entries;
   }
 
   /** True if the invite link named a host but the peers reached so far belong to another host's room. */
-  get isAstray(): boolean {
-    return this.#isAstray && this.#version === null;
+  get hasHostMismatch(): boolean {
+    return this.#hasHostMismatch && this.#version === null;
   }
 
   /**
    * Handles a version sent by a peer. `mustBroadcast` means that only this tab received it and must pass it
    * on.
    */
-  offer(from: NodeId, signed: SignedDocument, mustTell = true): void {
+  offer(from: NodeId, signed: SignedDocument, mustBroadcast = true): void {
     const incoming = this.#incoming.get(from) ?? {
       isChecking: false,
       waiting: null,
       onSettled: [],
-      told: null,
+      newestReceived: null,
     };
     this.#remember(from, incoming);
-    incoming.waiting = { signed, mustTell };
+    incoming.waiting = { signed, mustBroadcast };
     if (!incoming.isChecking) this.#checkNext(from, incoming);
   }
 
   /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
-  settled(done: () => void): void {
+  whenSettled(done: () => void): void {
     const checking = [...this.#incoming.values()].filter(({ isChecking }) => isChecking);
     let left = checking.length;
     if (left === 0) done();
@@ -171,7 +171,7 @@ export class SharedDocument {
   #remember(from: NodeId, incoming: Incoming): void {
     this.#incoming.delete(from);
     this.#incoming.set(from, incoming);
-    if (this.#incoming.size <= tellersMax) return;
+    if (this.#incoming.size <= maxTrackedPeers) return;
     const [idle] = [...this.#incoming].find(([, { isChecking }]) => !isChecking) ?? [];
     if (idle !== undefined) this.#incoming.delete(idle);
   }
@@ -185,13 +185,13 @@ export class SharedDocument {
    * Makes a change on behalf of `by`, which is this tab or a student who requested it. Calls `done` with an
    * error if `by` lacks permission, the change does not apply, or this tab cannot sign.
    */
-  change(change: Change, by: NodeId, done: Done): void {
+  change(change: DocumentChange, by: NodeId, done: Done): void {
     const isLimited =
-      (change.kind === 'reveal' || change.kind === 'recant') && roleOf(this.#version, by) === 'student';
-    if (isLimited && !this.#ownNodeChanges.spend(by, this.#options.dateMs()))
+      (change.kind === 'reveal' || change.kind === 'endByzantine') && roleOf(this.#version, by) === 'student';
+    if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const make = (ended: () => void): void =>
-      this.#make(change, by, triesMax, (error) => {
+      this.#make(change, by, maxAttempts, (error) => {
         try {
           done(error);
         } finally {
@@ -202,18 +202,18 @@ export class SharedDocument {
       done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(change: Change, by: NodeId, triesLeft: number, done: Done): void {
+  #make(change: DocumentChange, by: NodeId, triesLeft: number, done: Done): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
-    if (base === null || signer === null) return done(notTheHost());
-    const refusal = changeRefusal(base, by, change) ?? changeRefusal(base, self, change);
-    if (refusal !== null) return done(notTheHost(refusal));
+    if (base === null || signer === null) return done(notHostError());
+    const refusal = checkChangePermission(base, by, change) ?? checkChangePermission(base, self, change);
+    if (refusal !== null) return done(notHostError(refusal));
     // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
     if (roleOf(base, self) === 'student')
       return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
     if (triesLeft === 0)
       return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
-    const next = orRefusal(() => applyChange(base, change, self, dateMs()));
+    const next = catchQuorateError(() => applyChange(base, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
     const { document, coHosts } = next;
     signNext(signer, base, document, coHosts, (version) => {
@@ -224,7 +224,7 @@ export class SharedDocument {
         return done(
           new QuorateError('not-allowed', 'This co-host has run out of version numbers. The host must appoint another.'),
         );
-      this.#own = [...this.#own, { number: changesBy(document, self), change }].slice(-ownChangesMax);
+      this.#own = [...this.#own, { number: changeCountOf(document, self), change }].slice(-maxOwnChanges);
       this.#adopt(version, true, true);
       done(null);
     });
@@ -235,29 +235,29 @@ export class SharedDocument {
     incoming.waiting = null;
     incoming.isChecking = next !== null;
     if (next !== null) this.#check(from, incoming, next, () => this.#checkNext(from, incoming));
-    else for (const settled of incoming.onSettled.splice(0)) settled();
+    else for (const whenSettled of incoming.onSettled.splice(0)) whenSettled();
   }
 
-  #check(from: NodeId, incoming: Incoming, { signed, mustTell }: Offer, checked: () => void): void {
-    const version = this.#failures.isSpent(from, this.#options.dateMs()) ? null : this.#read(from, signed);
+  #check(from: NodeId, incoming: Incoming, { signed, mustBroadcast }: Offer, checked: () => void): void {
+    const version = this.#failures.isExhausted(from, this.#options.dateMs()) ? null : this.#read(from, signed);
     if (version === null) return checked();
     const current = this.#version;
     if (current !== null && isSameVersion(version, current)) {
       // Peers that send the same version share one copy of it.
-      incoming.told = current;
+      incoming.newestReceived = current;
       return checked();
     }
     if (current !== null && compareVersions(version, current) <= 0) {
-      this.#takeOlder(from, incoming, version, current);
+      this.#handleOlder(from, incoming, version, current);
       return checked();
     }
-    verifyVersion(version, this.#options.verify, (holds) => {
-      if (holds) {
-        incoming.told = version;
+    verifyVersion(version, this.#options.verify, (isValid) => {
+      if (isValid) {
+        incoming.newestReceived = version;
         // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
         // hello messages did not include it.
         if (this.#version === null || compareVersions(version, this.#version) > 0)
-          this.#adopt(version, mustTell || this.#version === null, false);
+          this.#adopt(version, mustBroadcast || this.#version === null, false);
       } else this.#refuse(from, 'forged', 'a room document with an invalid signature');
       checked();
     });
@@ -272,7 +272,7 @@ export class SharedDocument {
     try {
       version = readVersion(signed, this.#options.code);
     } catch (error) {
-      if (!(error instanceof ForgedError)) throw error;
+      if (!(error instanceof InvalidVersionError)) throw error;
       this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
       return null;
     }
@@ -282,7 +282,7 @@ export class SharedDocument {
         ? this.#hostKey === null || host.startsWith(this.#hostKey)
         : host === this.#version.document.host;
     if (isTrusted) return version;
-    this.#isAstray ||= this.#version === null;
+    this.#hasHostMismatch ||= this.#version === null;
     this.#refuse(from, 'other-host', `a room document from another host, ${host}`);
     return null;
   }
@@ -292,29 +292,29 @@ export class SharedDocument {
    * route. But a correct tab only moves forward, so once no copy can still be in flight, a version no newer
    * than one that the peer already sent is a replay.
    */
-  #takeOlder(from: NodeId, incoming: Incoming, version: RoomVersion, current: RoomVersion): void {
-    const { told } = incoming;
-    if (told === null || compareVersions(version, told) > 0) {
-      incoming.told = version;
-    } else if (this.#options.dateMs() - this.#inForceSinceMs >= spreadMs) {
+  #handleOlder(from: NodeId, incoming: Incoming, version: RoomVersion, current: RoomVersion): void {
+    const { newestReceived } = incoming;
+    if (newestReceived === null || compareVersions(version, newestReceived) > 0) {
+      incoming.newestReceived = version;
+    } else if (this.#options.dateMs() - this.#inForceSinceMs >= propagationMs) {
       const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;
       this.#refuse(from, 'older', `an older room document: ${numbers}`);
     }
   }
 
-  #adopt(version: RoomVersion, mustTell: boolean, isOwn: boolean): void {
+  #adopt(version: RoomVersion, mustBroadcast: boolean, isOwn: boolean): void {
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
-    this.#options.onVersion(version, mustTell);
-    if (!isOwn) this.#makeAgain(before, version);
+    this.#options.onVersion(version, mustBroadcast);
+    if (!isOwn) this.#reapplyLostChanges(before, version);
   }
 
   /** Reapplies this tab's changes that are missing from a version signed by another tab. */
-  #makeAgain(before: RoomVersion | null, version: RoomVersion): void {
+  #reapplyLostChanges(before: RoomVersion | null, version: RoomVersion): void {
     const { self } = this.#options;
-    const held = changesBy(version.document, self);
-    const made = before === null ? 0 : changesBy(before.document, self);
+    const held = changeCountOf(version.document, self);
+    const made = before === null ? 0 : changeCountOf(before.document, self);
     if (made <= held) return;
     const lost = this.#own.filter(({ number }) => number > held);
     this.#own = this.#own.filter(({ number }) => number <= held);
@@ -330,13 +330,13 @@ export class SharedDocument {
     }
   }
 
-  #refuse(from: NodeId, kind: Refused['kind'], message: string): void {
-    this.#failures.spend(from, this.#options.dateMs());
+  #refuse(from: NodeId, kind: RejectedUpdate['kind'], message: string): void {
+    this.#failures.tryConsume(from, this.#options.dateMs());
     this.#note(kind, from, message);
-    this.#options.onRefused(from, kind, message);
+    this.#options.onRejected(from, kind, message);
   }
 
-  #note(kind: Refused['kind'], from: NodeId, message: string): void {
+  #note(kind: RejectedUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.onChange();
   }

@@ -1,13 +1,13 @@
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { changed, code, made, open, person, signatureOf, verify } from '../testing/cast.js';
+import { signChange, testRoomCode, signSync, openTestRoom, createSigner, fakeSignature, verify } from '../testing/cast.js';
 import type { RoomDocument } from './document.js';
 import {
   compareVersions,
-  ForgedError,
-  foundRoom,
+  InvalidVersionError,
+  signFirstVersion,
   type RoomVersion,
   readVersion,
   type SignedDocument,
@@ -25,19 +25,19 @@ let appointed: RoomVersion;
 let byAda: RoomVersion;
 
 beforeAll(async () => {
-  [host, ada, eve] = await Promise.all([person(), person(), person()]);
-  first = await open(host);
-  appointed = await changed(first, host, { kind: 'appoint', node: ada.node });
-  byAda = await changed(appointed, ada, { kind: 'pace', pace: 0.5 });
+  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
+  first = await openTestRoom(host);
+  appointed = await signChange(first, host, { kind: 'appoint', node: ada.node });
+  byAda = await signChange(appointed, ada, { kind: 'pace', pace: 0.5 });
 });
 
 /** Returns whether a tab of this room would accept the version on first receiving it. */
-async function isBelieved(signed: SignedDocument): Promise<boolean> {
+async function isAccepted(signed: SignedDocument): Promise<boolean> {
   try {
-    const version = readVersion(signed, code);
+    const version = readVersion(signed, testRoomCode);
     return await new Promise((done) => verifyVersion(version, verify, done));
   } catch (error) {
-    if (error instanceof ForgedError) return false;
+    if (error instanceof InvalidVersionError) return false;
     throw error;
   }
 }
@@ -53,7 +53,7 @@ async function forge(
     document: { ...base.document, version: base.document.version + 1, ...document },
   });
   const tag = new TextEncoder().encode('quorate room document 1\n');
-  const signature = signatureOf(signer.publicKey, new Uint8Array([...tag, ...body]));
+  const signature = fakeSignature(signer.publicKey, new Uint8Array([...tag, ...body]));
   return { ...base.signed, body, key: signer.publicKey, signature };
 }
 
@@ -65,7 +65,7 @@ function digestIn({ signed }: RoomVersion): Uint8Array {
 
 describe('version verification', () => {
   test('accepts versions signed by the host or an appointed co-host', async () => {
-    for (const version of [first, appointed, byAda]) expect(await isBelieved(version.signed)).toBe(true);
+    for (const version of [first, appointed, byAda]) expect(await isAccepted(version.signed)).toBe(true);
     expect(byAda.signer).toBe(ada.node);
     expect(byAda.document).toMatchObject({ host: host.node, pace: 0.5, version: 3 });
   });
@@ -77,14 +77,14 @@ describe('version verification', () => {
         const bytes = byAda.signed[field].slice();
         const index = at % bytes.length;
         bytes[index] = (bytes[index] ?? 0) ^ (1 << bit);
-        expect(await isBelieved({ ...byAda.signed, [field]: bytes })).toBe(false);
+        expect(await isAccepted({ ...byAda.signed, [field]: bytes })).toBe(false);
       }),
       { numRuns: 300 },
     );
   });
 
   test('rejects a mix of parts from several versions unless it equals one of them', async () => {
-    const others = [first, appointed, byAda, await changed(byAda, host, { kind: 'dismiss', node: ada.node })];
+    const others = [first, appointed, byAda, await signChange(byAda, host, { kind: 'dismiss', node: ada.node })];
     const part = fc.constantFrom(...others);
     const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
     await fc.assert(
@@ -96,8 +96,8 @@ describe('version verification', () => {
           key: d.signed.key,
           signature: e.signed.signature,
         };
-        if (!(await isBelieved(mixed))) return;
-        const version = readVersion(mixed, code);
+        if (!(await isAccepted(mixed))) return;
+        const version = readVersion(mixed, testRoomCode);
         expect(whole).toContain(`${version.digest} ${version.signer}`);
         expect(others.some((other) => compareVersions(other, version) === 0)).toBe(true);
       }),
@@ -106,44 +106,44 @@ describe('version verification', () => {
   });
 
   test('rejects a signer that is not in the charter', async () => {
-    expect(await isBelieved(await forge(appointed, eve, {}))).toBe(false);
-    expect(await isBelieved(await forge(appointed, ada, {}))).toBe(true);
+    expect(await isAccepted(await forge(appointed, eve, {}))).toBe(false);
+    expect(await isAccepted(await forge(appointed, ada, {}))).toBe(true);
     // Ada was appointed in a later charter, not in this one.
-    expect(await isBelieved(await forge(first, ada, {}))).toBe(false);
+    expect(await isAccepted(await forge(first, ada, {}))).toBe(false);
   });
 
   test('treats a self-made charter as belonging to another host', async () => {
-    const own = made((done) => foundRoom(eve, { ...first.document, host: eve.node }, done));
-    expect(await isBelieved(own.signed)).toBe(true);
+    const own = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node }, done));
+    expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
     // The same charter is rejected if its document names the real host.
-    expect(() => made((done) => foundRoom(eve, first.document, done))).toThrow(ForgedError);
+    expect(() => signSync((done) => signFirstVersion(eve, first.document, done))).toThrow(InvalidVersionError);
   });
 
   test('accepts a version that ends the room only from the host', async () => {
-    expect(await isBelieved(await forge(appointed, ada, { ended: true }))).toBe(false);
-    expect(await isBelieved(await forge(appointed, host, { ended: true }))).toBe(true);
+    expect(await isAccepted(await forge(appointed, ada, { ended: true }))).toBe(false);
+    expect(await isAccepted(await forge(appointed, host, { ended: true }))).toBe(true);
   });
 
   test('rejects a version from another room or one that removes the host', async () => {
     expect(() => readVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
-    expect(await isBelieved(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
+    expect(await isAccepted(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
   });
 });
 
 describe('compareVersions', () => {
   test('defines a total order, including concurrent versions', async () => {
-    const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
+    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     const versions = [
       first,
       appointed,
       byAda,
       dismissed,
-      await changed(first, host, { kind: 'pace', pace: 0.25 }),
-      await changed(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
-      await changed(appointed, host, { kind: 'pace', pace: 0.5 }),
-      await changed(byAda, ada, { kind: 'pace', pace: 0.1 }),
-      await changed(byAda, host, { kind: 'end' }),
+      await signChange(first, host, { kind: 'pace', pace: 0.25 }),
+      await signChange(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
+      await signChange(appointed, host, { kind: 'pace', pace: 0.5 }),
+      await signChange(byAda, ada, { kind: 'pace', pace: 0.1 }),
+      await signChange(byAda, host, { kind: 'end' }),
     ];
     const one = fc.constantFrom(...versions);
     await fc.assert(
@@ -162,36 +162,36 @@ describe('compareVersions', () => {
   });
 
   test("ranks the host's version above a co-host's concurrent one", async () => {
-    const byHost = await changed(appointed, host, { kind: 'pace', pace: 0.1 });
+    const byHost = await signChange(appointed, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
   test('ranks a dismissal above anything that the former co-host signs, whatever its number', async () => {
-    const high = readVersion(await forge(byAda, ada, { version: counterMax }), code);
-    const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
+    const high = readVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
+    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     expect(compareVersions(dismissed, high)).toBeGreaterThan(0);
-    const next = await changed(dismissed, host, { kind: 'pace', pace: 0.1 });
+    const next = await signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
   test('lets the host continue after a co-host has exhausted the version numbers', async () => {
-    const last = readVersion(await forge(byAda, ada, { version: counterMax - 5 }), code);
-    const byHost = await changed(last, host, { kind: 'pace', pace: 0.1 });
+    const last = readVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
+    const byHost = await signChange(last, host, { kind: 'pace', pace: 0.1 });
     expect(compareVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
 
   test('ranks the end of the room above every other version', async () => {
-    const ended = await changed(appointed, host, { kind: 'end' });
+    const ended = await signChange(appointed, host, { kind: 'end' });
     let other = byAda;
-    for (let i = 0; i < 5; i += 1) other = await changed(other, ada, { kind: 'pace', pace: 0.5 });
-    other = await changed(other, host, { kind: 'appoint', node: eve.node });
+    for (let i = 0; i < 5; i += 1) other = await signChange(other, ada, { kind: 'pace', pace: 0.5 });
+    other = await signChange(other, host, { kind: 'appoint', node: eve.node });
     expect(compareVersions(ended, other)).toBeGreaterThan(0);
   });
 });
 
 test('rejects a charter that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
-  const bad = made((done) => signNext(ada, appointed, next, [ada.node, eve.node], done));
-  expect(await isBelieved(bad.signed)).toBe(false);
+  const bad = signSync((done) => signNext(ada, appointed, next, [ada.node, eve.node], done));
+  expect(await isAccepted(bad.signed)).toBe(false);
 });

@@ -2,7 +2,7 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import {
   CounterSchema,
   compareIds,
-  counterMax,
+  maxCounter,
   equalBytes,
   type NodeId,
   nextCounter,
@@ -15,10 +15,10 @@ import { type RoomDocument, RoomDocumentSchema } from './document.js';
 /**
  * A schema for a byte array that copies its input, because a view would keep the whole incoming frame alive.
  */
-const bytesUpTo = (bytesMax: number) =>
+const bytesUpTo = (maxBytes: number) =>
   v.pipe(
     v.instance(Uint8Array),
-    v.maxLength(bytesMax),
+    v.maxLength(maxBytes),
     v.transform((bytes) => bytes.slice()),
   );
 const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
@@ -40,14 +40,14 @@ export const SignedDocumentSchema = v.object({
 });
 export type SignedDocument = v.InferOutput<typeof SignedDocumentSchema>;
 
-export const coHostsMax = 8;
+export const maxCoHosts = 8;
 
 const CharterSchema = v.object({
   code: RoomCodeSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
   /** The host's public key, which is the root of trust for the room. */
   key: bytesOf(32),
-  coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(coHostsMax)),
+  coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
 });
 export type Charter = v.InferOutput<typeof CharterSchema>;
 
@@ -80,17 +80,17 @@ export type Verify = (
   publicKey: Uint8Array,
   bytes: Uint8Array,
   signature: Uint8Array,
-  done: (holds: boolean) => void,
+  done: (isValid: boolean) => void,
 ) => void;
 
-type Signed = (version: RoomVersion | null) => void;
+type OnSigned = (version: RoomVersion | null) => void;
 
 /**
  * Thrown when a document version fails validation. The message is sent back to the peer that sent the
  * version.
  */
-export class ForgedError extends Error {
-  override readonly name = 'ForgedError';
+export class InvalidVersionError extends Error {
+  override readonly name = 'InvalidVersionError';
 }
 
 /**
@@ -109,14 +109,14 @@ export function readVersion(signed: SignedDocument, code: string): RoomVersion {
   const { document } = body;
   const signer = nodeIdOf(signed.key);
   const host = nodeIdOf(charter.key);
-  if (document.code !== code || charter.code !== code) throw new ForgedError('it belongs to another room');
-  if (document.host !== host) throw new ForgedError('its charter belongs to another host');
+  if (document.code !== code || charter.code !== code) throw new InvalidVersionError('it belongs to another room');
+  if (document.host !== host) throw new InvalidVersionError('its charter belongs to another host');
   if (!equalBytes(body.charter, digestOf(signed.charter)))
-    throw new ForgedError('it is bound to another charter');
+    throw new InvalidVersionError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
-    throw new ForgedError('its signer is neither the host nor a co-host');
-  if (document.ended && signer !== host) throw new ForgedError('only the host can end a room');
-  if (document.removed.includes(host)) throw new ForgedError('it removes the host');
+    throw new InvalidVersionError('its signer is neither the host nor a co-host');
+  if (document.ended && signer !== host) throw new InvalidVersionError('only the host can end a room');
+  if (document.removed.includes(host)) throw new InvalidVersionError('it removes the host');
   return { signed, charter, document, signer, digest: digestOf(signed.body).join() };
 }
 
@@ -124,16 +124,16 @@ export function readVersion(signed: SignedDocument, code: string): RoomVersion {
 export function verifyVersion(
   { signed, charter }: RoomVersion,
   verify: Verify,
-  done: (holds: boolean) => void,
+  done: (isValid: boolean) => void,
 ): void {
-  verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (holds) => {
-    if (!holds) return done(false);
+  verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (isValid) => {
+    if (!isValid) return done(false);
     verify(signed.key, tagged(documentTag, signed.body), signed.signature, done);
   });
 }
 
 /** Signs a room's first version as its host. Calls `done` with null if signing fails. */
-export function foundRoom(signer: Signer, document: RoomDocument, done: Signed): void {
+export function signFirstVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
   const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
   signAll(signer, charter, document, done);
 }
@@ -147,14 +147,14 @@ export function signNext(
   base: RoomVersion,
   document: RoomDocument,
   coHosts: readonly NodeId[],
-  done: Signed,
+  done: OnSigned,
 ): void {
   const isSame =
     coHosts.length === base.charter.coHosts.length &&
     coHosts.every((id, i) => id === base.charter.coHosts[i]);
   // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
   // charter.
-  const mustRenumber = document.version > counterMax / 2 && signer.node === document.host;
+  const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
   if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
   const version = nextCounter(base.charter.version);
   const first = mustRenumber ? { ...document, version: 1 } : document;
@@ -185,7 +185,7 @@ export function digestOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
 
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
 
-function signAll(signer: Signer, charter: Charter, document: RoomDocument, done: Signed): void {
+function signAll(signer: Signer, charter: Charter, document: RoomDocument, done: OnSigned): void {
   const bytes = encodeValue(charter);
   signer.sign(tagged(charterTag, bytes), (signature) => {
     if (signature === null) return done(null);
@@ -197,7 +197,7 @@ function signDocument(
   signer: Signer,
   { charter, charterSignature }: SignedCharter,
   document: RoomDocument,
-  done: Signed,
+  done: OnSigned,
 ): void {
   const body = encodeValue({ charter: digestOf(charter), document });
   signer.sign(tagged(documentTag, body), (signature) => {
@@ -215,14 +215,14 @@ function parsed<Schema extends v.GenericSchema>(
   const result = v.safeParse(schema, decoded(bytes, what));
   if (result.success) return result.output;
   const [issue] = result.issues;
-  throw new ForgedError(`its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`);
+  throw new InvalidVersionError(`its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`);
 }
 
 function decoded(bytes: Uint8Array, what: string): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {
-    if (error instanceof WireError) throw new ForgedError(`its ${what} cannot be decoded: ${error.message}`);
+    if (error instanceof WireError) throw new InvalidVersionError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
 }

@@ -1,34 +1,34 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../mesh/index.js';
-import type { Lab } from '../../node/index.js';
-import { LabChannels, type LabChannelsContext } from './lab-channels.js';
+import type { NodeHandle } from '../../node/index.js';
+import { ChannelNegotiator, type ChannelNegotiatorContext } from './lab-channels.js';
 
-export type LabPeersContext = Pick<LabChannelsContext, 'self' | 'tell'> & {
+export type NodePeersContext = Pick<ChannelNegotiatorContext, 'self' | 'sendChannelId'> & {
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
   /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
-  readonly lab: () => Pick<Lab, 'peer' | 'linkFailed' | 'takeChannel' | 'dropChannel'> | null;
+  readonly nodeHandle: () => Pick<NodeHandle, 'peer' | 'linkFailed' | 'attachChannel' | 'dropChannel'> | null;
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
-  readonly isLabCrashed: (peer: NodeId) => boolean;
+  readonly isNodeCrashed: (peer: NodeId) => boolean;
   readonly isRemoved: (peer: NodeId) => boolean;
   /** Returns whether a tab is in the same run as this one. Always true if this tab is in no run. */
-  readonly isWithUs: (peer: NodeId) => boolean;
+  readonly isInSameRun: (peer: NodeId) => boolean;
 };
 
 /**
  * Tracks which nodes this tab's node can reach, and the links that it requests. A crashed node is treated
  * like a closed tab even though its page keeps the link, and so are removed tabs and members of other groups.
  */
-export class LabPeers {
-  readonly channels: LabChannels;
-  readonly #context: LabPeersContext;
+export class NodePeers {
+  readonly channels: ChannelNegotiator;
+  readonly #context: NodePeersContext;
   readonly #up = new Set<NodeId>();
   /** Peers for which the node has requested a link and not yet received a result. */
-  readonly #asked = new Set<NodeId>();
+  readonly #pendingLinks = new Set<NodeId>();
 
-  constructor(context: LabPeersContext) {
+  constructor(context: NodePeersContext) {
     this.#context = context;
-    this.channels = new LabChannels({ ...context, isUp: (peer) => this.#up.has(peer) });
+    this.channels = new ChannelNegotiator({ ...context, isUp: (peer) => this.#up.has(peer) });
   }
 
   /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
@@ -37,38 +37,38 @@ export class LabPeers {
     const name = `lab/${owner}`;
     if (!wanted) return mesh.release(peer, name);
     mesh.want(peer, name);
-    this.#asked.add(peer);
-    this.lookAtLink(peer);
+    this.#pendingLinks.add(peer);
+    this.checkLinkRequest(peer);
   }
 
   /** Re-evaluates whether a peer is reachable and notifies the node of any change. */
-  lookAtPeer(peer: NodeId): void {
-    const { lab, linked, isLabCrashed, isRemoved, isWithUs } = this.#context;
-    const isUp = linked.has(peer) && !isLabCrashed(peer) && !isRemoved(peer) && isWithUs(peer);
+  updatePeer(peer: NodeId): void {
+    const { nodeHandle, linked, isNodeCrashed, isRemoved, isInSameRun } = this.#context;
+    const isUp = linked.has(peer) && !isNodeCrashed(peer) && !isRemoved(peer) && isInSameRun(peer);
     if (isUp !== this.#up.has(peer)) {
       if (isUp) this.#up.add(peer);
       else this.#up.delete(peer);
-      lab()?.peer(peer, isUp);
+      nodeHandle()?.peer(peer, isUp);
       if (isUp) this.channels.peerUp(peer);
       else this.channels.peerDown(peer);
     }
-    this.lookAtLink(peer);
+    this.checkLinkRequest(peer);
   }
 
   /** Re-evaluates all peers, for example after the membership of runs has changed. */
-  lookAtAll(): void {
-    for (const peer of new Set([...this.#up, ...this.#context.linked])) this.lookAtPeer(peer);
+  updateAll(): void {
+    for (const peer of new Set([...this.#up, ...this.#context.linked])) this.updatePeer(peer);
   }
 
   /**
    * Notifies the node if its pending link request has failed. Success is reported separately by `updatePeer`.
    */
-  lookAtLink(peer: NodeId): void {
-    if (!this.#asked.has(peer)) return;
+  checkLinkRequest(peer: NodeId): void {
+    if (!this.#pendingLinks.has(peer)) return;
     const isUp = this.#up.has(peer);
     if (!isUp && !this.#hasFailed(peer)) return;
-    this.#asked.delete(peer);
-    if (!isUp) this.#context.lab()?.linkFailed(peer);
+    this.#pendingLinks.delete(peer);
+    if (!isUp) this.#context.nodeHandle()?.linkFailed(peer);
   }
 
   /** Renegotiates channels after this tab's node has restarted in a new worker. */
@@ -80,6 +80,6 @@ export class LabPeers {
     const state = this.#context.mesh.links().get(peer)?.state ?? 'closed';
     if (state === 'connecting') return false;
     // A crashed node is like a reachable machine on which nothing is listening.
-    return state === 'backoff' || state === 'closed' || this.#context.isLabCrashed(peer);
+    return state === 'backoff' || state === 'closed' || this.#context.isNodeCrashed(peer);
   }
 }

@@ -2,9 +2,9 @@ import type { NodeId } from '@quorate/shared/core';
 import { beforeAll, expect, test } from 'vitest';
 import { compareVersions, type RoomVersion, readVersion } from '../document/signed.js';
 import { Roster, type TabRecord } from '../tabs/roster.js';
-import { changed, code, open, person } from '../testing/cast.js';
+import { signChange, testRoomCode, openTestRoom, createSigner } from '../testing/cast.js';
 import { AntiEntropy } from './anti-entropy.js';
-import type { SystemMessage } from './messages.js';
+import type { ControlMessage } from './messages.js';
 
 const id = (name: string): NodeId => name.padEnd(26, 'a');
 const tab = (name: string, stamp: number): TabRecord => ({
@@ -15,26 +15,26 @@ const tab = (name: string, stamp: number): TabRecord => ({
   stamp,
   watching: false,
   hidden: false,
-  left: false,
-  lab: 'idle',
+  markLeft: false,
+  nodeState: 'idle',
   browser: 'Chrome, laptop',
   answered: 0,
-  replayed: null,
-  enlarged: null,
+  projectorReplay: null,
+  projectorOverlay: null,
   links: [],
 });
 let first: RoomVersion;
 let second: RoomVersion;
 
 beforeAll(async () => {
-  const host = await person();
-  first = await open(host);
-  second = await changed(first, host, { kind: 'pace', pace: 0.5 });
+  const host = await createSigner();
+  first = await openTestRoom(host);
+  second = await signChange(first, host, { kind: 'pace', pace: 0.5 });
 });
 
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
 function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
-  const sent: SystemMessage['type'][] = [];
+  const sent: ControlMessage['type'][] = [];
   const sides = [0, 1].map((side) => {
     const roster = new Roster(tabs[side] ?? []);
     const state = { version: versions[side] ?? null };
@@ -47,15 +47,15 @@ function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonl
         sides[Number(to)]?.take(`${side}`, message);
       },
     });
-    const take = (from: NodeId, message: SystemMessage): void => {
+    const take = (from: NodeId, message: ControlMessage): void => {
       if (message.type === 'digest') return entropy.compare(from, message);
       if (message.type !== 'news') throw new Error(`unexpected message ${message.type}`);
       for (const record of message.tabs) roster.merge(record);
       if (message.document !== null) {
-        const version = readVersion(message.document, code);
+        const version = readVersion(message.document, testRoomCode);
         if (state.version === null || compareVersions(version, state.version) > 0) state.version = version;
       }
-      if (message.wantsBack) entropy.tellNews(from, false);
+      if (message.wantsReply) entropy.sendState(from, false);
     };
     return { entropy, take, known: () => ({ ...state, tabs: roster.list() }) };
   });
@@ -70,7 +70,7 @@ test('brings two tabs with different state into sync after one digest', () => {
       [tab('ada', 4), tab('jun', 2), tab('lea', 1)],
     ],
   );
-  sides[0]?.entropy.askNeighbour();
+  sides[0]?.entropy.sendDigest();
   expect(sides[0]?.known()).toEqual(sides[1]?.known());
   expect(sides[0]?.known()).toMatchObject({
     version: second,
@@ -81,10 +81,10 @@ test('brings two tabs with different state into sync after one digest', () => {
 
 test('updates a tab with no state and sends only digests between tabs that are in sync', () => {
   const { sides, sent } = pair([null, first], [[], [tab('ada', 1)]]);
-  sides[1]?.entropy.askNeighbour();
+  sides[1]?.entropy.sendDigest();
   expect(sides[0]?.known()).toEqual({ version: first, tabs: [tab('ada', 1)] });
   sent.length = 0;
-  for (const { entropy } of sides) entropy.askNeighbour();
+  for (const { entropy } of sides) entropy.sendDigest();
   expect(sent).toEqual(['digest', 'digest']);
 });
 
@@ -97,8 +97,8 @@ test('sends digests to neighbours in turn and sends none without neighbours', ()
     tabs: () => [],
     send: (to) => asked.push(to),
   });
-  entropy.askNeighbour();
+  entropy.sendDigest();
   for (const peer of ['x', 'y', 'z']) peers.add(peer);
-  for (let turn = 0; turn < 3; turn += 1) entropy.askNeighbour();
+  for (let turn = 0; turn < 3; turn += 1) entropy.sendDigest();
   expect(asked.sort()).toEqual(['x', 'y', 'z']);
 });

@@ -2,14 +2,14 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RoomVersion } from '../document/signed.js';
 import type { TabRecord } from '../tabs/roster.js';
 import { hashText } from '../tools/hash.js';
-import type { SystemMessage } from './messages.js';
+import type { ControlMessage } from './messages.js';
 
 export type AntiEntropyContext = {
   readonly peers: ReadonlySet<NodeId>;
   readonly version: () => RoomVersion | null;
   /** Returns the tab records that this tab shares with others. */
   readonly tabs: () => readonly TabRecord[];
-  readonly send: (to: NodeId, message: SystemMessage) => void;
+  readonly send: (to: NodeId, message: ControlMessage) => void;
 };
 
 /**
@@ -24,7 +24,7 @@ export class AntiEntropy {
     this.#context = context;
   }
 
-  askNeighbour(): void {
+  sendDigest(): void {
     const peers = [...this.#context.peers];
     const peer = peers[this.#turn % Math.max(1, peers.length)];
     this.#turn += 1;
@@ -34,20 +34,20 @@ export class AntiEntropy {
   /**
    * Handles a neighbour's digest. If it differs from the local one, the two tabs exchange their full state.
    */
-  compare(from: NodeId, theirs: Extract<SystemMessage, { type: 'digest' }>): void {
+  compare(from: NodeId, theirs: Extract<ControlMessage, { type: 'digest' }>): void {
     const own = this.#digest();
-    if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.tellNews(from, true);
+    if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.sendState(from, true);
   }
 
   /** Sends this tab's document and all its tab records to a neighbour. */
-  tellNews(to: NodeId, wantsBack: boolean): void {
+  sendState(to: NodeId, wantsReply: boolean): void {
     const { send, version, tabs } = this.#context;
-    send(to, { type: 'news', document: version()?.signed ?? null, tabs: [...tabs()], wantsBack });
+    send(to, { type: 'news', document: version()?.signed ?? null, tabs: [...tabs()], wantsReply });
   }
 
   /** Sends a record to the neighbour that it describes. */
   sendRecord(tab: TabRecord): void {
-    this.#context.send(tab.id, { type: 'news', document: null, tabs: [tab], wantsBack: false });
+    this.#context.send(tab.id, { type: 'news', document: null, tabs: [tab], wantsReply: false });
   }
 
   #digest(): { readonly document: number; readonly tabs: number } {

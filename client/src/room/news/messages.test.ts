@@ -1,14 +1,14 @@
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import type { SignedDocument } from '../document/signed.js';
 import type { TabRecord } from '../tabs/roster.js';
 import {
-  decodeSystem,
-  encodeSystem,
-  type SystemMessage,
-  SystemMessageError,
-  systemVersion,
+  decodeControlMessage,
+  encodeControlMessage,
+  type ControlMessage,
+  ControlMessageError,
+  controlPlaneVersion,
 } from './messages.js';
 
 const host = 'a'.repeat(26);
@@ -27,45 +27,45 @@ const tab: TabRecord = {
   stamp: 1,
   watching: false,
   hidden: false,
-  left: false,
-  lab: 'idle',
+  markLeft: false,
+  nodeState: 'idle',
   browser: 'Chrome, laptop',
   answered: 0,
-  replayed: null,
-  enlarged: null,
+  projectorReplay: null,
+  projectorOverlay: null,
   links: [],
 };
-const order = { type: 'order', id: 1, order: { type: 'node', action: 'crash' } } as const;
-const tooMuch = counterMax + 1;
+const order = { type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } } as const;
+const tooMuch = maxCounter + 1;
 
 describe('control messages', () => {
-  const messages: readonly SystemMessage[] = [
+  const messages: readonly ControlMessage[] = [
     { type: 'hello', document, tabs: [tab] },
     { type: 'hello', document: null, tabs: [] },
     order,
     { type: 'wantSummaries' },
     { type: 'digest', document: 3, tabs: 0xffff_ffff },
-    { type: 'news', document, tabs: [tab], wantsBack: true },
+    { type: 'news', document, tabs: [tab], wantsReply: true },
     { type: 'overlay', message: { type: 'keepalive' } },
-    { type: 'ordered', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
+    { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
     { type: 'summary', events: [{ type: 'stopped' }], touched: { 'fault-1': 3 } },
     { type: 'proofs', events: [{ type: 'evidence' }] },
   ];
 
   test.each(messages)('round-trips a $type message', (message) => {
-    expect(decodeSystem(encodeSystem(message))).toEqual(message);
+    expect(decodeControlMessage(encodeControlMessage(message))).toEqual(message);
   });
 
   test('rejects another version and says which tab to reload', () => {
-    expect(() => decodeSystem(encodeValue([systemVersion + 1, messages[2]]))).toThrow(
-      `version ${systemVersion}; reload the older tab`,
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion + 1, messages[2]]))).toThrow(
+      `version ${controlPlaneVersion}; reload the older tab`,
     );
   });
 
   test.each([
     ['no message', 'hello'],
     ['an unknown type', { type: 'explode' }],
-    ['an invalid remote command', { ...order, order: { type: 'node', action: 'melt' } }],
+    ['an invalid remote command', { ...order, sendToNode: { type: 'node', action: 'melt' } }],
     [
       'a document with half a signature',
       { type: 'document', document: { ...document, signature: new Uint8Array(32) } },
@@ -73,7 +73,7 @@ describe('control messages', () => {
     ['an unsigned document', { type: 'document', document: { version: 1 } }],
     ['too many events', { type: 'summary', events: new Array(5000).fill(null), touched: {} }],
   ])('rejects %s', (_, message) => {
-    expect(() => decodeSystem(encodeValue([systemVersion, message]))).toThrow(SystemMessageError);
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(ControlMessageError);
   });
 
   test.each([
@@ -81,11 +81,11 @@ describe('control messages', () => {
     ['a stamp in a hello', { ...messages[1], tabs: [{ ...tab, stamp: tooMuch }] }],
     ['a join time', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
     ['a command id', { ...order, id: tooMuch }],
-    ['a reply id', { type: 'ordered', id: tooMuch, error: null }],
+    ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
     ['a document digest', { ...messages[4], document: tooMuch }],
     ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
     ['a fault count', { type: 'summary', events: [], touched: { f: tooMuch } }],
   ])('rejects a message with %s above the counter limit', (_, message) => {
-    expect(() => decodeSystem(encodeValue([systemVersion, message]))).toThrow(SystemMessageError);
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(ControlMessageError);
   });
 });

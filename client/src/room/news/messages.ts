@@ -2,30 +2,30 @@ import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { errorCodes } from '../../api/types.js';
-import { faultsMax } from '../document/document.js';
+import { maxFaults } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
-import { TabRecordSchema, tabsMax } from '../tabs/roster.js';
-import { OrderSchema } from './order.js';
+import { TabRecordSchema, maxTabs } from '../tabs/roster.js';
+import { RemoteCommandSchema } from './order.js';
 
 /** The protocol version of control plane messages. */
-export const systemVersion = 13;
+export const controlPlaneVersion = 13;
 
 /**
  * The error in a reply to a remote command. An unknown code from a newer version becomes `internal`, and the
  * message explains it.
  */
-const OrderErrorSchema = v.object({
+const CommandErrorSchema = v.object({
   code: v.fallback(v.picklist(errorCodes), 'internal'),
   message: v.pipe(v.string(), v.maxLength(512)),
 });
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
-const orderId = v.pipe(CounterSchema, v.minValue(1));
+const commandId = v.pipe(CounterSchema, v.minValue(1));
 
 /** Maximum number of pieces of evidence sent to a newly linked tab. The newest are sent. */
-export const proofsMax = 32;
+export const maxProofs = 32;
 
-const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(tabsMax));
+const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
 
 /**
  * The messages that tabs exchange on the control plane.
@@ -37,7 +37,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(tabsMax));
  * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
  * - `told` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  */
-const SystemMessageSchema = v.variant('type', [
+const ControlMessageSchema = v.variant('type', [
   v.object({
     type: v.literal('hello'),
     document: v.nullable(SignedDocumentSchema),
@@ -61,17 +61,17 @@ const SystemMessageSchema = v.variant('type', [
     document: v.nullable(SignedDocumentSchema),
     tabs,
     /** True if the receiver should reply with its own state. */
-    wantsBack: v.boolean(),
+    wantsReply: v.boolean(),
   }),
   v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
   v.object({ type: v.literal('tab'), tab: TabRecordSchema }),
   v.object({ type: v.literal('wantSummaries') }),
   /** Asks a tab to open its end of a data channel between the two node workers. */
-  v.object({ type: v.literal('labChannel'), id: CounterSchema }),
-  v.object({ type: v.literal('order'), id: orderId, order: OrderSchema }),
+  v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
+  v.object({ type: v.literal('order'), id: commandId, sendToNode: RemoteCommandSchema }),
   v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
-  v.object({ type: v.literal('ordered'), id: orderId, error: v.nullable(OrderErrorSchema) }),
-  v.object({ type: v.literal('proofs'), events: v.pipe(v.array(v.unknown()), v.maxLength(proofsMax)) }),
+  v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
+  v.object({ type: v.literal('proofs'), events: v.pipe(v.array(v.unknown()), v.maxLength(maxProofs)) }),
   v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
   v.object({
     type: v.literal('summary'),
@@ -81,27 +81,27 @@ const SystemMessageSchema = v.variant('type', [
     events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
     touched: v.pipe(
       v.record(v.pipe(v.string(), v.maxLength(64)), CounterSchema),
-      v.check((counts) => Object.keys(counts).length <= faultsMax, 'too many faults'),
+      v.check((counts) => Object.keys(counts).length <= maxFaults, 'too many faults'),
     ),
   }),
 ]);
 
-export type SystemMessage = v.InferOutput<typeof SystemMessageSchema>;
+export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
 
 /**
  * The control messages that may be broadcast to the room. Messages for a single tab go over a direct link,
  * which authenticates the sender.
  */
-export type News = Extract<SystemMessage, { type: (typeof newsTypes)[number] }>;
-const newsTypes = ['document', 'tab', 'wantSummaries', 'reached', 'flash', 'summary'] as const;
+export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
+const broadcastTypes = ['document', 'tab', 'wantSummaries', 'reached', 'flash', 'summary'] as const;
 
-export function isNews(message: SystemMessage): message is News {
-  return newsTypes.some((type) => type === message.type);
+export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
+  return broadcastTypes.some((type) => type === message.type);
 }
 
 /** Thrown for a control message that is malformed, from another version, or over the rate limit. */
-export class SystemMessageError extends Error {
-  override readonly name = 'SystemMessageError';
+export class ControlMessageError extends Error {
+  override readonly name = 'ControlMessageError';
 
   constructor(
     readonly code: 'malformed' | 'wrong-version' | 'too-often',
@@ -122,10 +122,10 @@ export type Refusal = { readonly plane: string; readonly code: string; readonly 
  * read it.
  */
 const refusedTag = 'refused';
-const refusalLengthMax = { plane: 16, code: 32, message: 300 } as const;
+const maxRefusalLengths = { plane: 16, code: 32, message: 300 } as const;
 
 export function encodeRefusal({ plane, code, message }: Refusal): Uint8Array<ArrayBuffer> {
-  return encodeValue([refusedTag, plane, code, message.slice(0, refusalLengthMax.message)]);
+  return encodeValue([refusedTag, plane, code, message.slice(0, maxRefusalLengths.message)]);
 }
 
 /**
@@ -135,33 +135,33 @@ export function encodeRefusal({ plane, code, message }: Refusal): Uint8Array<Arr
 export function readRefusal(value: unknown): Refusal | null {
   if (!Array.isArray(value) || value[0] !== refusedTag) return null;
   const parts: readonly unknown[] = value;
-  const part = (at: number, lengthMax: number): string => {
+  const part = (at: number, maxLength: number): string => {
     const given = parts[at];
-    return typeof given === 'string' ? given.slice(0, lengthMax) : '';
+    return typeof given === 'string' ? given.slice(0, maxLength) : '';
   };
-  const { plane, code, message } = refusalLengthMax;
+  const { plane, code, message } = maxRefusalLengths;
   return { plane: part(1, plane), code: part(2, code), message: part(3, message) };
 }
 
-export function encodeSystem(message: SystemMessage): Uint8Array<ArrayBuffer> {
-  return encodeValue([systemVersion, message]);
+export function encodeControlMessage(message: ControlMessage): Uint8Array<ArrayBuffer> {
+  return encodeValue([controlPlaneVersion, message]);
 }
 
 /** Decodes and validates a control plane frame. Throws `ControlMessageError` or the codec's `WireError`. */
-export function decodeSystem(bytes: Uint8Array): SystemMessage {
-  return readSystem(decodeValue(bytes));
+export function decodeControlMessage(bytes: Uint8Array): ControlMessage {
+  return parseControlMessage(decodeValue(bytes));
 }
 
 /** Validates an already decoded control plane frame. Throws `ControlMessageError`. */
-export function readSystem(value: unknown): SystemMessage {
-  if (!Array.isArray(value) || value[0] !== systemVersion) {
-    throw new SystemMessageError(
+export function parseControlMessage(value: unknown): ControlMessage {
+  if (!Array.isArray(value) || value[0] !== controlPlaneVersion) {
+    throw new ControlMessageError(
       'wrong-version',
-      `wrong version: this tab uses version ${systemVersion}; reload the older tab`,
+      `wrong version: this tab uses version ${controlPlaneVersion}; reload the older tab`,
     );
   }
-  const result = v.safeParse(SystemMessageSchema, value[1]);
+  const result = v.safeParse(ControlMessageSchema, value[1]);
   if (result.success) return result.output;
   const [issue] = result.issues;
-  throw new SystemMessageError('malformed', `${v.getDotPath(issue) ?? 'message'}: ${issue.message}`);
+  throw new ControlMessageError('malformed', `${v.getDotPath(issue) ?? 'message'}: ${issue.message}`);
 }

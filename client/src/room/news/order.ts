@@ -1,16 +1,16 @@
-import { liarSpecSchema } from '@quorate/shared/faults';
+import { byzantineSpecSchema } from '@quorate/shared/faults';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { ChangeSchema } from '../document/changes.js';
+import { DocumentChangeSchema } from '../document/changes.js';
 import { ServersSchema } from '../document/document.js';
-import { AnswerSchema } from '../document/question.js';
+import { PollAnswerSchema } from '../document/question.js';
 import { RunIdSchema } from '../document/run-id.js';
 
 /* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
 
 const StepNameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
 /** A single step at a paused node: deliver a message, drop one, or fire a timer. */
-const LabStepSchema = v.variant('kind', [
+const NodeStepSchema = v.variant('kind', [
   v.object({ kind: v.picklist(['deliver', 'lose']), message: v.pipe(v.string(), v.maxLength(128)) }),
   v.object({ kind: v.literal('fire'), instance: StepNameSchema, timer: StepNameSchema }),
 ]);
@@ -31,17 +31,17 @@ const ClusterRequestSchema = v.object({
   ]),
 });
 
-const { plan, club: members } = liarSpecSchema.entries;
+const { plan, colluders: members } = byzantineSpecSchema.entries;
 
 /**
  * Commands that set, clear or reveal a node's Byzantine behaviour in a run. A command that `amends` the
  * sender's previous one is accepted only if no other tab has sent one since.
  */
-const LieOrderSchema = v.variant('kind', [
+const ByzantineCommandSchema = v.variant('kind', [
   v.object({
-    kind: v.literal('lie'),
+    kind: v.literal('setByzantine'),
     run: RunIdSchema,
-    spec: v.nullable(liarSpecSchema),
+    spec: v.nullable(byzantineSpecSchema),
     amends: v.boolean(),
   }),
   v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
@@ -50,29 +50,29 @@ const LieOrderSchema = v.variant('kind', [
   /** From the registry to a colluder: all servers that collude under its plan, sorted. */
   v.object({ kind: v.literal('colluders'), run: RunIdSchema, plan, members }),
 ]);
-export type LieOrder = v.InferOutput<typeof LieOrderSchema>;
+export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
 
 /**
  * A request from one tab to another: an action on the receiver's node, a document change that the sender
  * cannot sign, or an answer to the receiver's poll.
  */
-export const OrderSchema = v.variant('type', [
+export const RemoteCommandSchema = v.variant('type', [
   v.object({
     type: v.literal('node'),
-    action: v.union([v.picklist(['crash', 'restart']), LabStepSchema, ClusterRequestSchema, LieOrderSchema]),
+    action: v.union([v.picklist(['crash', 'restart']), NodeStepSchema, ClusterRequestSchema, ByzantineCommandSchema]),
   }),
-  v.object({ type: v.literal('change'), change: ChangeSchema }),
-  v.object({ type: v.literal('answer'), answer: AnswerSchema }),
+  v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
+  v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
 ]);
-export type Order = v.InferOutput<typeof OrderSchema>;
-export type OrderAction = Extract<Order, { type: 'node' }>['action'];
+export type RemoteCommand = v.InferOutput<typeof RemoteCommandSchema>;
+export type NodeAction = Extract<RemoteCommand, { type: 'node' }>['action'];
 
 /** Returns true for commands about Byzantine behaviour, which are secret and sent to one tab only. */
-export function isLieOrder(action: OrderAction): action is LieOrder {
-  return typeof action === 'object' && ['lie', 'reveal', 'collude', 'colluders'].includes(action.kind);
+export function isByzantineCommand(action: NodeAction): action is ByzantineCommand {
+  return typeof action === 'object' && ['setByzantine', 'reveal', 'collude', 'colluders'].includes(action.kind);
 }
 
 /** Returns true if a command executes in cluster time, so that it can take arbitrarily long at low speed. */
-export function takesItsTime(order: Order): boolean {
-  return order.type === 'node' && typeof order.action === 'object' && order.action.kind === 'control';
+export function runsInClusterTime(command: RemoteCommand): boolean {
+  return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
 }

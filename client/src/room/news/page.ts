@@ -1,7 +1,7 @@
 import type { Scheduler } from '../../mesh/index.js';
 
 /** The number of distinct incarnations for page loads of one tab that start in the same millisecond. */
-const pagesAMs = 64;
+const incarnationsPerMs = 64;
 
 /** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */
 export type OverlayPage = {
@@ -16,7 +16,7 @@ export type OverlayPage = {
 };
 
 /** Creates the seed and incarnation number for a page that is starting now. */
-export function newPage(scheduler: Scheduler, random: () => number): OverlayPage {
-  const incarnation = scheduler.dateMs() * pagesAMs + Math.floor(random() * pagesAMs);
+export function createOverlayPage(scheduler: Scheduler, random: () => number): OverlayPage {
+  const incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(random() * incarnationsPerMs);
   return { scheduler, seed: Math.floor(random() * 2 ** 32), incarnation };
 }

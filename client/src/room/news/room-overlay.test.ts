@@ -1,45 +1,45 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { createWorld, type Page } from '../../mesh/virtual-pages.js';
-import { fullMeshMax, OverlayOrMesh } from '../tabs/overlay-links.js';
+import { createMeshHarness, type VirtualPage } from '../../mesh/virtual-pages.js';
+import { maxFullMeshSize, RoomTopology } from '../tabs/overlay-links.js';
 import { RoomLinks } from '../tabs/room-links.js';
-import { linksMin } from '../tabs/spare-links.js';
-import { SystemPlane } from './system-plane.js';
+import { minLinks } from '../tabs/spare-links.js';
+import { ControlPlane } from './system-plane.js';
 
 const idOf = (i: number): NodeId => `tab${i}`.padEnd(26, 'a');
 
 type Tab = {
   readonly id: NodeId;
-  readonly page: Page;
-  readonly plane: SystemPlane;
+  readonly page: VirtualPage;
+  readonly plane: ControlPlane;
   readonly links: RoomLinks;
   /** The serial numbers of the flashes received, including any duplicates. */
-  readonly heard: number[];
+  readonly received: number[];
 };
 
-const looksMax = 10_000;
+const maxPresenceChecks = 10_000;
 
 /**
  * Creates a room of tabs on virtual links. Each tab learns the others' links instantly instead of from their
  * records.
  */
-function createRoom(fullMax = fullMeshMax) {
-  const world = createWorld();
+function createRoom(fullMax = maxFullMeshSize) {
+  const world = createMeshHarness();
   const tabs = new Map<NodeId, Tab>();
   const closed = new Set<NodeId>();
   const removed = new Set<NodeId>();
   let flashes = 0;
   /** The number of presence checks by the overlays since time last advanced. */
-  let looks = 0;
+  let presenceChecks = 0;
 
   const open = (id: NodeId): Tab => {
     const page = world.open(id);
-    const heard: number[] = [];
-    const plane = new SystemPlane(
+    const received: number[] = [];
+    const plane = new ControlPlane(
       page.mesh,
       {
-        onMessage: (_from, message) => message.type === 'flash' && heard.push(message.serial),
-        onLabFrame: () => undefined,
+        onMessage: (_from, message) => message.type === 'flash' && received.push(message.serial),
+        onDataFrame: () => undefined,
         onTraceFrame: () => undefined,
         onPeer: () => links.update(),
         onBadMessage: (from, { code, message }) => page.log.push(`bad ${from} ${code} ${message}`),
@@ -52,31 +52,31 @@ function createRoom(fullMax = fullMeshMax) {
         incarnation: tabs.size + 1,
         isRemoved: (node) => removed.has(node),
         isPartial: () => links.isPartial,
-        isHere: (node) => {
-          looks += 1;
-          if (looks > looksMax) throw new Error(`${id} is searching for peers in an endless loop`);
-          return links.isHere(node);
+        isPresent: (node) => {
+          presenceChecks += 1;
+          if (presenceChecks > maxPresenceChecks) throw new Error(`${id} is searching for peers in an endless loop`);
+          return links.isPresent(node);
         },
-        onWishes: () => world.clock.soon(() => links.update()),
+        onLinkRequestsChanged: () => world.clock.soon(() => links.update()),
       },
     );
     const links = new RoomLinks({
       self: id,
       mesh: page.mesh,
-      overlay: new OverlayOrMesh(id, 'room', plane.overlay, fullMax),
+      overlay: new RoomTopology(id, 'room', plane.overlay, fullMax),
       linked: plane.peers,
       linksOf: (node) => (closed.has(node) ? [] : [...(tabs.get(node)?.plane.peers ?? [])]),
       isRemoved: (node) => removed.has(node),
       scheduler: world.clock,
     });
-    const tab = { id, page, plane, links, heard };
+    const tab = { id, page, plane, links, received };
     tabs.set(id, tab);
     return tab;
   };
   const present = (): Tab[] => [...tabs.values()].filter(({ id }) => !closed.has(id));
   const advance = (ms: number): void => {
     for (let t = 0; t < ms; t += 1_000) {
-      looks = 0;
+      presenceChecks = 0;
       world.clock.advance(1_000);
       for (const { links } of present()) links.update();
     }
@@ -87,7 +87,7 @@ function createRoom(fullMax = fullMeshMax) {
   };
   const flash = (from: Tab): number => {
     flashes += 1;
-    from.plane.spread({ type: 'flash', node: from.id, serial: flashes });
+    from.plane.broadcast({ type: 'flash', node: from.id, serial: flashes });
     return flashes;
   };
   const close = (ids: readonly NodeId[]): void => {
@@ -102,8 +102,8 @@ function createRoom(fullMax = fullMeshMax) {
 
 /** Returns the tabs, other than the sender, that did not receive a broadcast exactly once. */
 function missed(tabs: readonly Tab[], from: Tab, serial: number): string[] {
-  return tabs.flatMap(({ id, heard }) => {
-    const count = heard.filter((one) => one === serial).length;
+  return tabs.flatMap(({ id, received }) => {
+    const count = received.filter((one) => one === serial).length;
     return count === (id === from.id ? 0 : 1) ? [] : [`${id}: ${count}`];
   });
 }
@@ -144,7 +144,7 @@ describe('a room of forty tabs', () => {
     for (let i = 0; i < 40; i += 1) room.open(idOf(i));
     room.list();
     room.advance(40_000);
-    room.world.relay.gone = true;
+    room.world.relay.isDown = true;
     for (const { links } of room.present()) links.serverLost();
     room.close(Array.from({ length: 10 }, (_, i) => idOf(i)));
     room.advance(40_000);
@@ -201,12 +201,12 @@ test('keeps a room of eight tabs connected after losing the server and three tab
     room.list();
     room.advance(60_000);
     const links = room.present().map(({ plane }) => plane.peers.size);
-    expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(linksMin);
-    room.world.relay.gone = true;
+    expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(minLinks);
+    room.world.relay.isDown = true;
     for (const { links } of room.present()) links.serverLost();
     const fewest = room.present().sort((a, b) => a.plane.peers.size - b.plane.peers.size)[0];
     if (fewest === undefined) expect.fail();
-    room.close([...fewest.plane.peers].slice(0, linksMin - 1));
+    room.close([...fewest.plane.peers].slice(0, minLinks - 1));
     room.advance(20_000);
     const left = room.present();
     expect(left).toHaveLength(5);
@@ -304,8 +304,8 @@ test('excludes a removed tab from the overlay, so that it neither receives nor f
   const serial = room.flash(from);
   room.advance(3_000);
   expect(missed(rest, from, serial)).toEqual([]);
-  expect(room.tabs.get(gone)?.heard).not.toContain(serial);
-  expect(from.plane.overlay.wished.has(gone)).toBe(false);
+  expect(room.tabs.get(gone)?.received).not.toContain(serial);
+  expect(from.plane.overlay.requestedPeers.has(gone)).toBe(false);
 });
 
 test('delivers a broadcast that was sent before the tab had a neighbour', () => {
@@ -314,6 +314,6 @@ test('delivers a broadcast that was sent before the tab had a neighbour', () => 
   const serial = room.flash(first);
   room.list();
   room.advance(5_000);
-  expect(second.heard).toEqual([serial]);
+  expect(second.received).toEqual([serial]);
   expectNoFault([first, second]);
 });

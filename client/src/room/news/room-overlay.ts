@@ -1,5 +1,5 @@
 import {
-  type Gossip,
+  type GossipPush,
   type GossipMessage,
   gossipServer,
   hasReceived,
@@ -9,16 +9,16 @@ import { type Delivery, type Effect, isDelivery, type NodeId, type ProcessEvent 
 import type { OverlayPage } from './page.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */
-export const payloadBytesMax = 64 * 1024;
+export const maxBroadcastBytes = 64 * 1024;
 
 /** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
-const waitingMax = 64;
+const maxQueuedBroadcasts = 64;
 /**
  * In Plumtree, a duplicate prunes its link from the tree. When forty tabs broadcast at once, their duplicates
  * would repeatedly prune every link to some tabs. The duplicates of a single broadcast leave the tree intact,
  * so only one broadcast in this many prunes.
  */
-const prunesOneIn = 32;
+const pruneSampleRate = 32;
 
 /**
  * Gossip options, with the paper's view sizes and walk lengths. Timeouts are longer than in lessons: links
@@ -38,16 +38,16 @@ const options = parseGossipOptions({
   antiEntropyMs: 0,
   storedMessagesMax: 1_024,
   storedBytesMax: 2 * 1024 * 1024,
-  payloadBytesMax,
+  payloadBytesMax: maxBroadcastBytes,
 });
 
 /** What the gossip overlay needs from its room. */
 export type OverlayRoom = OverlayPage & {
   readonly self: NodeId;
   /** Returns whether a tab is present, as far as this tab knows. */
-  readonly isHere: (peer: NodeId) => boolean;
+  readonly isPresent: (peer: NodeId) => boolean;
   /** Called when the set of links that the overlay requests has changed. */
-  readonly onWishes: () => void;
+  readonly onLinkRequestsChanged: () => void;
 };
 
 export type RoomOverlayContext = OverlayRoom & {
@@ -62,7 +62,7 @@ export type RoomOverlayContext = OverlayRoom & {
  */
 export class RoomOverlay {
   /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
-  readonly wished = new Set<NodeId>();
+  readonly requestedPeers = new Set<NodeId>();
   readonly #context: RoomOverlayContext;
   readonly #process = gossipServer;
   readonly #state;
@@ -78,7 +78,7 @@ export class RoomOverlay {
     this.#context = context;
     this.#state = this.#process.create({ self, run: 'room', voters: [], options, seed });
     const disk = { values: { incarnation: incarnation - 1 }, log: [], snapshot: null };
-    this.#takeEvent({ type: 'start', now: scheduler.now(), disk });
+    this.#dispatch({ type: 'start', now: scheduler.now(), disk });
   }
 
   get isAlone(): boolean {
@@ -94,30 +94,30 @@ export class RoomOverlay {
    * Broadcasts a payload to every tab once there is a neighbour. Throws if it exceeds `maxBroadcastBytes`.
    */
   broadcast(payload: Uint8Array<ArrayBuffer>): void {
-    if (payload.length > payloadBytesMax) throw new RangeError(`a payload of ${payload.length} bytes is too large`);
+    if (payload.length > maxBroadcastBytes) throw new RangeError(`a payload of ${payload.length} bytes is too large`);
     this.#waiting.push(payload);
-    if (this.#waiting.length > waitingMax) this.#waiting.shift();
-    this.#tellWaiting();
+    if (this.#waiting.length > maxQueuedBroadcasts) this.#waiting.shift();
+    this.#flushQueued();
   }
 
   /** Returns true if this broadcast has already been received, so that it need not be decoded again. */
-  has({ message }: Gossip): boolean {
-    return hasReceived(this.#state.receipt, message);
+  has({ message }: GossipPush): boolean {
+    return hasReceived(this.#state.store, message);
   }
 
   receive(from: NodeId, message: GossipMessage): void {
-    if (message.type === 'gossip' && this.has(message) && !prunes(message)) return;
-    this.#takeEvent({ type: 'deliver', now: this.#now(), from, message });
+    if (message.type === 'gossip' && this.has(message) && !shouldPrune(message)) return;
+    this.#dispatch({ type: 'deliver', now: this.#now(), from, message });
   }
 
   peer(peer: NodeId, isUp: boolean): void {
-    this.#takeEvent({ type: isUp ? 'peerUp' : 'peerDown', now: this.#now(), peer });
+    this.#dispatch({ type: isUp ? 'peerUp' : 'peerDown', now: this.#now(), peer });
   }
 
-  #tellWaiting(): void {
+  #flushQueued(): void {
     if (this.isAlone) return;
     for (const payload of this.#waiting.splice(0))
-      this.#takeEvent({ type: 'propose', now: this.#now(), request: 0, operation: payload });
+      this.#dispatch({ type: 'propose', now: this.#now(), request: 0, operation: payload });
   }
 
   /**
@@ -125,8 +125,8 @@ export class RoomOverlay {
    * separate parts.
    */
   lookFor(peer: NodeId): void {
-    if (this.wished.has(peer)) return;
-    this.#takeEvent({ type: 'connectFailed', now: this.#now(), peer });
+    if (this.requestedPeers.has(peer)) return;
+    this.#dispatch({ type: 'connectFailed', now: this.#now(), peer });
   }
 
   stop(): void {
@@ -143,29 +143,29 @@ export class RoomOverlay {
    * Processes events one at a time. An event caused by an effect waits until all effects of the current step
    * have been executed.
    */
-  #takeEvent(event: ProcessEvent<GossipMessage>): void {
+  #dispatch(event: ProcessEvent<GossipMessage>): void {
     if (this.#isStopped) return;
     this.#events.push(event);
     if (this.#isStepping) return;
     this.#isStepping = true;
     try {
       for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift())
-        for (const effect of this.#process.step(this.#state, next)) this.#carryOut(effect);
+        for (const effect of this.#process.step(this.#state, next)) this.#execute(effect);
     } finally {
       this.#isStepping = false;
     }
-    if (this.#waiting.length > 0) this.#tellWaiting();
+    if (this.#waiting.length > 0) this.#flushQueued();
   }
 
-  #carryOut(effect: Effect<GossipMessage>): void {
-    const { send, onDelivery, onWishes, isHere, self } = this.#context;
+  #execute(effect: Effect<GossipMessage>): void {
+    const { send, onDelivery, onLinkRequestsChanged, isPresent, self } = this.#context;
     switch (effect.type) {
       case 'send':
         return send(effect.to, effect.message);
       case 'persist':
         // Only the incarnation number is persisted, and no page will reuse it, so nothing needs to be
         // written.
-        return this.#takeEvent({ type: 'persisted', now: this.#now(), write: effect.write });
+        return this.#dispatch({ type: 'persisted', now: this.#now(), write: effect.write });
       case 'setTimer':
         return this.#setTimer(effect.timer, effect.afterMs);
       case 'cancelTimer':
@@ -173,13 +173,13 @@ export class RoomOverlay {
       case 'connect':
         // A link to a present tab may still come up, but there is no point in waiting for a tab that has
         // gone.
-        if (!isHere(effect.peer))
-          return this.#takeEvent({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
-        this.wished.add(effect.peer);
-        return onWishes();
+        if (!isPresent(effect.peer))
+          return this.#dispatch({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
+        this.requestedPeers.add(effect.peer);
+        return onLinkRequestsChanged();
       case 'disconnect':
-        this.wished.delete(effect.peer);
-        return onWishes();
+        this.requestedPeers.delete(effect.peer);
+        return onLinkRequestsChanged();
       case 'indicate':
         if (isDelivery(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
         return;
@@ -193,7 +193,7 @@ export class RoomOverlay {
     this.#cancelTimer(timer);
     const cancel = this.#context.scheduler.after(afterMs, () => {
       this.#timers.delete(timer);
-      this.#takeEvent({ type: 'timeout', now: this.#now(), timer });
+      this.#dispatch({ type: 'timeout', now: this.#now(), timer });
     });
     this.#timers.set(timer, cancel);
   }
@@ -204,6 +204,6 @@ export class RoomOverlay {
   }
 }
 
-function prunes({ message: { incarnation, sequence } }: Gossip): boolean {
-  return (incarnation + sequence) % prunesOneIn === 0;
+function shouldPrune({ message: { originIncarnation, sequence } }: GossipPush): boolean {
+  return (originIncarnation + sequence) % pruneSampleRate === 0;
 }

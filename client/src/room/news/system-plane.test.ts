@@ -1,16 +1,16 @@
-import { deflate, encodeValue, eventWords, valueLimits } from '@quorate/shared/wire';
+import { deflate, encodeValue, traceDictionary, valueLimits } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import type { Lane, Mesh, MeshListener } from '../../mesh/index.js';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import {
   encodeRefusal,
-  encodeSystem,
-  type News,
+  encodeControlMessage,
+  type RoomBroadcast,
   type Refusal,
-  type SystemMessage,
-  systemVersion,
+  type ControlMessage,
+  controlPlaneVersion,
 } from './messages.js';
-import { SystemPlane } from './system-plane.js';
+import { ControlPlane } from './system-plane.js';
 
 type Sent = { readonly lane: Lane; readonly frame: Uint8Array };
 
@@ -20,7 +20,7 @@ const other = 'tab2'.padEnd(26, 'a');
 /** Creates a control plane on a fake mesh that stores outgoing frames until the test delivers them. */
 function plane(self = own, peer = other, isPartial = true) {
   const sent: Sent[] = [];
-  const heard: SystemMessage[] = [];
+  const received: ControlMessage[] = [];
   const bad: Refusal[] = [];
   const refused: Refusal[] = [];
   const traces: Uint8Array[] = [];
@@ -37,11 +37,11 @@ function plane(self = own, peer = other, isPartial = true) {
       return () => undefined;
     },
   };
-  const made = new SystemPlane(
+  const made = new ControlPlane(
     mesh as Mesh,
     {
-      onMessage: (_from, message) => heard.push(message),
-      onLabFrame: () => undefined,
+      onMessage: (_from, message) => received.push(message),
+      onDataFrame: () => undefined,
       onTraceFrame: (_from, frame) => traces.push(frame),
       onPeer: () => undefined,
       onBadMessage: (_from, refusal) => bad.push(refusal),
@@ -54,8 +54,8 @@ function plane(self = own, peer = other, isPartial = true) {
       incarnation: 1,
       isRemoved: () => false,
       isPartial: () => isPartial,
-      isHere: () => true,
-      onWishes: () => undefined,
+      isPresent: () => true,
+      onLinkRequestsChanged: () => undefined,
     },
   );
   const receive = (lane: Lane, frame: Uint8Array): void =>
@@ -63,14 +63,14 @@ function plane(self = own, peer = other, isPartial = true) {
   return {
     made,
     sent,
-    heard,
+    received,
     bad,
     refused,
     traces,
     clock,
     receive,
     up: () => listener.onUp?.(peer),
-    accuse: () => listener.onAccused?.(peer, 'malformed'),
+    accuse: () => listener.onViolationReported?.(peer, 'malformed'),
   };
 }
 
@@ -88,7 +88,7 @@ function neighbours() {
   return { a, b, carry };
 }
 
-const summary = (n: number): News => ({
+const summary = (n: number): RoomBroadcast => ({
   type: 'summary',
   events: Array.from({ length: 40 }, (_, i) => ({ type: 'note', node: 'n1', seq: n + i, code: 'a-note' })),
   touched: {},
@@ -96,7 +96,7 @@ const summary = (n: number): News => ({
 
 test('compresses large broadcasts and delivers them intact and in order', () => {
   const { a, b } = neighbours();
-  for (let n = 0; n < 10; n += 1) a.made.spread(summary(n));
+  for (let n = 0; n < 10; n += 1) a.made.broadcast(summary(n));
   // Each is sent directly over the link, and also as gossip for the tabs beyond it.
   expect(a.sent).toHaveLength(20);
   for (const { lane, frame } of a.sent) {
@@ -104,7 +104,7 @@ test('compresses large broadcasts and delivers them intact and in order', () => 
     expect(frame.length).toBeLessThan(600);
     b.receive(lane, frame);
   }
-  expect(b.heard).toEqual(Array.from({ length: 10 }, (_, n) => summary(n)));
+  expect(b.received).toEqual(Array.from({ length: 10 }, (_, n) => summary(n)));
 });
 
 test('sends traces on the bulk lane without decoding them', () => {
@@ -118,47 +118,47 @@ test('sends traces on the bulk lane without decoding them', () => {
 /** Builds a gossip frame with the given payload from a tab that is linked to neither plane. */
 function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const message = { origin: 'tab3'.padEnd(26, 'a'), incarnation: 1, sequence, payload };
-  return encodeSystem({ type: 'overlay', message: { type: 'gossip', message, round: 0, isRepair: false } });
+  return encodeControlMessage({ type: 'overlay', message: { type: 'gossip', message, round: 0, isRepair: false } });
 }
 
 test('reports and drops oversized or invalid broadcasts without affecting later ones', () => {
   const { a, b } = neighbours();
   b.receive('control', gossipOf(1_001, deflate(new Uint8Array(5_000_000))));
   b.receive('control', gossipOf(1_002, Uint8Array.of(1, 2, 3)));
-  b.receive('control', gossipOf(1_003, deflate(encodeSystem({ type: 'digest', document: 1, tabs: 1 }))));
+  b.receive('control', gossipOf(1_003, deflate(encodeControlMessage({ type: 'digest', document: 1, tabs: 1 }))));
   expect(b.bad).toMatchObject([
     { plane: 'system', code: 'oversized', message: expect.stringContaining('bytes when inflated') },
     { plane: 'system', code: 'malformed' },
     { plane: 'system', code: 'malformed', message: 'digest cannot be broadcast' },
   ]);
-  a.made.spread(summary(0));
+  a.made.broadcast(summary(0));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
-  expect(b.heard).toEqual([summary(0)]);
+  expect(b.received).toEqual([summary(0)]);
 });
 
 test('rate-limits a neighbour that forwards too many broadcasts', async () => {
   const { a, b } = neighbours();
-  const payload = deflate(encodeSystem({ type: 'wantSummaries' }), eventWords);
+  const payload = deflate(encodeControlMessage({ type: 'wantSummaries' }), traceDictionary);
   for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
-  expect(b.heard).toHaveLength(2_000);
+  expect(b.received).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
   b.clock.advance(10_000);
-  a.made.spread({ type: 'flash', node: own, serial: 9_999 });
+  a.made.broadcast({ type: 'flash', node: own, serial: 9_999 });
   for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
-  expect(b.heard.at(-1)).toMatchObject({ serial: 9_999 });
+  expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
 });
 
 test('rejects unsolicited repairs and invalid gossip messages', () => {
   const { b } = neighbours();
-  const payload = deflate(encodeSystem(summary(0)));
+  const payload = deflate(encodeControlMessage(summary(0)));
   const message = { origin: own, incarnation: 1, sequence: 1, payload };
   for (const given of [
     { type: 'repair', messages: [{ message, round: 0 }], more: false },
     { type: 'explode' },
     3,
   ])
-    b.receive('control', encodeSystem({ type: 'overlay', message: given }));
-  expect(b.heard).toEqual([]);
+    b.receive('control', encodeControlMessage({ type: 'overlay', message: given }));
+  expect(b.received).toEqual([]);
   expect(b.bad.map(({ code }) => code)).toEqual(['malformed', 'malformed', 'malformed']);
 });
 
@@ -176,14 +176,14 @@ function answerTo(lane: Lane, frame: Uint8Array): readonly Refusal[] {
 describe('refusing invalid messages', () => {
   const cases: readonly [string, Uint8Array, string][] = [
     ['no value', new Uint8Array([0xc1]), 'malformed'],
-    ['an unknown message', encodeValue([systemVersion, { type: 'explode' }]), 'malformed'],
-    ['an older version', encodeValue([systemVersion - 1, { type: 'wantSummaries' }]), 'wrong-version'],
-    ['a newer version with another format', encodeValue({ version: systemVersion + 1 }), 'wrong-version'],
+    ['an unknown message', encodeValue([controlPlaneVersion, { type: 'explode' }]), 'malformed'],
+    ['an older version', encodeValue([controlPlaneVersion - 1, { type: 'wantSummaries' }]), 'wrong-version'],
+    ['a newer version with another format', encodeValue({ version: controlPlaneVersion + 1 }), 'wrong-version'],
     [
       'an oversized string',
       encodeValue([
-        systemVersion,
-        { type: 'ordered', id: 1, error: 'x'.repeat(valueLimits.stringBytesMax + 1) },
+        controlPlaneVersion,
+        { type: 'commandReply', id: 1, error: 'x'.repeat(valueLimits.maxStringBytes + 1) },
       ]),
       'oversized',
     ],
@@ -245,8 +245,8 @@ test('broadcasts directly, without forwarding, when a tab is linked to all other
   b.up();
   a.sent.length = 0;
   b.sent.length = 0;
-  for (let n = 0; n < 3; n += 1) a.made.spread(summary(n));
+  for (let n = 0; n < 3; n += 1) a.made.broadcast(summary(n));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
-  expect(b.heard).toEqual([summary(0), summary(1), summary(2)]);
+  expect(b.received).toEqual([summary(0), summary(1), summary(2)]);
   expect(b.sent).toEqual([]);
 });

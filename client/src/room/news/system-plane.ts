@@ -1,31 +1,31 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import { type Lane, type Mesh, PeerBudgets, type SendOutcome } from '../../mesh/index.js';
+import { type Lane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../mesh/index.js';
 import { refusalLimits } from '../tools/refusals.js';
 import {
   encodeRefusal,
-  encodeSystem,
-  type News,
+  encodeControlMessage,
+  type RoomBroadcast,
   type Refusal,
   readRefusal,
-  readSystem,
-  type SystemMessage,
-  SystemMessageError,
+  parseControlMessage,
+  type ControlMessage,
+  ControlMessageError,
 } from './messages.js';
-import { NewsSpread } from './news-spread.js';
+import { RoomBroadcaster } from './news-spread.js';
 import type { OverlayRoom, RoomOverlay } from './room-overlay.js';
 
 /** The first byte of a bulk frame, which distinguishes traces from snapshots on the shared lane. */
-const planeOfTrace = 0;
-const planeOfLab = 1;
+const traceFrameTag = 0;
+const dataFrameTag = 1;
 
-export type SystemListener = {
+export type ControlPlaneListener = {
   /**
    * Called for each control message. `from` is its origin, which is authenticated only if it is linked to
    * this tab; otherwise it is what the gossip claims.
    */
-  onMessage(from: NodeId, message: SystemMessage): void;
-  onLabFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
+  onMessage(from: NodeId, message: ControlMessage): void;
+  onDataFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
   onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
   onPeer(peer: NodeId, up: boolean, left: boolean): void;
   /** Called when a peer's message was dropped and the peer was notified. Rate-limited per peer. */
@@ -34,14 +34,14 @@ export type SystemListener = {
   onRefused(by: NodeId, refusal: Refusal): void;
 };
 
-export type SystemPlaneOptions = OverlayRoom & {
+export type ControlPlaneOptions = OverlayRoom & {
   /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
   readonly isRemoved: (node: NodeId) => boolean;
   /** Returns true if some present tab has no link to this one. */
   readonly isPartial: () => boolean;
 };
 
-function withPlane(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
+function withTag(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(frame.length + 1);
   bytes[0] = plane;
   bytes.set(frame, 1);
@@ -49,27 +49,27 @@ function withPlane(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
 }
 
 /** Carries the room's control messages, and the nodes' data frames, over the mesh's links. */
-export class SystemPlane {
+export class ControlPlane {
   /** The tabs to which this tab has an open link. */
   readonly peers = new Set<NodeId>();
   readonly #mesh: Mesh;
-  readonly #listener: SystemListener;
-  readonly #news: NewsSpread;
-  readonly #options: SystemPlaneOptions;
-  readonly #refusing = new PeerBudgets(refusalLimits);
-  readonly #refused = new PeerBudgets(refusalLimits);
+  readonly #listener: ControlPlaneListener;
+  readonly #broadcaster: RoomBroadcaster;
+  readonly #options: ControlPlaneOptions;
+  readonly #refusing = new PeerRateLimiter(refusalLimits);
+  readonly #refused = new PeerRateLimiter(refusalLimits);
 
-  constructor(mesh: Mesh, listener: SystemListener, options: SystemPlaneOptions) {
+  constructor(mesh: Mesh, listener: ControlPlaneListener, options: ControlPlaneOptions) {
     this.#options = options;
     this.#mesh = mesh;
     this.#listener = listener;
-    this.#news = new NewsSpread({
+    this.#broadcaster = new RoomBroadcaster({
       ...options,
       send: (to, message) => this.send(to, { type: 'overlay', message }),
       peers: this.peers,
       sendToPeers: (payload, type) => this.#sendToPeers(payload, type),
-      onBad: (from, error) => this.refuse(from, refusalOf(error)),
-      onNews: (origin, news) => listener.onMessage(origin, news),
+      onInvalid: (from, error) => this.refuse(from, refusalOf(error)),
+      onBroadcast: (origin, update) => listener.onMessage(origin, update),
     });
     mesh.on({
       onUp: (peer) => {
@@ -85,15 +85,15 @@ export class SystemPlane {
         this.overlay.peer(peer, false);
         listener.onPeer(peer, false, reason === 'left');
       },
-      onFrame: (peer, lane, frame) => this.#takeFrame(peer, lane, frame),
+      onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
       // The mesh has already notified the peer.
       onViolation: (peer, { code, message }) => this.#report(peer, { plane: 'link', code, message }),
-      onAccused: (peer, code) => this.#takeRefusal(peer, { plane: 'link', code, message: '' }),
+      onViolationReported: (peer, code) => this.#onRefusal(peer, { plane: 'link', code, message: '' }),
     });
   }
 
   get overlay(): RoomOverlay {
-    return this.#news.overlay;
+    return this.#broadcaster.overlay;
   }
 
   /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
@@ -102,28 +102,28 @@ export class SystemPlane {
   }
 
   #report(peer: NodeId, refusal: Refusal): boolean {
-    if (!this.#refusing.spend(peer, this.#options.scheduler.now())) return false;
+    if (!this.#refusing.tryConsume(peer, this.#options.scheduler.now())) return false;
     this.#listener.onBadMessage(peer, refusal);
     return true;
   }
 
-  #takeRefusal(by: NodeId, refusal: Refusal): void {
-    if (this.#refused.spend(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
+  #onRefusal(by: NodeId, refusal: Refusal): void {
+    if (this.#refused.tryConsume(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
   }
 
   /** Sends a message to a linked tab. It is dropped if there is no link. */
-  send(to: NodeId, message: SystemMessage): SendOutcome {
+  send(to: NodeId, message: ControlMessage): SendOutcome {
     // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
-    return this.#mesh.send(to, 'control', encodeSystem(message));
+    return this.#mesh.send(to, 'control', encodeControlMessage(message));
   }
 
   /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
-  spread(message: News): void {
-    this.#news.spread(message);
+  broadcast(message: RoomBroadcast): void {
+    this.#broadcaster.broadcast(message);
   }
 
-  #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: News['type']): void {
-    const frame = encodeSystem({ type: 'told', payload });
+  #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
+    const frame = encodeControlMessage({ type: 'told', payload });
     // A removed tab receives only the document, from which it learns of its removal.
     for (const peer of this.peers)
       if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
@@ -133,39 +133,39 @@ export class SystemPlane {
    * Sends a trace frame on the bulk lane, so that it delays nothing else. Returns false if it was dropped.
    */
   sendTrace(to: NodeId, frame: Uint8Array): boolean {
-    const outcome = this.#mesh.send(to, 'bulk', withPlane(planeOfTrace, frame));
+    const outcome = this.#mesh.send(to, 'bulk', withTag(traceFrameTag, frame));
     return outcome === 'sent' || outcome === 'queued';
   }
 
-  sendLabFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
-    if (bulk) this.#mesh.send(to, 'bulk', withPlane(planeOfLab, frame));
+  sendDataFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
+    if (bulk) this.#mesh.send(to, 'bulk', withTag(dataFrameTag, frame));
     else this.#mesh.send(to, 'protocol', frame);
   }
 
-  #takeFrame(peer: NodeId, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
-    if (lane === 'protocol') this.#listener.onLabFrame(peer, frame, false);
+  #onFrame(peer: NodeId, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+    if (lane === 'protocol') this.#listener.onDataFrame(peer, frame, false);
     else if (lane === 'control') this.#decode(peer, frame);
-    else if (frame[0] === planeOfLab) this.#listener.onLabFrame(peer, frame.slice(1), true);
+    else if (frame[0] === dataFrameTag) this.#listener.onDataFrame(peer, frame.slice(1), true);
     else this.#listener.onTraceFrame(peer, frame.slice(1));
   }
 
   #decode(peer: NodeId, encoded: Uint8Array): void {
     const read = readFrame(encoded);
     if ('error' in read) this.refuse(peer, refusalOf(read.error));
-    else if ('refusal' in read) this.#takeRefusal(peer, read.refusal);
+    else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
     else this.#dispatch(peer, read.message);
   }
 
-  #dispatch(peer: NodeId, message: SystemMessage): void {
+  #dispatch(peer: NodeId, message: ControlMessage): void {
     if (message.type !== 'overlay' && message.type !== 'told') return this.#listener.onMessage(peer, message);
     if (this.#options.isRemoved(peer)) return;
-    if (message.type === 'told') this.#news.receiveTold(peer, message.payload);
-    else this.#news.receive(peer, message.message);
+    if (message.type === 'told') this.#broadcaster.receiveDirect(peer, message.payload);
+    else this.#broadcaster.receive(peer, message.message);
   }
 }
 
 type ReadFrame =
-  | { readonly message: SystemMessage }
+  | { readonly message: ControlMessage }
   | { readonly refusal: Refusal }
   | { readonly error: unknown };
 
@@ -177,7 +177,7 @@ function readFrame(encoded: Uint8Array): ReadFrame {
   try {
     const value = decodeValue(encoded);
     const refusal = readRefusal(value);
-    return refusal === null ? { message: readSystem(value) } : { refusal };
+    return refusal === null ? { message: parseControlMessage(value) } : { refusal };
   } catch (error) {
     return { error };
   }
@@ -185,7 +185,7 @@ function readFrame(encoded: Uint8Array): ReadFrame {
 
 function refusalOf(error: unknown): Refusal {
   const message = error instanceof Error ? error.message : String(error);
-  if (error instanceof SystemMessageError || error instanceof WireError)
+  if (error instanceof ControlMessageError || error instanceof WireError)
     return { plane: 'system', code: error.code, message };
   return { plane: 'system', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
 }

@@ -1,51 +1,51 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { QuestionInfo } from '../../api/types.js';
-import type { Change } from '../document/changes.js';
-import { type Answer, type Question, takesAnswers } from '../document/question.js';
-import { type TabRecord, tabsMax } from '../tabs/roster.js';
+import type { PollInfo } from '../../api/types.js';
+import type { DocumentChange } from '../document/changes.js';
+import { type PollAnswer, type Poll, acceptsAnswers } from '../document/question.js';
+import { type TabRecord, maxTabs } from '../tabs/roster.js';
 import { type Done, logFailure } from '../tools/done.js';
-import { type KeptAnswers, noAnswers } from './kept-answers.js';
+import { type StoredAnswers, noAnswers } from './kept-answers.js';
 
-export type AnswersContext = {
+export type PollAnswersContext = {
   readonly self: NodeId;
-  readonly kept: KeptAnswers;
-  readonly save: (answers: KeptAnswers, done: Done) => void;
-  readonly question: () => Question | null;
+  readonly stored: StoredAnswers;
+  readonly save: (answers: StoredAnswers, done: Done) => void;
+  readonly poll: () => Poll | null;
   /** Returns true if a tab is known and is not just an observer. */
-  readonly isPerson: (node: NodeId) => boolean;
+  readonly isParticipant: (node: NodeId) => boolean;
   readonly isRemoved: (node: NodeId) => boolean;
-  readonly change: (change: Change, done: Done) => void;
+  readonly change: (change: DocumentChange, done: Done) => void;
   /** Sends an answer directly to the tab that opened the poll, and to no other. */
-  readonly send: (to: NodeId, answer: Answer, done: Done) => void;
+  readonly send: (to: NodeId, answer: PollAnswer, done: Done) => void;
   /** Called to publish that this tab has answered, without revealing its choice. */
   readonly onAnswered: (serial: number) => void;
   readonly onChange: () => void;
 };
 
 /** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
-export class Answers {
-  readonly #context: AnswersContext;
-  #kept: KeptAnswers;
+export class PollAnswers {
+  readonly #context: PollAnswersContext;
+  #stored: StoredAnswers;
   /** Settles the latest call of `answer`. */
   #onSettled: Done | null = null;
   /** One answer is in flight at a time, so that an older choice cannot overwrite a newer one. */
   #isSending = false;
 
-  constructor(context: AnswersContext) {
+  constructor(context: PollAnswersContext) {
     this.#context = context;
-    this.#kept = context.kept;
+    this.#stored = context.stored;
   }
 
   /** This tab's acknowledged choice, or null if it has not answered. */
-  get own(): number | null {
-    return this.#known()?.of.find(({ node }) => node === this.#context.self)?.choice ?? null;
+  get ownAnswer(): number | null {
+    return this.#current()?.choices.find(({ node }) => node === this.#context.self)?.choice ?? null;
   }
 
   /** The serial number of the last poll that this tab answered, or 0 if there is none. */
   get lastAnswered(): number {
-    const { question, of } = this.#kept;
-    return of.some(({ node }) => node === this.#context.self) ? question : 0;
+    const { question: poll, choices } = this.#stored;
+    return choices.some(({ node }) => node === this.#context.self) ? poll : 0;
   }
 
   /**
@@ -53,39 +53,39 @@ export class Answers {
    * tab opened the poll.
    */
   counts(): { readonly first: number[] | null; readonly last: number[] } | null {
-    const question = this.#context.question();
-    if (question?.by !== this.#context.self) return null;
-    const { of, beforeDiscussion } = this.#known() ?? noAnswers;
-    const count = (answers: KeptAnswers['of']): number[] => {
+    const poll = this.#context.poll();
+    if (poll?.by !== this.#context.self) return null;
+    const { choices, beforeDiscussion } = this.#current() ?? noAnswers;
+    const count = (answers: StoredAnswers['choices']): number[] => {
       const valid = answers.filter(({ node }) => !this.#context.isRemoved(node));
-      return question.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
+      return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
     };
-    return { first: beforeDiscussion && count(beforeDiscussion), last: count(of) };
+    return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
   }
 
   /** Corrects a revealed result after a tab was removed or readmitted, if this tab opened the poll. */
   correctResult(): void {
-    const question = this.#context.question();
-    const counts = this.#known() && this.counts();
-    if (!question?.outcome || counts === null) return;
-    const { first, last } = question.outcome;
+    const poll = this.#context.poll();
+    const counts = this.#current() && this.counts();
+    if (!poll?.outcome || counts === null) return;
+    const { first, last } = poll.outcome;
     if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
-    const recount = { kind: 'recount', question: question.serial, ...counts } as const;
+    const recount = { kind: 'recount', question: poll.serial, ...counts } as const;
     this.#context.change(recount, logFailure('The poll result could not be corrected'));
   }
 
   /**
    * Answers the poll. The answer is stored and retried until the poll's owner acknowledges it, even across a
-   * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-question` if
+   * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-poll` if
    * the poll closes first.
    */
   answer(choice: number, done: Done): void {
-    const question = this.#context.question();
-    const refusal = refusalOf(question, question?.serial ?? 0, choice);
+    const poll = this.#context.poll();
+    const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
     if (refusal !== null) return done(refusal);
     this.#settle(null);
     this.#onSettled = done;
-    this.#save({ ...(this.#known() ?? this.#none()), pending: choice }, reportSaveError);
+    this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);
     this.sendPending();
   }
 
@@ -95,34 +95,34 @@ export class Answers {
    */
   sendPending(): void {
     const { self, send } = this.#context;
-    const { question: serial, pending: choice } = this.#kept;
+    const { question: serial, pending: choice } = this.#stored;
     if (choice === null) return;
-    const question = this.#context.question();
-    const isOpen = question?.serial === serial && takesAnswers(question);
+    const poll = this.#context.poll();
+    const isOpen = poll?.serial === serial && acceptsAnswers(poll);
     // An acknowledgement that was sent just before the poll closed may still arrive.
     if (this.#isSending) return;
     if (!isOpen) return this.#finish(closedError());
-    if (question.by === self) return this.#acknowledged({ serial, choice });
+    if (poll.by === self) return this.#acknowledged({ serial, choice });
     this.#isSending = true;
-    send(question.by, { serial, choice }, (error) => {
+    send(poll.by, { serial, choice }, (error) => {
       this.#isSending = false;
       if (error === null) this.#acknowledged({ serial, choice });
-      else if (error.code === 'no-question' && this.#kept.question === serial) this.#finish(closedError());
+      else if (error.code === 'no-poll' && this.#stored.question === serial) this.#finish(closedError());
       // Any other failure is temporary: the next call retries.
     });
   }
 
-  #acknowledged({ serial, choice }: Answer): void {
-    if (this.#known()?.question === serial) {
+  #acknowledged({ serial, choice }: PollAnswer): void {
+    if (this.#current()?.question === serial) {
       this.#put(this.#context.self, choice);
       this.#context.onAnswered(serial);
     }
-    if (this.#kept.question === serial && this.#kept.pending === choice) this.#finish(null);
+    if (this.#stored.question === serial && this.#stored.pending === choice) this.#finish(null);
     else this.sendPending();
   }
 
   #finish(error: QuorateError | null): void {
-    this.#save({ ...this.#kept, pending: null }, reportSaveError);
+    this.#save({ ...this.#stored, pending: null }, reportSaveError);
     this.#settle(error);
   }
 
@@ -133,42 +133,42 @@ export class Answers {
   }
 
   /** Handles another tab's answer to the poll that this tab opened. */
-  take(from: NodeId, answer: Answer, done: Done): void {
-    const question = this.#context.question();
-    const refusal = refusalOf(question, answer.serial, answer.choice);
+  receiveAnswer(from: NodeId, answer: PollAnswer, done: Done): void {
+    const poll = this.#context.poll();
+    const refusal = checkAnswer(poll, answer.serial, answer.choice);
     if (refusal !== null) return done(refusal);
-    if (question?.by !== this.#context.self)
-      return done(new QuorateError('no-question', 'Another tab opened this poll.'));
-    if (!this.#context.isPerson(from))
+    if (poll?.by !== this.#context.self)
+      return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
+    if (!this.#context.isParticipant(from))
       return done(new QuorateError('watching', 'An observer cannot answer.'));
     this.#put(from, answer.choice);
     done(null);
   }
 
   /** Saves the current answers as the first round. Later changes count as made after the discussion. */
-  keepFirst(done: Done): void {
-    const kept = this.#known() ?? this.#none();
-    this.#save({ ...kept, beforeDiscussion: kept.of }, done);
+  recordFirstRound(done: Done): void {
+    const stored = this.#current() ?? this.#empty();
+    this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
   }
 
   /** Returns this tab's view of the poll, counting participants among the given tabs. */
-  info(people: () => readonly TabRecord[]): QuestionInfo | null {
-    const question = this.#context.question();
-    if (question === null) return null;
-    const { outcome, ...rest } = question;
-    const asked = people().filter(({ id, watching }) => !watching && id !== question.by);
+  info(people: () => readonly TabRecord[]): PollInfo | null {
+    const poll = this.#context.poll();
+    if (poll === null) return null;
+    const { outcome, ...rest } = poll;
+    const participants = people().filter(({ id, watching }) => !watching && id !== poll.by);
     // The poll's owner has the answers themselves; other tabs have only the unsigned records.
-    const received = new Set(this.#known()?.of.map(({ node }) => node));
+    const received = new Set(this.#current()?.choices.map(({ node }) => node));
     const hasAnswered = ({ id, answered }: TabRecord): boolean =>
-      question.by === this.#context.self ? received.has(id) : answered === question.serial;
+      poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
     return {
       ...rest,
-      own: this.own,
-      pending: this.#known()?.pending ?? null,
-      asked: asked.length,
-      answered: asked.filter(hasAnswered).length,
+      ownAnswer: this.ownAnswer,
+      pending: this.#current()?.pending ?? null,
+      participants: participants.length,
+      answered: participants.filter(hasAnswered).length,
       counts: outcome ?? this.counts(),
-      right: outcome?.right ?? null,
+      correctChoice: outcome?.correctChoice ?? null,
     };
   }
 
@@ -177,41 +177,41 @@ export class Answers {
    * all others.
    */
   #put(node: NodeId, choice: number): void {
-    const kept = this.#known() ?? this.#none();
-    const before = kept.of.find((answer) => answer.node === node);
-    if (before?.choice === choice || (before === undefined && kept.of.length >= tabsMax)) return;
-    const of = [...kept.of.filter((answer) => answer.node !== node), { node, choice }];
-    this.#save({ ...kept, of }, reportSaveError);
+    const stored = this.#current() ?? this.#empty();
+    const before = stored.choices.find((answer) => answer.node === node);
+    if (before?.choice === choice || (before === undefined && stored.choices.length >= maxTabs)) return;
+    const choices = [...stored.choices.filter((answer) => answer.node !== node), { node, choice }];
+    this.#save({ ...stored, choices }, reportSaveError);
   }
 
-  #save(kept: KeptAnswers, done: Done): void {
-    this.#kept = kept;
-    this.#context.save(kept, done);
+  #save(stored: StoredAnswers, done: Done): void {
+    this.#stored = stored;
+    this.#context.save(stored, done);
     this.#context.onChange();
   }
 
   /** Returns the stored answers if they belong to the current poll, and null otherwise. */
-  #known(): KeptAnswers | null {
-    const question = this.#context.question();
-    return question !== null && this.#kept.question === question.serial ? this.#kept : null;
+  #current(): StoredAnswers | null {
+    const poll = this.#context.poll();
+    return poll !== null && this.#stored.question === poll.serial ? this.#stored : null;
   }
 
-  #none(): KeptAnswers {
-    return { ...noAnswers, question: this.#context.question()?.serial ?? 0 };
+  #empty(): StoredAnswers {
+    return { ...noAnswers, question: this.#context.poll()?.serial ?? 0 };
   }
 }
 
 const reportSaveError = logFailure('An answer could not be saved to disk');
 
 function closedError(): QuorateError {
-  return new QuorateError('no-question', 'The poll closed before your answer was confirmed.');
+  return new QuorateError('no-poll', 'The poll closed before your answer was confirmed.');
 }
 
-function refusalOf(question: Question | null, serial: number, choice: number): QuorateError | null {
-  if (question === null || question.serial !== serial)
-    return new QuorateError('no-question', 'That poll has ended.');
-  if (!takesAnswers(question)) return new QuorateError('no-question', 'The poll no longer accepts answers.');
-  return question.choices[choice] === undefined
-    ? new QuorateError('bad-options', `Choose one of the ${question.choices.length} answers.`)
+function checkAnswer(poll: Poll | null, serial: number, choice: number): QuorateError | null {
+  if (poll === null || poll.serial !== serial)
+    return new QuorateError('no-poll', 'That poll has ended.');
+  if (!acceptsAnswers(poll)) return new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  return poll.choices[choice] === undefined
+    ? new QuorateError('bad-options', `Choose one of the ${poll.choices.length} answers.`)
     : null;
 }

@@ -1,9 +1,9 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { RunEntry } from '../document/document.js';
-import type { LieOrder } from '../news/order.js';
+import type { ByzantineCommand } from '../news/order.js';
 import type { Done } from '../tools/done.js';
 
-export type Registration = Extract<LieOrder, { readonly kind: 'collude' }>;
+export type CollusionRegistration = Extract<ByzantineCommand, { readonly kind: 'collude' }>;
 
 /**
  * Introduces colluding nodes to each other. It runs on the host's tab, or on a co-host's while the host is away, so that no other
@@ -12,16 +12,16 @@ export type Registration = Extract<LieOrder, { readonly kind: 'collude' }>;
  * The registry is soft state: colluders register periodically with the members that they know, which rebuilds it after a reload.
  */
 export class CollusionRegistry {
-  readonly #send: (node: NodeId, order: LieOrder, done: Done) => void;
+  readonly #send: (node: NodeId, command: ByzantineCommand, done: Done) => void;
   /** Each server's plan by run, or null once it has stopped colluding. */
   readonly #runs = new Map<RunId, Map<NodeId, number | null>>();
 
-  constructor(send: (node: NodeId, order: LieOrder, done: Done) => void) {
+  constructor(send: (node: NodeId, command: ByzantineCommand, done: Done) => void) {
     this.#send = send;
   }
 
   /** Records a server's registration. Sends every colluder its set if the registry changed or the sender's copy is out of date. */
-  register(run: RunEntry, from: NodeId, { plan, members }: Registration, removed: readonly NodeId[]): void {
+  register(run: RunEntry, from: NodeId, { plan, members }: CollusionRegistration, removed: readonly NodeId[]): void {
     const plans = this.#runs.get(run.id) ?? new Map<NodeId, number | null>();
     this.#runs.set(run.id, plans);
     const eligible = members.filter((node) => run.servers.includes(node) && !removed.includes(node));

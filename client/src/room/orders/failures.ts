@@ -1,8 +1,8 @@
-import type { RequestAnswer } from '@quorate/shared/host';
+import type { RequestResult } from '@quorate/shared/host';
 import { QuorateError } from '../../api/error.js';
 
 /** The error messages for requests that a node fails, by error code. */
-export const failureSentences = {
+export const requestErrorMessages = {
   crashed: 'This node crashed before the reply arrived.',
   stopped: 'The run was stopped before the reply arrived.',
   timeout: 'The request timed out. Check that a majority is reachable.',
@@ -18,8 +18,8 @@ export const failureSentences = {
 } as const;
 
 /** Returns the result bytes of a successful request, or a `QuorateError` for a failed one. */
-export function resultOf(answer: RequestAnswer | 'crashed'): Uint8Array | QuorateError {
+export function resultOrError(answer: RequestResult | 'crashed'): Uint8Array | QuorateError {
   if (answer !== 'crashed' && answer.ok) return answer.result;
   const code = answer === 'crashed' ? answer : answer.error;
-  return new QuorateError(code, failureSentences[code]);
+  return new QuorateError(code, requestErrorMessages[code]);
 }

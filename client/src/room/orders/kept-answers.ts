@@ -1,25 +1,25 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { tabsMax } from '../tabs/roster.js';
+import { maxTabs } from '../tabs/roster.js';
 
 const ChoicesSchema = v.pipe(
   v.array(v.object({ node: NodeIdSchema, choice: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })),
-  v.maxLength(tabsMax),
+  v.maxLength(maxTabs),
 );
 
 /**
  * The answers to one poll that a tab stores on disk: its own or, if it opened the poll, everyone's. They are
  * never sent to other tabs.
  */
-export const KeptAnswersSchema = v.object({
+export const StoredAnswersSchema = v.object({
   question: CounterSchema,
-  of: ChoicesSchema,
+  choices: ChoicesSchema,
   /** The answers as they were before the discussion; null if there has been none. */
   beforeDiscussion: v.optional(v.nullable(ChoicesSchema), null),
   /** This tab's choice until the poll's owner acknowledges it; null if there is none. */
   pending: v.optional(v.nullable(CounterSchema), null),
 });
-export type KeptAnswers = v.InferOutput<typeof KeptAnswersSchema>;
+export type StoredAnswers = v.InferOutput<typeof StoredAnswersSchema>;
 
-export const noAnswers: KeptAnswers = { question: 0, of: [], beforeDiscussion: null, pending: null };
+export const noAnswers: StoredAnswers = { question: 0, choices: [], beforeDiscussion: null, pending: null };

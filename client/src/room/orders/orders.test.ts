@@ -1,100 +1,100 @@
-import type { RequestAnswer } from '@quorate/shared/host';
+import type { RequestResult } from '@quorate/shared/host';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import type { Lab } from '../../node/index.js';
-import type { Change } from '../document/changes.js';
+import type { NodeHandle } from '../../node/index.js';
+import type { DocumentChange } from '../document/changes.js';
 import { SharedDocument } from '../document/shared-document.js';
 import type { RoomVersion, Signer, Verify } from '../document/signed.js';
-import type { SystemMessage } from '../news/messages.js';
-import type { LieOrder, Order, OrderAction } from '../news/order.js';
+import type { ControlMessage } from '../news/messages.js';
+import type { ByzantineCommand, RemoteCommand, NodeAction } from '../news/order.js';
 import { Roster } from '../tabs/roster.js';
-import { changed, code, open, person, verify } from '../testing/cast.js';
+import { signChange, testRoomCode, openTestRoom, createSigner, verify } from '../testing/cast.js';
 import type { Done } from '../tools/done.js';
-import { Orders } from './orders.js';
+import { RemoteCommands } from './orders.js';
 
-const [host, ada, eve, mia] = [person(), person(), person(), person()];
+const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
 /** A version in which Ada is a co-host. */
-const base = changed(open(host), host, { kind: 'appoint', node: ada.node });
+const base = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.node });
 
 type Tab = {
-  readonly orders: Orders;
+  readonly commands: RemoteCommands;
   readonly document: SharedDocument;
   readonly done: string[];
   /** The messages that the tab has sent, in order. */
-  readonly said: SystemMessage[];
+  readonly sent: ControlMessage[];
 };
 
 let tabs: Map<string, Tab>;
 /** The cluster's reply to a node's request. Null leaves the request pending. */
-let agreement: RequestAnswer | 'crashed' | null;
-let agree: (answer: RequestAnswer | 'crashed') => void;
+let clusterReply: RequestResult | 'crashed' | null;
+let reply: (answer: RequestResult | 'crashed') => void;
 beforeEach(() => {
   tabs = new Map();
-  agreement = { ok: true, result: new Uint8Array() };
+  clusterReply = { ok: true, result: new Uint8Array() };
 });
 
 /** Opens a tab that is linked to all others. Messages are delivered immediately. */
-function sit(signer: Signer, version: RoomVersion, check: Verify = verify): Tab {
+function openTab(signer: Signer, version: RoomVersion, check: Verify = verify): Tab {
   const self = signer.node;
-  const [done, said]: [string[], SystemMessage[]] = [[], []];
-  const lab: Pick<Lab, 'crash' | 'restart' | 'control' | 'request'> = {
+  const [done, sent]: [string[], ControlMessage[]] = [[], []];
+  const nodeHandle: Pick<NodeHandle, 'crash' | 'restart' | 'control' | 'request'> = {
     request: (run, kind, operation, answer) => {
       done.push(`${kind} ${run} ${operation.length}`);
-      answer(agreement ?? 'crashed');
+      answer(clusterReply ?? 'crashed');
     },
     control: (run, action, answer) => {
       done.push(`${action.kind} ${run}`);
-      agree = answer;
-      if (agreement !== null) answer(agreement);
+      reply = answer;
+      if (clusterReply !== null) answer(clusterReply);
     },
     crash: () => done.push('crash'),
     restart: () => done.push('restart'),
   };
   const document = new SharedDocument({
-    code,
+    code: testRoomCode,
     self,
     signer,
     verify: check,
     hostKey: null,
-    kept: version,
-    onVersion: (next, mustTell) => {
-      if (!mustTell) return;
+    stored: version,
+    onVersion: (next, mustBroadcast) => {
+      if (!mustBroadcast) return;
       for (const [node, other] of tabs) if (node !== self) other.document.offer(self, next.signed, false);
     },
-    onRefused: () => undefined,
+    onRejected: () => undefined,
     onChange: () => undefined,
     dateMs: () => 3_000,
   });
   const roster = new Roster();
   for (const { node } of [host, ada, eve, mia]) roster.merge(record(node));
-  const orders = new Orders({
+  const commands = new RemoteCommands({
     self,
     scheduler: new VirtualClock(),
     document,
-    plane: {
+    controlPlane: {
       send: (to, message) => {
-        said.push(message);
-        if (message.type === 'order' || message.type === 'ordered')
-          tabs.get(to)?.orders.receive(self, message);
+        sent.push(message);
+        if (message.type === 'order' || message.type === 'commandReply')
+          tabs.get(to)?.commands.receive(self, message);
         return 'sent';
       },
     },
     links: {
-      isHere: (node) => tabs.has(node),
+      isPresent: (node) => tabs.has(node),
       withLink: (_, use, answered) => use(answered),
-      askServers: () => undefined,
+      ensureServerLinks: () => undefined,
     },
     roster,
-    lab: lab as Lab,
-    take: (_from, _answer, done) => done(null),
-    lie: (by, order, answer) => {
-      done.push(`${order.kind} by ${by}`);
+    nodeHandle: nodeHandle as NodeHandle,
+    receiveAnswer: (_from, _answer, done) => done(null),
+    executeByzantine: (by, command, answer) => {
+      done.push(`${command.kind} by ${by}`);
       answer(null);
     },
     run: () => null,
     onRestart: () => undefined,
   });
-  const tab = { orders, document, done, said };
+  const tab = { commands, document, done, sent };
   tabs.set(self, tab);
   return tab;
 }
@@ -107,71 +107,71 @@ const record = (id: string) => ({
   stamp: 1,
   watching: false,
   hidden: false,
-  left: false,
-  lab: 'running' as const,
+  markLeft: false,
+  nodeState: 'running' as const,
   browser: '',
   answered: 0,
-  replayed: null,
-  enlarged: null,
+  projectorReplay: null,
+  projectorOverlay: null,
   links: [],
 });
 
-const permit = (students: 'nothing' | 'own-node' | 'everything'): RoomVersion =>
-  changed(base, host, { kind: 'permit', students });
+const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomVersion =>
+  signChange(base, host, { kind: 'permit', permissions });
 
-const ask = (work: (done: Done) => void): string => {
+const outcomeOf = (work: (done: Done) => void): string => {
   let answer = 'no answer';
   work((error) => {
     answer = error?.code ?? 'ok';
   });
   return answer;
 };
-const order = (by: Tab, { node }: Signer, action: OrderAction): string =>
-  ask((done) => by.orders.order(node, action, done));
-const change = (by: Tab, what: Change): string => ask((done) => by.orders.change(what, done));
+const command = (by: Tab, { node }: Signer, action: NodeAction): string =>
+  outcomeOf((done) => by.commands.sendToNode(node, action, done));
+const change = (by: Tab, what: DocumentChange): string => outcomeOf((done) => by.commands.change(what, done));
 
 describe('commands from a permitted tab', () => {
   test('has a change signed by the host, or by a co-host while the host is away', () => {
     const version = permit('everything');
-    const student = sit(eve, version);
+    const student = openTab(eve, version);
     expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('unreachable');
-    sit(ada, version);
+    openTab(ada, version);
     expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('ok');
     expect(student.document.version).toMatchObject({ signer: ada.node, document: { pace: 0.5 } });
-    sit(host, version).document.offer(ada.node, (student.document.version ?? version).signed, false);
+    openTab(host, version).document.offer(ada.node, (student.document.version ?? version).signed, false);
     expect(change(student, { kind: 'pace', pace: 0.25 })).toBe('ok');
     expect(student.document.version).toMatchObject({ signer: host.node, document: { pace: 0.25 } });
   });
 
   test("crashes and then restarts another tab's node", () => {
-    const other = sit(eve, base);
-    const first = sit(host, base);
-    expect([order(first, eve, 'crash'), order(first, eve, 'restart')]).toEqual(['ok', 'ok']);
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    expect([command(first, eve, 'crash'), command(first, eve, 'restart')]).toEqual(['ok', 'ok']);
     expect(other.done).toEqual(['crash', 'restart']);
   });
 });
 
 describe('Byzantine commands', () => {
-  const spec = { strategies: ['silent'], plan: 1, club: [] } as const;
-  const lie: LieOrder = { kind: 'lie', run: 'r', spec, amends: false };
+  const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
+  const byzantineCommand: ByzantineCommand = { kind: 'setByzantine', run: 'r', spec, amends: false };
 
   test('lets only the host and co-hosts target another node, even if students have full permissions', () => {
     const version = permit('everything');
-    const [liar, first, second, student] = [eve, host, ada, mia].map((who) => sit(who, version));
-    if (!liar || !first || !second || !student) throw new Error('expected four tabs');
-    expect(order(first, eve, lie)).toBe('ok');
-    expect(order(second, eve, { kind: 'reveal', run: 'r' })).toBe('ok');
-    expect(liar.done).toEqual([`lie by ${host.node}`, `reveal by ${ada.node}`]);
-    expect(order(student, eve, lie)).toBe('not-host');
-    expect(order(student, mia, lie)).toBe('ok');
+    const [target, first, second, student] = [eve, host, ada, mia].map((who) => openTab(who, version));
+    if (!target || !first || !second || !student) throw new Error('expected four tabs');
+    expect(command(first, eve, byzantineCommand)).toBe('ok');
+    expect(command(second, eve, { kind: 'reveal', run: 'r' })).toBe('ok');
+    expect(target.done).toEqual([`lie by ${host.node}`, `reveal by ${ada.node}`]);
+    expect(command(student, eve, byzantineCommand)).toBe('not-host');
+    expect(command(student, mia, byzantineCommand)).toBe('ok');
     expect(student.done).toEqual([`lie by ${mia.node}`]);
     // The command reached only its target.
     expect([first.done, second.done]).toEqual([[], []]);
   });
 
   test("rejects a student's command to their own node when students have no permissions", () => {
-    const student = sit(eve, permit('nothing'));
-    expect(order(student, eve, lie)).toBe('not-allowed');
+    const student = openTab(eve, permit('nothing'));
+    expect(command(student, eve, byzantineCommand)).toBe('not-allowed');
     expect(student.done).toEqual([]);
   });
 });
@@ -181,105 +181,105 @@ describe('requests to a group from outside it', () => {
     ({ kind: 'control', run: 'r', action: { kind: 'transferLeadership', to } }) as const;
 
   test('sends a control request through a member and returns its result', () => {
-    const other = sit(eve, base);
-    const first = sit(host, base);
-    expect(order(first, eve, transfer(eve.node))).toBe('ok');
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    expect(command(first, eve, transfer(eve.node))).toBe('ok');
     expect(other.done).toEqual(['transferLeadership r']);
-    agreement = { ok: false, error: 'not-transferred' };
-    expect(order(first, eve, transfer(eve.node))).toBe('not-transferred');
+    clusterReply = { ok: false, error: 'not-transferred' };
+    expect(command(first, eve, transfer(eve.node))).toBe('not-transferred');
   });
 
   test('submits a store command through a member', () => {
-    const other = sit(eve, base);
+    const other = openTab(eve, base);
     const read = { kind: 'read', operation: new Uint8Array(7) } as const;
-    expect(order(sit(host, base), eve, { kind: 'control', run: 'r', action: read })).toBe('ok');
+    expect(command(openTab(host, base), eve, { kind: 'control', run: 'r', action: read })).toBe('ok');
     expect(other.done).toEqual(['read r 7']);
   });
 
   test('rejects a request from a tab that may not control the cluster', () => {
-    sit(eve, base);
-    expect(order(sit(mia, base), eve, transfer(mia.node))).toBe('not-host');
+    openTab(eve, base);
+    expect(command(openTab(mia, base), eve, transfer(mia.node))).toBe('not-host');
   });
 
   test('does not delay a crash behind a request that the group cannot complete', () => {
-    const other = sit(eve, base);
-    const first = sit(host, base);
-    agreement = null;
-    let said = '';
-    first.orders.order(eve.node, transfer(eve.node), (error) => {
-      said = error?.code ?? 'ok';
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    clusterReply = null;
+    let sent = '';
+    first.commands.sendToNode(eve.node, transfer(eve.node), (error) => {
+      sent = error?.code ?? 'ok';
     });
-    expect(order(first, eve, 'crash')).toBe('ok');
-    expect([other.done, said]).toEqual([['transferLeadership r', 'crash'], '']);
-    agree('crashed');
-    expect(said).toBe('crashed');
+    expect(command(first, eve, 'crash')).toBe('ok');
+    expect([other.done, sent]).toEqual([['transferLeadership r', 'crash'], '']);
+    reply('crashed');
+    expect(sent).toBe('crashed');
   });
 });
 
 describe('the receiving tab', () => {
   /** Returns the reply to a command from `sender` that bypasses the sender's own permission check. */
-  const answerTo = (decider: Tab, giver: Signer, given: Order): string => {
-    decider.orders.receive(giver.node, { type: 'order', id: 5, order: given });
-    const answer = decider.said.at(-1);
-    return answer?.type === 'ordered' ? (answer.error?.code ?? 'ok') : 'no answer';
+  const answerTo = (receiver: Tab, sender: Signer, given: RemoteCommand): string => {
+    receiver.commands.receive(sender.node, { type: 'order', id: 5, sendToNode: given });
+    const answer = receiver.sent.at(-1);
+    return answer?.type === 'commandReply' ? (answer.error?.code ?? 'ok') : 'no answer';
   };
-  const crash: Order = { type: 'node', action: 'crash' };
+  const crash: RemoteCommand = { type: 'node', action: 'crash' };
 
   test("checks the sender's permissions again", () => {
-    const decider = sit(host, base);
-    const orders: Order[] = [
+    const receiver = openTab(host, base);
+    const commands: RemoteCommand[] = [
       crash,
       { type: 'change', change: { kind: 'pace', pace: 0.5 } },
       { type: 'change', change: { kind: 'end' } },
     ];
-    for (const given of orders) expect(answerTo(decider, eve, given)).toBe('not-host');
-    expect(decider.done).toEqual([]);
-    expect(decider.document.version).toBe(base);
-    expect(answerTo(decider, ada, crash)).toBe('ok');
+    for (const given of commands) expect(answerTo(receiver, eve, given)).toBe('not-host');
+    expect(receiver.done).toEqual([]);
+    expect(receiver.document.version).toBe(base);
+    expect(answerTo(receiver, ada, crash)).toBe('ok');
   });
 
   test('checks a command against the document version that arrived just before it, once that is verified', () => {
     const checks: (() => void)[] = [];
-    const decider = sit(host, base, (...given) => checks.push(() => verify(...given)));
-    decider.document.offer(eve.node, permit('everything').signed);
-    expect(answerTo(decider, eve, crash)).toBe('no answer');
-    expect(answerTo(decider, eve, { type: 'change', change: { kind: 'pace', pace: 0.5 } })).toBe('no answer');
+    const receiver = openTab(host, base, (...given) => checks.push(() => verify(...given)));
+    receiver.document.offer(eve.node, permit('everything').signed);
+    expect(answerTo(receiver, eve, crash)).toBe('no answer');
+    expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'pace', pace: 0.5 } })).toBe('no answer');
     for (let check = checks.shift(); check !== undefined; check = checks.shift()) check();
-    expect(decider.said.flatMap((each) => (each.type === 'ordered' ? [each.error] : []))).toEqual([
+    expect(receiver.sent.flatMap((each) => (each.type === 'commandReply' ? [each.error] : []))).toEqual([
       null,
       null,
     ]);
   });
 
   test("rejects a student's Byzantine commands and lets them reveal only their own node", () => {
-    const decider = sit(host, base);
-    const revealed = (node: string): Order => ({
+    const receiver = openTab(host, base);
+    const revealed = (node: string): RemoteCommand => ({
       type: 'change',
       change: { kind: 'reveal', run: 'r', node, strategies: ['silent'] },
     });
-    const spec = { strategies: ['silent'], plan: 1, club: [] } as const;
+    const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
     for (const given of [
-      { type: 'node', action: { kind: 'lie', run: 'r', spec, amends: false } },
+      { type: 'node', action: { kind: 'setByzantine', run: 'r', spec, amends: false } },
       { type: 'node', action: { kind: 'reveal', run: 'r' } },
       revealed(ada.node),
     ] as const)
-      expect(answerTo(decider, eve, given)).toBe('not-host');
+      expect(answerTo(receiver, eve, given)).toBe('not-host');
     // The student is permitted, but there is no such run.
-    expect(answerTo(decider, eve, revealed(eve.node))).toBe('not-running');
-    expect(decider.done).toEqual([]);
+    expect(answerTo(receiver, eve, revealed(eve.node))).toBe('not-running');
+    expect(receiver.done).toEqual([]);
   });
 
   test('limits the commands in progress per sender', () => {
-    const decider = sit(host, base);
-    agreement = null;
-    const slow: Order = {
+    const receiver = openTab(host, base);
+    clusterReply = null;
+    const slow: RemoteCommand = {
       type: 'node',
       action: { kind: 'control', run: 'r', action: { kind: 'transferLeadership', to: ada.node } },
     };
-    for (let i = 0; i < 64; i += 1) expect(answerTo(decider, ada, slow)).toBe('no answer');
-    expect(answerTo(decider, ada, slow)).toBe('busy');
-    expect(answerTo(decider, eve, { type: 'answer', answer: { serial: 1, choice: 0 } })).toBe('ok');
-    agree('crashed');
-    expect(answerTo(decider, ada, crash)).toBe('ok');
+    for (let i = 0; i < 64; i += 1) expect(answerTo(receiver, ada, slow)).toBe('no answer');
+    expect(answerTo(receiver, ada, slow)).toBe('busy');
+    expect(answerTo(receiver, eve, { type: 'answer', answer: { serial: 1, choice: 0 } })).toBe('ok');
+    reply('crashed');
+    expect(answerTo(receiver, ada, crash)).toBe('ok');
   });
 });

@@ -1,78 +1,78 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { Scheduler, SendOutcome } from '../../mesh/index.js';
-import type { Lab, LabOutcome } from '../../node/index.js';
-import type { Change } from '../document/changes.js';
-import type { Answer } from '../document/question.js';
+import type { NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { DocumentChange } from '../document/changes.js';
+import type { PollAnswer } from '../document/question.js';
 import {
-  changeRefusal,
-  labRefusal,
-  lieRefusal,
-  notTheHost,
-  orderRefusal,
+  checkChangePermission,
+  checkControlPermission,
+  checkByzantinePermission,
+  notHostError,
+  checkCommandPermission,
   roleOf,
 } from '../document/rights.js';
 import type { SharedDocument } from '../document/shared-document.js';
-import { crashedByButton } from '../lab/lab-plane.js';
-import type { SystemMessage } from '../news/messages.js';
-import { isLieOrder, type LieOrder, type Order, type OrderAction } from '../news/order.js';
-import type { SystemPlane } from '../news/system-plane.js';
+import { manualCrashReason } from '../lab/lab-plane.js';
+import type { ControlMessage } from '../news/messages.js';
+import { isByzantineCommand, type ByzantineCommand, type RemoteCommand, type NodeAction } from '../news/order.js';
+import type { ControlPlane } from '../news/system-plane.js';
 import type { RoomLinks } from '../tabs/room-links.js';
 import type { Roster } from '../tabs/roster.js';
 import type { Done } from '../tools/done.js';
-import { resultOf } from './failures.js';
-import { Unanswered } from './unanswered.js';
+import { resultOrError } from './failures.js';
+import { PendingCommands } from './unanswered.js';
 
-const stepSentences = {
+const stepErrorMessages = {
   crashed: 'This node has crashed.',
   'not-paused': 'The run is not paused. Pause it first.',
   'nothing-waits': 'That message or timer is no longer pending at the node.',
   'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
 } as const;
 /** Maximum number of commands in progress per sending tab. */
-const underWayMax = 64;
+const maxInProgress = 64;
 /** The interval, in real ms, for resending a reply that a full link has refused. */
 const replyRetryMs = 250;
 
-export type OrdersContext = {
+export type RemoteCommandsContext = {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'after'>;
   readonly document: SharedDocument;
-  readonly plane: Pick<SystemPlane, 'send'>;
-  readonly links: Pick<RoomLinks, 'isHere' | 'withLink' | 'askServers'>;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
+  readonly links: Pick<RoomLinks, 'isPresent' | 'withLink' | 'ensureServerLinks'>;
   readonly roster: Pick<Roster, 'get'>;
   /** This tab's node, or null if the page only observes. */
-  readonly lab: Lab | null;
+  readonly nodeHandle: NodeHandle | null;
   /** Executes a command about this node's Byzantine behaviour, from this tab or another. */
-  readonly lie: (by: NodeId, order: LieOrder, done: Done) => void;
+  readonly executeByzantine: (by: NodeId, command: ByzantineCommand, done: Done) => void;
   /** Handles an answer to the poll that this tab opened. */
-  readonly take: (from: NodeId, answer: Answer, done: Done) => void;
+  readonly receiveAnswer: (from: NodeId, answer: PollAnswer, done: Done) => void;
   /** Returns the run that this tab takes part in, or null if there is none. */
   readonly run: () => RunId | null;
   /** Called after the node has been restarted. */
   readonly onRestart: () => void;
 };
 
-type Received = Extract<SystemMessage, { type: 'order' | 'ordered' }>;
+type Received = Extract<ControlMessage, { type: 'order' | 'commandReply' }>;
 
 /**
  * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
  * checked before a command is sent, and again by the tab that executes it.
  */
-export class Orders {
-  readonly #context: OrdersContext;
-  readonly #unanswered: Unanswered;
+export class RemoteCommands {
+  readonly #context: RemoteCommandsContext;
+  readonly #pending: PendingCommands;
   /** Number of commands in progress, by sender. Senders with none have no entry. */
-  readonly #underWay = new Map<NodeId, number>();
+  readonly #inProgress = new Map<NodeId, number>();
 
-  constructor(context: OrdersContext) {
+  constructor(context: RemoteCommandsContext) {
     this.#context = context;
-    this.#unanswered = new Unanswered(context.scheduler, (to, id, order) => {
+    this.#pending = new PendingCommands(context.scheduler, (to, id, sendToNode) => {
       // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
       // later.
       const document = context.document.version?.signed ?? null;
-      context.plane.send(to, { type: 'news', document, tabs: [], wantsBack: false });
-      return context.plane.send(to, { type: 'order', id, order });
+      context.controlPlane.send(to, { type: 'news', document, tabs: [], wantsReply: false });
+      return context.controlPlane.send(to, { type: 'order', id, sendToNode });
     });
   }
 
@@ -80,149 +80,149 @@ export class Orders {
    * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
    * to.
    */
-  change(change: Change, done: Done): void {
-    const { self, document, links, lab } = this.#context;
+  change(change: DocumentChange, done: Done): void {
+    const { self, document, links, nodeHandle } = this.#context;
     const { version } = document;
-    const refusal = changeRefusal(version, self, change);
-    if (refusal !== null || version === null) return done(notTheHost(refusal ?? 'not-host'));
-    if (lab === null) return done(new QuorateError('watching', 'This page is only an observer.'));
+    const refusal = checkChangePermission(version, self, change);
+    if (refusal !== null || version === null) return done(notHostError(refusal ?? 'not-host'));
+    if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
     if (roleOf(version, self) !== 'student') return document.change(change, self, done);
-    const decider = [version.document.host, ...version.charter.coHosts].find((id) => links.isHere(id));
-    if (decider === undefined)
+    const signer = [version.document.host, ...version.charter.coHosts].find((id) => links.isPresent(id));
+    if (signer === undefined)
       return done(new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'));
-    this.#give(decider, { type: 'change', change }, (error) => {
+    this.#send(signer, { type: 'change', change }, (error) => {
       // The new version arrived before the reply and may still be being verified.
-      if (error === null) document.settled(() => done(null));
+      if (error === null) document.whenSettled(() => done(null));
       else done(error);
     });
   }
 
   /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
-  order(node: NodeId, action: OrderAction, done: Done): void {
+  sendToNode(node: NodeId, action: NodeAction, done: Done): void {
     const { self, links, roster } = this.#context;
     const refusal = this.#refusal(self, node, action);
     if (refusal !== null) return done(refusal);
-    if (node === self) return this.#obey(self, action, done);
+    if (node === self) return this.#applyToNode(self, action, done);
     if (roster.get(node) === undefined)
       return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
-    if (!links.isHere(node))
+    if (!links.isPresent(node))
       return done(new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`));
-    this.#give(node, { type: 'node', action }, done);
+    this.#send(node, { type: 'node', action }, done);
   }
 
   /** Sends a poll answer to the tab that opened the poll. */
-  answer(to: NodeId, answer: Answer, done: Done): void {
-    if (this.#context.links.isHere(to)) return this.#give(to, { type: 'answer', answer }, done);
+  answer(to: NodeId, answer: PollAnswer, done: Done): void {
+    if (this.#context.links.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
     done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
   }
 
   /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
   receive(from: NodeId, message: Received): void {
-    if (message.type === 'ordered') return this.#unanswered.answer(from, message.id, message.error);
-    const { plane, scheduler } = this.#context;
+    if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
+    const { controlPlane, scheduler } = this.#context;
     const reply = (error: QuorateError | null): SendOutcome =>
-      plane.send(from, {
-        type: 'ordered',
+      controlPlane.send(from, {
+        type: 'commandReply',
         id: message.id,
         error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
       });
-    if ((this.#underWay.get(from) ?? 0) >= underWayMax) {
+    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
       reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
       return;
     }
-    this.#countUnderWay(from, 1);
+    this.#adjustInProgress(from, 1);
     // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
-    const carriedOut: Done = (error) => {
-      if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => carriedOut(error));
-      else this.#countUnderWay(from, -1);
+    const onExecuted: Done = (error) => {
+      if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => onExecuted(error));
+      else this.#adjustInProgress(from, -1);
     };
     // The version that grants the permission or starts the run may have just arrived and still be being
     // verified.
-    this.#context.document.settled(() => this.#carryOut(from, message.order, carriedOut));
+    this.#context.document.whenSettled(() => this.#execute(from, message.sendToNode, onExecuted));
   }
 
   /** Fails the pending commands to a tab whose link has gone down. */
   linkLost(peer: NodeId): void {
-    this.#unanswered.linkLost(peer);
+    this.#pending.linkLost(peer);
   }
 
-  #countUnderWay(sender: NodeId, delta: number): void {
-    const count = (this.#underWay.get(sender) ?? 0) + delta;
-    if (count === 0) this.#underWay.delete(sender);
-    else this.#underWay.set(sender, count);
+  #adjustInProgress(sender: NodeId, delta: number): void {
+    const count = (this.#inProgress.get(sender) ?? 0) + delta;
+    if (count === 0) this.#inProgress.delete(sender);
+    else this.#inProgress.set(sender, count);
   }
 
-  #give(to: NodeId, order: Order, done: Done): void {
-    this.#context.links.withLink(to, (answered) => this.#unanswered.give(to, order, answered), done);
+  #send(to: NodeId, sendToNode: RemoteCommand, done: Done): void {
+    this.#context.links.withLink(to, (answered) => this.#pending.send(to, sendToNode, answered), done);
   }
 
-  #carryOut(from: NodeId, order: Order, done: Done): void {
+  #execute(from: NodeId, sendToNode: RemoteCommand, done: Done): void {
     const { self, document } = this.#context;
-    if (order.type === 'change') return document.change(order.change, from, done);
-    if (order.type === 'answer') return this.#context.take(from, order.answer, done);
-    const { action } = order;
+    if (sendToNode.type === 'change') return document.change(sendToNode.change, from, done);
+    if (sendToNode.type === 'answer') return this.#context.receiveAnswer(from, sendToNode.answer, done);
+    const { action } = sendToNode;
     const refusal = this.#refusal(from, self, action);
     if (refusal !== null) done(refusal);
-    else this.#obey(from, action, done);
+    else this.#applyToNode(from, action, done);
   }
 
-  #refusal(by: NodeId, target: NodeId, action: OrderAction): QuorateError | null {
+  #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {
     const { version } = this.#context.document;
     // Any server may register its own collusion. `ByzantineController` checks the sender against the run.
-    if (isLieOrder(action) && action.kind === 'collude') return null;
+    if (isByzantineCommand(action) && action.kind === 'collude') return null;
     // Only the host and co-hosts may submit commands as another node or make it Byzantine.
     const code =
-      isLieOrder(action) || isCommand(action)
-        ? lieRefusal(version, by, target)
+      isByzantineCommand(action) || isStoreCommand(action)
+        ? checkByzantinePermission(version, by, target)
         : typeof action === 'string'
-          ? orderRefusal(version, by, target)
-          : labRefusal(version, by);
+          ? checkCommandPermission(version, by, target)
+          : checkControlPermission(version, by);
     if (code === null) return null;
-    const what = wordOf(action);
-    const why =
-      code === 'question-stands'
+    const what = describeAction(action);
+    const message =
+      code === 'poll-open'
         ? 'A poll is in progress. Wait until its outcome is revealed.'
         : by === target
           ? `The host does not allow students to ${what} their own node.`
           : `Only the host and co-hosts can ${what} another tab's node.`;
-    return new QuorateError(code, why);
+    return new QuorateError(code, message);
   }
 
-  #obey(by: NodeId, action: OrderAction, done: Done): void {
-    const { lab, links, lie, run, onRestart } = this.#context;
-    if (lab === null) return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
-    if (isLieOrder(action)) return lie(by, action, done);
+  #applyToNode(by: NodeId, action: NodeAction, done: Done): void {
+    const { nodeHandle, links, executeByzantine, run, onRestart } = this.#context;
+    if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
+    if (isByzantineCommand(action)) return executeByzantine(by, action, done);
     if (typeof action === 'object' && action.kind === 'control') {
-      links.askServers();
-      const { run: asked, action: request } = action;
-      const answered = (answer: LabOutcome): void => {
-        const result = resultOf(answer);
+      links.ensureServerLinks();
+      const { run: runId, action: request } = action;
+      const answered = (answer: RequestOutcome): void => {
+        const result = resultOrError(answer);
         done(result instanceof QuorateError ? result : null);
       };
       return 'operation' in request
-        ? lab.request(asked, request.kind, request.operation, answered)
-        : lab.control(asked, request, answered);
+        ? nodeHandle.request(runId, request.kind, request.operation, answered)
+        : nodeHandle.control(runId, request, answered);
     }
     if (typeof action === 'object')
-      return lab.step(run() ?? '', action, (code) =>
-        done(code === null ? null : new QuorateError(code, stepSentences[code])),
+      return nodeHandle.step(run() ?? '', action, (code) =>
+        done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
       );
-    if (action === 'crash') lab.crash(crashedByButton);
-    else if (!lab.alive) {
-      lab.restart();
+    if (action === 'crash') nodeHandle.crash(manualCrashReason);
+    else if (!nodeHandle.alive) {
+      nodeHandle.restart();
       onRestart();
     }
     done(null);
   }
 }
 
-function isCommand(action: OrderAction): boolean {
+function isStoreCommand(action: NodeAction): boolean {
   return typeof action === 'object' && action.kind === 'control' && 'operation' in action.action;
 }
 
 /** Returns the verb phrase that describes an action in a permission error. */
-function wordOf(action: OrderAction): string {
+function describeAction(action: NodeAction): string {
   if (typeof action === 'string') return action;
-  if (isLieOrder(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
+  if (isByzantineCommand(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
   return action.kind === 'control' ? 'send requests through' : 'step';
 }

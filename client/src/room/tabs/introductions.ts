@@ -8,18 +8,18 @@ import type { RoomLinks } from './room-links.js';
  * A tab that has lost the host for this many real ms reconnects to the signaling server. Only the host could
  * resume signaling, and it may be looking for this tab.
  */
-export const alonePatienceMs = 15_000;
+export const reconnectAfterMs = 15_000;
 
 /**
  * Decides whether this tab stays connected to the signaling server. While the host has stopped signaling, the
  * tab disconnects. It reconnects if it loses the host or all its links, because only the server can then
  * bring the tabs back together.
  */
-export class Introductions {
+export class SignalingPolicy {
   readonly #connect: (wanted: boolean) => void;
   readonly #nowMs: () => number;
   #isConnected = true;
-  #togetherAtMs = Number.NEGATIVE_INFINITY;
+  #lastWithHostAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(connect: (wanted: boolean) => void, nowMs: () => number) {
     this.#connect = connect;
@@ -30,32 +30,32 @@ export class Introductions {
    * Re-evaluates the connection. Call it on changes and periodically. `isStopped` means that the room
    * document has stopped signaling. `isWithHost` means that this tab has links and the host is present.
    */
-  updateConnection(isStopped: boolean, isTogether: boolean): void {
+  updateConnection(isStopped: boolean, isWithHost: boolean): void {
     const nowMs = this.#nowMs();
-    if (isTogether) this.#togetherAtMs = nowMs;
-    const doesWithout = isStopped && nowMs - this.#togetherAtMs < alonePatienceMs;
-    if (doesWithout !== this.#isConnected) return;
-    this.#isConnected = !doesWithout;
+    if (isWithHost) this.#lastWithHostAtMs = nowMs;
+    const shouldDisconnect = isStopped && nowMs - this.#lastWithHostAtMs < reconnectAfterMs;
+    if (shouldDisconnect !== this.#isConnected) return;
+    this.#isConnected = !shouldDisconnect;
     this.#connect(this.#isConnected);
   }
 }
 
 /** Computes the arguments of `updateConnection` from the room document and this tab's links. */
-export function standing(
-  document: Pick<RoomDocument, 'host' | 'introductions' | 'ended'> | null,
+export function signalingConditions(
+  document: Pick<RoomDocument, 'host' | 'signalingEnabled' | 'ended'> | null,
   links: ReadonlyMap<NodeId, Pick<LinkInfo, 'state'>>,
-  tabs: Pick<RoomLinks, 'isHere'>,
-): { readonly isStopped: boolean; readonly isTogether: boolean } {
-  if (document === null) return { isStopped: false, isTogether: false };
-  const { host, introductions, ended } = document;
+  tabs: Pick<RoomLinks, 'isPresent'>,
+): { readonly isStopped: boolean; readonly isWithHost: boolean } {
+  if (document === null) return { isStopped: false, isWithHost: false };
+  const { host, signalingEnabled, ended } = document;
   const states = [...links.values()].map(({ state }) => state);
   // A frozen page or a vanished machine leaves a silent link, while its node may have returned on another
   // page.
-  const isSeen = tabs.isHere(host) && links.get(host)?.state !== 'silent';
+  const isSeen = tabs.isPresent(host) && links.get(host)?.state !== 'silent';
   return {
     // Stay connected after the room ends, so that newcomers learn of that. A relayed link needs the
     // connection too.
-    isStopped: !introductions && !ended && !states.includes('relayed'),
-    isTogether: isSeen && states.some(isLinkPath),
+    isStopped: !signalingEnabled && !ended && !states.includes('relayed'),
+    isWithHost: isSeen && states.some(isLinkPath),
   };
 }

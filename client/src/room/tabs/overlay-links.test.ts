@@ -1,32 +1,32 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { fullMeshMax, OverlayOrMesh } from './overlay-links.js';
+import { maxFullMeshSize, RoomTopology } from './overlay-links.js';
 
 const tabsOf = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, i) => `tab${i}`.padEnd(26, 'a'));
 
 /** Returns the chosen neighbours when every present tab is reachable. */
-const neighboursOf = (links: OverlayOrMesh, tabs: readonly NodeId[]) => links.neighbours(tabs, new Set(tabs));
+const neighboursOf = (links: RoomTopology, tabs: readonly NodeId[]) => links.neighbours(tabs, new Set(tabs));
 
-function linksOf(wished: readonly NodeId[] = [], isAlone = false) {
+function linksOf(requestedPeers: readonly NodeId[] = [], isAlone = false) {
   const lookedFor: NodeId[] = [];
   const lookFor = (peer: NodeId) => lookedFor.push(peer);
-  const overlay = { wished: new Set(wished), isAlone, lookFor };
+  const overlay = { requestedPeers: new Set(requestedPeers), isAlone, lookFor };
   const [self = ''] = tabsOf(1);
-  return { self, overlay, lookedFor, links: new OverlayOrMesh(self, 'maple-otter-42', overlay) };
+  return { self, overlay, lookedFor, links: new RoomTopology(self, 'maple-otter-42', overlay) };
 }
 
 describe('RoomTopology', () => {
   test("links to every tab in a room of up to twelve and to the overlay's peers in a larger one", () => {
     const [, first = '', second = ''] = tabsOf(3);
     const { links } = linksOf([first, second]);
-    expect(neighboursOf(links, tabsOf(fullMeshMax))).toEqual(new Set(tabsOf(fullMeshMax).slice(1)));
-    expect(neighboursOf(links, tabsOf(fullMeshMax + 1))).toEqual(new Set([first, second]));
+    expect(neighboursOf(links, tabsOf(maxFullMeshSize))).toEqual(new Set(tabsOf(maxFullMeshSize).slice(1)));
+    expect(neighboursOf(links, tabsOf(maxFullMeshSize + 1))).toEqual(new Set([first, second]));
   });
 
   test('honours a lower full mesh limit', () => {
     const { self, overlay } = linksOf(tabsOf(2).slice(1));
-    const links = new OverlayOrMesh(self, 'room', overlay, 4);
+    const links = new RoomTopology(self, 'room', overlay, 4);
     const sizes = [4, 5, 4, 3].map((count) => neighboursOf(links, tabsOf(count)).size);
     expect(sizes).toEqual([3, 1, 1, 2]);
   });
@@ -35,8 +35,8 @@ describe('RoomTopology', () => {
     const tabs = tabsOf(40);
     const asked = new Map<NodeId, number>();
     for (const self of tabs) {
-      const overlay = { wished: new Set<NodeId>(), isAlone: true, lookFor: () => undefined };
-      const contacts = neighboursOf(new OverlayOrMesh(self, 'room', overlay), tabs);
+      const overlay = { requestedPeers: new Set<NodeId>(), isAlone: true, lookFor: () => undefined };
+      const contacts = neighboursOf(new RoomTopology(self, 'room', overlay), tabs);
       expect(contacts.size).toBe(2);
       expect(contacts.has(self)).toBe(false);
       for (const contact of contacts) asked.set(contact, (asked.get(contact) ?? 0) + 1);

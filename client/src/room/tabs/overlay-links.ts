@@ -2,17 +2,17 @@ import { compareIds, type NodeId } from '@quorate/shared/core';
 import { hashText } from '../tools/hash.js';
 
 /** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
-export const fullMeshMax = 12;
+export const maxFullMeshSize = 12;
 /**
  * A room that has outgrown the full mesh returns to it only at this fraction of the limit, so that links do
  * not flap.
  */
-const fullAgainShare = 3 / 4;
+const fullMeshHysteresis = 3 / 4;
 
 /** The part of the HyParView overlay that determines which links a tab needs. */
-export type OverlayWishes = {
+export type OverlayView = {
   /** The overlay's neighbours, and the peers that it is inviting to become neighbours. */
-  readonly wished: ReadonlySet<NodeId>;
+  readonly requestedPeers: ReadonlySet<NodeId>;
   /** True if the overlay has no neighbour and needs a contact through which to join. */
   readonly isAlone: boolean;
   /** Makes the overlay look for a tab that is present but unreachable. */
@@ -25,17 +25,17 @@ export type OverlayWishes = {
  * contacts: its successor and predecessor in an order derived from the room code, which spreads newcomers
  * across tabs.
  */
-export class OverlayOrMesh {
+export class RoomTopology {
   readonly #self: NodeId;
   readonly #seed: string;
-  readonly #overlay: OverlayWishes;
-  readonly #fullMax: number;
+  readonly #overlay: OverlayView;
+  readonly #maxFullSize: number;
   #isFull = true;
   /** The contacts that the overlay has been asked to look for. */
-  #apart: ReadonlySet<NodeId> = new Set();
+  #searchedContacts: ReadonlySet<NodeId> = new Set();
 
-  constructor(self: NodeId, seed: string, overlay: OverlayWishes, fullMax = fullMeshMax) {
-    this.#fullMax = fullMax;
+  constructor(self: NodeId, seed: string, overlay: OverlayView, maxFullSize = maxFullMeshSize) {
+    this.#maxFullSize = maxFullSize;
     this.#self = self;
     this.#seed = seed;
     this.#overlay = overlay;
@@ -47,8 +47,8 @@ export class OverlayOrMesh {
    */
   neighbours(present: Iterable<NodeId>, joined: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const tabs = new Set(present).add(this.#self);
-    this.#isFull = tabs.size <= this.#fullMax * (this.#isFull ? 1 : fullAgainShare);
-    const chosen = new Set(this.#isFull ? tabs : this.#overlay.wished);
+    this.#isFull = tabs.size <= this.#maxFullSize * (this.#isFull ? 1 : fullMeshHysteresis);
+    const chosen = new Set(this.#isFull ? tabs : this.#overlay.requestedPeers);
     const contacts = this.#isFull ? [] : this.#contacts([...tabs]);
     if (this.#overlay.isAlone) for (const contact of contacts) chosen.add(contact);
     else this.#lookFor(contacts.filter((contact) => !joined.has(contact)));
@@ -60,20 +60,20 @@ export class OverlayOrMesh {
    * Searches for unreachable contacts. If the overlay has split in two, some tab's contact is in the other
    * part.
    */
-  #lookFor(apart: readonly NodeId[]): void {
-    const before = this.#apart;
-    this.#apart = new Set(apart);
-    for (const contact of apart) if (!before.has(contact)) this.#overlay.lookFor(contact);
+  #lookFor(unreachable: readonly NodeId[]): void {
+    const before = this.#searchedContacts;
+    this.#searchedContacts = new Set(unreachable);
+    for (const contact of unreachable) if (!before.has(contact)) this.#overlay.lookFor(contact);
   }
 
   #contacts(tabs: readonly NodeId[]): NodeId[] {
-    const order = inOrderOf(tabs, this.#seed);
+    const order = shuffleBySeed(tabs, this.#seed);
     const at = order.indexOf(this.#self);
     return [1, order.length - 1].flatMap((step) => order[(at + step) % order.length] ?? []);
   }
 }
 
-function inOrderOf(tabs: readonly NodeId[], seed: string): NodeId[] {
+function shuffleBySeed(tabs: readonly NodeId[], seed: string): NodeId[] {
   const places = tabs.map((id) => ({ id, place: hashText(`${seed}/${id}`) }));
   places.sort((a, b) => a.place - b.place || compareIds(a.id, b.id));
   return places.map(({ id }) => id);

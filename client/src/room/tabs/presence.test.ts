@@ -7,7 +7,7 @@ import type { TabRecord } from './roster.js';
 const self: NodeId = 'self'.padEnd(26, 'a');
 
 function presence(tabCount = 2) {
-  const told: TabRecord[] = [];
+  const published: TabRecord[] = [];
   const clock = new VirtualClock();
   const made = new Presence({
     self,
@@ -20,56 +20,56 @@ function presence(tabCount = 2) {
     peers: new Set(),
     links: () => new Map(),
     version: () => null,
-    takesPart: () => true,
+    canTakePart: () => true,
     tabCount: () => tabCount,
-    isHere: () => true,
+    isPresent: () => true,
     isConfirmed: () => true,
     sendToOwner: () => undefined,
     onForget: () => undefined,
     onWrite: () => undefined,
-    onTell: (own) => told.push(own),
+    onPublish: (own) => published.push(own),
   });
-  return { made, told, clock };
+  return { made, published, clock };
 }
 
 test('ignores its own echoed record and republishes above a higher stamp from an earlier page load', () => {
-  const { made, told, clock } = presence();
+  const { made, published, clock } = presence();
   made.write({});
   clock.advance(10_000);
-  expect(told).toHaveLength(1);
-  const [own] = told;
+  expect(published).toHaveLength(1);
+  const [own] = published;
   if (own === undefined) expect.fail();
-  expect(made.hearRecord(own, 'b')).toBe(false);
+  expect(made.receiveRecord(own, 'b')).toBe(false);
   clock.advance(10_000);
-  expect(told).toHaveLength(1);
-  made.hearRecord({ ...own, stamp: own.stamp + 60_000 }, 'b');
+  expect(published).toHaveLength(1);
+  made.receiveRecord({ ...own, stamp: own.stamp + 60_000 }, 'b');
   clock.advance(10_000);
-  expect(told).toHaveLength(2);
-  expect(told[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
+  expect(published).toHaveLength(2);
+  expect(published[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
 test('accepts projector settings only from the tab that the record describes', () => {
   const { made } = presence();
   made.write({});
-  const [own] = made.told();
+  const [own] = made.sharedRecords();
   if (own === undefined) expect.fail();
-  const replayed = { serial: 1, run: 'raft-1-a', from: 1, to: 1, forMs: 1 };
+  const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
   const host = { ...own, id: 'host', stamp: 5 };
-  const shown = (): unknown => made.roster.get('host')?.replayed;
-  made.hearRecord({ ...host, replayed }, 'joker');
+  const shown = (): unknown => made.roster.get('host')?.projectorReplay;
+  made.receiveRecord({ ...host, projectorReplay }, 'joker');
   expect(shown()).toBeNull();
-  made.hearRecord({ ...host, stamp: 6, replayed }, 'host');
-  expect(shown()).toEqual(replayed);
-  made.hearRecord({ ...host, stamp: 7, replayed: null }, 'joker');
-  expect(shown()).toEqual(replayed);
+  made.receiveRecord({ ...host, stamp: 6, projectorReplay }, 'host');
+  expect(shown()).toEqual(projectorReplay);
+  made.receiveRecord({ ...host, stamp: 7, projectorReplay: null }, 'joker');
+  expect(shown()).toEqual(projectorReplay);
 });
 
 test('batches record changes for longer in a large room', () => {
-  const { made, told, clock } = presence(40);
+  const { made, published, clock } = presence(40);
   made.write({});
   clock.advance(900);
-  made.write({ lab: 'crashed' });
-  expect(told).toEqual([]);
+  made.write({ nodeState: 'crashed' });
+  expect(published).toEqual([]);
   clock.advance(100);
-  expect(told).toMatchObject([{ lab: 'crashed' }]);
+  expect(published).toMatchObject([{ nodeState: 'crashed' }]);
 });

@@ -1,19 +1,19 @@
 import { equalBytes, type NodeId, nextCounter } from '@quorate/shared/core';
-import type { Enlarged, Replayed, RoomInfo, TabInfo } from '../../api/types.js';
+import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../mesh/index.js';
-import { runsOn } from '../document/document.js';
+import { activeRuns } from '../document/document.js';
 import { isRemoved, roleOf } from '../document/rights.js';
 import type { RoomVersion, SignedDocument } from '../document/signed.js';
-import { Roster, type TabRecord, tabsMax } from './roster.js';
+import { Roster, type TabRecord, maxTabs } from './roster.js';
 import { uniqueNames } from './unique-names.js';
 
 /** Changes to this tab's record within this many real ms are broadcast together. */
-const recordEveryMs = 150;
+const recordBatchMs = 150;
 /**
  * The batching delay per tab in a large room. While forty tabs connect, their links change constantly and
  * every change would reach every tab.
  */
-const recordEveryMsATab = 25;
+const recordBatchMsPerTab = 25;
 
 export type PresenceContext = {
   readonly self: NodeId;
@@ -32,11 +32,11 @@ export type PresenceContext = {
    * Returns whether this tab can be chosen for a run. It cannot if it only observes or has reached another
    * host's room.
    */
-  readonly takesPart: () => boolean;
+  readonly canTakePart: () => boolean;
   /** Returns the number of present tabs, including this one. */
   readonly tabCount: () => number;
   /** Returns whether a tab is present. This tab always is. */
-  readonly isHere: (node: NodeId) => boolean;
+  readonly isPresent: (node: NodeId) => boolean;
   /** Returns whether a link or the server confirms that a tab is present. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
@@ -44,7 +44,7 @@ export type PresenceContext = {
   readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
   /** Called to broadcast this tab's record to the room. */
-  readonly onTell: (own: TabRecord) => void;
+  readonly onPublish: (own: TabRecord) => void;
 };
 
 /** Tracks the room's tabs and their state, and maintains this tab's own record. */
@@ -68,10 +68,10 @@ export class Presence {
   }
 
   /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
-  info(): Pick<RoomInfo, 'tabs' | 'removed' | 'replayed' | 'enlarged'> {
-    const enlarged = this.#hosts().find((record) => record.enlarged !== null)?.enlarged ?? null;
+  info(): Pick<RoomInfo, 'tabs' | 'removed' | 'projectorReplay' | 'projectorOverlay'> {
+    const projectorOverlay = this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
     const names = this.#displayNames();
-    return { tabs: this.#tabs(names), removed: this.#removed(names), replayed: this.#replayed(), enlarged };
+    return { tabs: this.#tabs(names), removed: this.#removed(names), projectorReplay: this.#projectorReplay(), projectorOverlay };
   }
 
   /** Returns all tabs except those that were removed from the room. */
@@ -100,13 +100,13 @@ export class Presence {
    * Returns the records that this tab shares with others. Observers' records are shared only while they are
    * present.
    */
-  told(): TabRecord[] {
-    const { isHere } = this.#context;
-    return this.roster.list().filter((record) => !record.watching || isHere(record.id));
+  sharedRecords(): TabRecord[] {
+    const { isPresent } = this.#context;
+    return this.roster.list().filter((record) => !record.watching || isPresent(record.id));
   }
 
   /** The records that are kept on disk: those of verified tabs, except watching pages. */
-  kept(): TabRecord[] {
+  recordsToStore(): TabRecord[] {
     return this.roster.list().filter(({ id, watching }) => !watching && this.#isVerified(id));
   }
 
@@ -119,19 +119,19 @@ export class Presence {
     this.#removedBefore = removed;
     if (!hasNew) return;
     for (const { id } of this.roster.list())
-      if (!this.#isVerified(id) && !this.#context.isHere(id)) this.roster.forget(id);
+      if (!this.#isVerified(id) && !this.#context.isPresent(id)) this.roster.forget(id);
   }
 
   /**
    * Returns the records to accept from a neighbour that has this document. With another version, it may have missed a removal and
    * still hold records that the removed tab invented; its records of absent tabs wait for the next anti-entropy exchange.
    */
-  acceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
-    const { isHere, isConfirmed } = this.#context;
+  filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
+    const { isPresent, isConfirmed } = this.#context;
     const version = this.#context.version();
     if (version === null || version.document.removed.length === 0) return tabs;
     if (document !== null && equalBytes(document.signature, version.signed.signature)) return tabs;
-    return tabs.filter(({ id }) => isHere(id) || isConfirmed(id));
+    return tabs.filter(({ id }) => isPresent(id) || isConfirmed(id));
   }
 
   /** Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it. */
@@ -142,23 +142,23 @@ export class Presence {
       this.#context.isConfirmed(id) ||
       isRemoved(version, id) ||
       roleOf(version, id) !== 'student' ||
-      runsOn(version?.document ?? null).some(({ servers }) => servers.includes(id))
+      activeRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
     );
   }
 
   /** Merges another tab's record. In a full roster, a verified tab replaces an unverified one. */
   #merge(tab: TabRecord): boolean {
-    const { isConfirmed, isHere } = this.#context;
-    if (this.roster.get(tab.id) === undefined && this.roster.size >= tabsMax) {
+    const { isConfirmed, isPresent } = this.#context;
+    if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
       // Invented records must not displace real ones, even those of closed tabs.
       if (!this.#isVerified(tab.id))
-        return this.roster.merge(tab, (id) => isHere(id) || this.#isVerified(id));
+        return this.roster.merge(tab, (id) => isPresent(id) || this.#isVerified(id));
       const unverified = this.roster.list().findLast(({ id }) => !this.#isVerified(id));
       if (unverified !== undefined) this.roster.forget(unverified.id);
     }
-    const isNews = this.roster.merge(tab, isConfirmed);
+    const isNewer = this.roster.merge(tab, isConfirmed);
     if (isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
-    return isNews;
+    return isNewer;
   }
 
   /**
@@ -166,7 +166,7 @@ export class Presence {
    * is never overwritten. If others hold a higher stamp for it from before a reload, it is republished with a
    * still higher one.
    */
-  hearRecord(tab: TabRecord, from: NodeId): boolean {
+  receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
     // Records are not signed, so only a linked tab's own link can update its record.
     const current = this.roster.get(tab.id);
@@ -176,8 +176,8 @@ export class Presence {
       return false;
     }
     // Any tab can forward a forged record, so accept projector settings only from the tab itself.
-    const { replayed = null, enlarged = null } = (tab.id === from ? tab : current) ?? {};
-    if (tab.id !== self) return this.#merge({ ...tab, replayed, enlarged });
+    const { projectorReplay = null, projectorOverlay = null } = (tab.id === from ? tab : current) ?? {};
+    if (tab.id !== self) return this.#merge({ ...tab, projectorReplay, projectorOverlay });
     const own = this.roster.get(self);
     // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
     // publish.
@@ -186,96 +186,96 @@ export class Presence {
   }
 
   /** Marks a tab as having left the room permanently. */
-  left(node: NodeId): void {
+  markLeft(node: NodeId): void {
     const record = this.roster.get(node);
-    if (record !== undefined) this.roster.merge({ ...record, left: true, stamp: nextCounter(record.stamp) });
+    if (record !== undefined) this.roster.merge({ ...record, markLeft: true, stamp: nextCounter(record.stamp) });
   }
 
   /** Updates this tab's own record and schedules a broadcast of it. */
   write(
-    change: Partial<Pick<TabRecord, 'left' | 'lab' | 'answered' | 'replayed' | 'enlarged'>>,
+    change: Partial<Pick<TabRecord, 'markLeft' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>>,
     stampAbove = 0,
   ): void {
-    const { self, name, publicKey, browser, scheduler, peers, takesPart, tabCount } = this.#context;
+    const { self, name, publicKey, browser, scheduler, peers, canTakePart, tabCount } = this.#context;
     const before = this.roster.get(self);
-    const detours = this.#detours();
+    const indirectLinks = this.#indirectLinks();
     this.roster.merge({
       id: self,
       publicKey,
       name,
       joinedMs: before?.joinedMs ?? scheduler.dateMs(),
       stamp: Math.max(scheduler.dateMs(), nextCounter(before?.stamp ?? 0, stampAbove)),
-      watching: !takesPart(),
+      watching: !canTakePart(),
       hidden: this.#context.isHidden(),
-      left: change.left ?? before?.left ?? false,
-      lab: change.lab ?? (publicKey === null ? 'idle' : (before?.lab ?? 'idle')),
+      markLeft: change.markLeft ?? before?.markLeft ?? false,
+      nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
       browser,
       answered: change.answered ?? before?.answered ?? 0,
-      replayed: change.replayed === undefined ? (before?.replayed ?? null) : change.replayed,
-      enlarged: change.enlarged === undefined ? (before?.enlarged ?? null) : change.enlarged,
+      projectorReplay: change.projectorReplay === undefined ? (before?.projectorReplay ?? null) : change.projectorReplay,
+      projectorOverlay: change.projectorOverlay === undefined ? (before?.projectorOverlay ?? null) : change.projectorOverlay,
       links: [...peers].sort(),
-      ...(detours.length === 0 ? {} : { detours }),
+      ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });
     this.#context.onWrite();
-    const waitMs = Math.max(recordEveryMs, recordEveryMsATab * tabCount());
-    this.#cancelTimer ??= scheduler.after(waitMs, () => this.tellOwnRecord());
+    const waitMs = Math.max(recordBatchMs, recordBatchMsPerTab * tabCount());
+    this.#cancelTimer ??= scheduler.after(waitMs, () => this.publishOwnRecord());
   }
 
   /** Updates this tab's record if the path of any link has changed. */
-  lookAtPaths(): void {
-    const told = this.roster.get(this.#context.self)?.detours ?? [];
-    if (JSON.stringify(told) !== JSON.stringify(this.#detours())) this.write({});
+  refreshPaths(): void {
+    const sharedRecords = this.roster.get(this.#context.self)?.indirectLinks ?? [];
+    if (JSON.stringify(sharedRecords) !== JSON.stringify(this.#indirectLinks())) this.write({});
   }
 
-  #detours(): NonNullable<TabRecord['detours']> {
+  #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
     return [...this.#context.links()].flatMap(([to, { state: by }]) =>
       by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
     );
   }
 
   /** Broadcasts this tab's own record immediately. */
-  tellOwnRecord(): void {
+  publishOwnRecord(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = null;
     const own = this.roster.get(this.#context.self);
-    if (own !== undefined) this.#context.onTell(own);
+    if (own !== undefined) this.#context.onPublish(own);
   }
 
   /** Immediately asks every projector view to show a replay. Null returns them to the live run. */
-  replay(replayed: Replayed | null): void {
+  setProjectorReplay(projectorReplay: ProjectorReplay | null): void {
     const { self, scheduler } = this.#context;
-    if (replayed === null && this.roster.get(self)?.replayed === null) return;
-    this.write({ replayed: replayed && { ...replayed, serial: scheduler.dateMs() } });
-    this.tellOwnRecord();
+    if (projectorReplay === null && this.roster.get(self)?.projectorReplay === null) return;
+    this.write({ projectorReplay: projectorReplay && { ...projectorReplay, serial: scheduler.dateMs() } });
+    this.publishOwnRecord();
   }
 
   /** Immediately asks every projector view to show an overlay. Null removes it. */
-  enlarge(enlarged: Enlarged | null): void {
-    if ((this.roster.get(this.#context.self)?.enlarged ?? null) === enlarged) return;
-    this.write({ enlarged });
-    this.tellOwnRecord();
+  setProjectorOverlay(projectorOverlay: ProjectorOverlay | null): void {
+    if ((this.roster.get(this.#context.self)?.projectorOverlay ?? null) === projectorOverlay) return;
+    this.write({ projectorOverlay });
+    this.publishOwnRecord();
   }
 
   /** Returns the replay requested by the first present host or co-host that has one. */
-  #replayed(): RoomInfo['replayed'] {
-    const by = this.#hosts().find(({ replayed }) => replayed !== null);
-    return by?.replayed ? { ...by.replayed, by: by.id } : null;
+  #projectorReplay(): RoomInfo['projectorReplay'] {
+    const by = this.#hosts().find(({ projectorReplay }) => projectorReplay !== null);
+    return by?.projectorReplay ? { ...by.projectorReplay, by: by.id } : null;
   }
 
   /** Returns the records of the host and co-hosts that are present. */
   #hosts(): readonly TabRecord[] {
-    const { version, isHere } = this.#context;
-    return this.roster.list().filter(({ id }) => isHere(id) && roleOf(version(), id) !== 'student');
+    const { version, isPresent } = this.#context;
+    return this.roster.list().filter(({ id }) => isPresent(id) && roleOf(version(), id) !== 'student');
   }
 
   /** Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or was removed does not. */
   #displayNames(): ReadonlyMap<NodeId, string> {
     const version = this.#context.version();
     // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
-    const rank = ({ id, left }: TabRecord): number => {
+    const rank = ({ id, markLeft }: TabRecord): number => {
       const role = roleOf(version, id);
       if (role === 'host') return 0;
-      if (left || isRemoved(version, id)) return 3;
+      if (markLeft || isRemoved(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
     };
     const nodes = this.roster
@@ -292,8 +292,8 @@ export class Presence {
 
   /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
-    const { self, version, isHere } = this.#context;
-    const { id, watching, lab, hidden, browser, links, detours } = record;
+    const { self, version, isPresent } = this.#context;
+    const { id, watching, nodeState, hidden, browser, links, indirectLinks } = record;
     const role = roleOf(version(), id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
@@ -306,14 +306,14 @@ export class Presence {
       host: role === 'host',
       coHost: role === 'co-host',
       watching,
-      link: isSelf ? 'self' : (link?.state ?? (isHere(id) ? 'indirect' : 'closed')),
-      presence: isHere(id) ? 'here' : record.left ? 'left' : 'crashed',
-      lab,
+      link: isSelf ? 'self' : (link?.state ?? (isPresent(id) ? 'indirect' : 'closed')),
+      presence: isPresent(id) ? 'here' : record.markLeft ? 'left' : 'crashed',
+      nodeState,
       hidden,
       browser,
       roundTripMs: link?.roundTripMs ?? null,
       links,
-      ...(detours === undefined ? {} : { detours }),
+      ...(indirectLinks === undefined ? {} : { indirectLinks }),
     };
   }
 }

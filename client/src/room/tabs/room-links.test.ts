@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import type { Done } from '../tools/done.js';
-import { OverlayOrMesh } from './overlay-links.js';
+import { RoomTopology } from './overlay-links.js';
 import { RoomLinks } from './room-links.js';
 import { lingerMs } from './wishes.js';
 
@@ -14,13 +14,13 @@ function roomLinks() {
   const wanted = new Set<string>();
   const linked = new Set<NodeId>();
   const removed = new Set<NodeId>();
-  const told = new Map<NodeId, readonly NodeId[]>();
+  const reportedLinks = new Map<NodeId, readonly NodeId[]>();
   const looks = { count: 0 };
   const clock = new VirtualClock();
   const self = id('self');
   /** A fake overlay that requests these links. */
-  const asked = {
-    wished: new Set([100, 101, 102, 103, 104].map(id)),
+  const overlay = {
+    requestedPeers: new Set([100, 101, 102, 103, 104].map(id)),
     isAlone: false,
     lookFor: () => undefined,
   };
@@ -31,18 +31,18 @@ function roomLinks() {
       links: () => new Map(),
       release: (peer, owner) => wanted.delete(`${owner} ${peer}`),
     },
-    overlay: new OverlayOrMesh(self, 'room', asked),
+    overlay: new RoomTopology(self, 'room', overlay),
     linked,
     linksOf: (node) => {
       looks.count += 1;
-      return told.get(node) ?? [];
+      return reportedLinks.get(node) ?? [];
     },
     isRemoved: (node) => removed.has(node),
     scheduler: clock,
   });
   const of = (owner: string) =>
-    [...wanted].filter((wish) => wish.startsWith(`${owner} `)).map((wish) => wish.slice(owner.length + 1));
-  return { links, linked, removed, told, looks, clock, self, of };
+    [...wanted].filter((request) => request.startsWith(`${owner} `)).map((request) => request.slice(owner.length + 1));
+  return { links, linked, removed, reportedLinks, looks, clock, self, of };
 }
 
 const others = (count: number) => Array.from({ length: count }, (_, i) => id(i));
@@ -51,37 +51,37 @@ describe('presence', () => {
   test('treats the tabs that the server lists as present while the server is connected', () => {
     const { links, of } = roomLinks();
     links.setMembers([member(id(1)), member(id(2))]);
-    expect([links.isHere(id(1)), links.isHere(id(3))]).toEqual([true, false]);
+    expect([links.isPresent(id(1)), links.isPresent(id(3))]).toEqual([true, false]);
     expect(of('room')).toEqual([id(1), id(2)]);
     links.serverLost();
-    expect(links.isHere(id(1))).toBe(false);
+    expect(links.isPresent(id(1))).toBe(false);
     expect(of('room')).toEqual([]);
     // The join order is remembered.
     expect(links.inOrderOfJoining([id(3), id(2), id(1)])).toEqual([id(1), id(2), id(3)]);
   });
 
   test('treats tabs that are reachable over any number of links as present without a server', () => {
-    const { links, linked, told } = roomLinks();
+    const { links, linked, reportedLinks } = roomLinks();
     linked.add(id(1));
-    told.set(id(1), [id(2)]);
-    told.set(id(2), [id(3), id('self')]);
-    told.set(id(8), [id(9)]);
+    reportedLinks.set(id(1), [id(2)]);
+    reportedLinks.set(id(2), [id(3), id('self')]);
+    reportedLinks.set(id(8), [id(9)]);
     links.update();
-    expect([1, 2, 3, 8, 9].filter((name) => links.isHere(id(name)))).toEqual([1, 2, 3]);
+    expect([1, 2, 3, 8, 9].filter((name) => links.isPresent(id(name)))).toEqual([1, 2, 3]);
     expect(links.isPartial).toBe(true);
     linked.delete(id(1));
     links.update();
-    expect(links.isHere(id(2))).toBe(false);
+    expect(links.isPresent(id(2))).toBe(false);
   });
 });
 
 test('ignores reported links while the server confirms a full mesh, but not once most tabs have lost the server', () => {
-  const { links, linked, told, self } = roomLinks();
+  const { links, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
-  told.set(id(0), [id(9)]);
+  reportedLinks.set(id(0), [id(9)]);
   const isHereWith = (listed: readonly NodeId[]): boolean => {
     links.setMembers([self, ...listed].map(member));
-    return links.isHere(id(9));
+    return links.isPresent(id(9));
   };
   expect(isHereWith(others(3))).toBe(false);
   expect(isHereWith([id(1), id(2)])).toBe(false);
@@ -110,10 +110,10 @@ describe('link requests', () => {
     for (const node of others(11)) linked.add(node);
     links.setMembers(others(200).slice(8).map(member));
     for (const node of others(8)) linked.add(node);
-    const wished = of('room').length;
+    const requestedPeers = of('room').length;
     clock.advance(10 * lingerMs);
     links.update();
-    expect(of('room')).toHaveLength(wished);
+    expect(of('room')).toHaveLength(requestedPeers);
   });
 
   test('keeps a link that is wanted again before the linger time ends', () => {
@@ -141,7 +141,7 @@ describe('link requests', () => {
     expect(of('lab/servers')).toEqual(servers);
     links.setRunServers(servers);
     expect([of('lab/servers'), of('lab/client')]).toEqual([[], []]);
-    links.askServers();
+    links.ensureServerLinks();
     expect(of('lab/client')).toEqual(servers);
     clock.advance(60_000);
     links.update();
@@ -152,11 +152,11 @@ describe('link requests', () => {
     const { links, looks, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     links.setRunServers(others(5));
-    links.askServers();
+    links.ensureServerLinks();
     const { count } = looks;
     for (let i = 0; i < 10; i += 1) {
       clock.advance(10_000);
-      links.askServers();
+      links.ensureServerLinks();
     }
     expect(looks.count).toBe(count);
     links.update();
@@ -167,46 +167,46 @@ describe('link requests', () => {
 describe('on-demand links for commands', () => {
   test('opens a link for each command and releases it when that command completes', () => {
     const { links, linked, of } = roomLinks();
-    const said: string[] = [];
+    const results: string[] = [];
     const answers: Done[] = [];
     for (const name of ['one', 'two'])
       links.withLink(
         id(1),
         (answered) => answers.push(answered),
-        (error) => said.push(`${name} ${error?.code ?? 'done'}`),
+        (error) => results.push(`${name} ${error?.code ?? 'done'}`),
       );
     expect([of('order/1'), of('order/2'), answers]).toEqual([[id(1)], [id(1)], []]);
     linked.add(id(1));
     links.linkUp(id(1));
     answers[0]?.(null);
-    expect([of('order/1'), of('order/2'), said]).toEqual([[], [id(1)], ['one done']]);
+    expect([of('order/1'), of('order/2'), results]).toEqual([[], [id(1)], ['one done']]);
     answers[1]?.(null);
-    expect([of('order/2'), said]).toEqual([[], ['one done', 'two done']]);
+    expect([of('order/2'), results]).toEqual([[], ['one done', 'two done']]);
   });
 
   test('fails with unreachable if the link does not come up', () => {
     const { links, clock, of } = roomLinks();
-    const said: (string | undefined)[] = [];
+    const results: (string | undefined)[] = [];
     links.withLink(
       id(1),
       () => expect.fail('there is no link'),
-      (error) => said.push(error?.code),
+      (error) => results.push(error?.code),
     );
     clock.advance(10_000);
     links.linkUp(id(1));
-    expect([said, of('order/1')]).toEqual([['unreachable'], []]);
+    expect([results, of('order/1')]).toEqual([['unreachable'], []]);
   });
 });
 
 test('does not treat a removed tab as present even if the server and other tabs list it', () => {
-  const { links, linked, removed, told, of } = roomLinks();
+  const { links, linked, removed, reportedLinks, of } = roomLinks();
   links.setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
   linked.add(id(0));
-  told.set(id(0), [id(1)]);
+  reportedLinks.set(id(0), [id(1)]);
   links.update();
   expect(of('room').sort()).toEqual([id(0), id(1), id(2)].sort());
   removed.add(id(1));
   links.update();
-  expect(links.isHere(id(1))).toBe(false);
-  expect(links.isHere(id(0))).toBe(true);
+  expect(links.isPresent(id(1))).toBe(false);
+  expect(links.isPresent(id(0))).toBe(true);
 });

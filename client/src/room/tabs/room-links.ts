@@ -3,17 +3,17 @@ import type { Member } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { LinkInfo, Mesh, Scheduler } from '../../mesh/index.js';
 import type { Done } from '../tools/done.js';
-import type { OverlayOrMesh } from './overlay-links.js';
+import type { RoomTopology } from './overlay-links.js';
 import { SpareLinks } from './spare-links.js';
-import { Wishes } from './wishes.js';
+import { LinkRequestSet } from './wishes.js';
 
 /** How long a tab keeps its links to the run's servers after sending them a request, in real ms. */
-const askingMs = 60_000;
+const serverLinkHoldMs = 60_000;
 /** How long to wait for an on-demand link to come up, in real ms. */
-const reachWithinMs = 10_000;
+const linkTimeoutMs = 10_000;
 
 /** The link problems caused by networks that isolate devices or block UDP. */
-const noWay: ReadonlySet<LinkInfo['problem']> = new Set([
+const unreachableProblems: ReadonlySet<LinkInfo['problem']> = new Set([
   'set-up-timeout',
   'ice-failed',
   'connection-error',
@@ -22,7 +22,7 @@ const noWay: ReadonlySet<LinkInfo['problem']> = new Set([
 export type RoomLinksContext = {
   readonly self: NodeId;
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links'>;
-  readonly overlay: Pick<OverlayOrMesh, 'neighbours'>;
+  readonly overlay: Pick<RoomTopology, 'neighbours'>;
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
   /** Returns the links that a tab reports having. */
@@ -42,36 +42,36 @@ export type RoomLinksContext = {
  */
 export class RoomLinks {
   readonly #context: RoomLinksContext;
-  readonly #overlay: Wishes;
-  readonly #spare: Wishes;
+  readonly #overlay: LinkRequestSet;
+  readonly #spare: LinkRequestSet;
   readonly #spareLinks = new SpareLinks();
-  readonly #servers: Wishes;
-  readonly #asked: Wishes;
+  readonly #servers: LinkRequestSet;
+  readonly #clientLinks: LinkRequestSet;
   /** The room's tabs in join order according to the server. The tabs' own clocks may be off by hours. */
-  #seats: readonly NodeId[] = [];
+  #joinOrder: readonly NodeId[] = [];
   /** The tabs that the server currently lists. Empty while there is no connection to it. */
   #members: readonly Member[] = [];
-  #here: ReadonlySet<NodeId> = new Set();
+  #present: ReadonlySet<NodeId> = new Set();
   /** The present tabs that are reachable over links. */
-  #reached: ReadonlySet<NodeId> = new Set();
+  #reachable: ReadonlySet<NodeId> = new Set();
   #runServers: readonly NodeId[] = [];
   #hasServer = false;
-  #askingUntilMs = Number.NEGATIVE_INFINITY;
+  #needsServersUntilMs = Number.NEGATIVE_INFINITY;
   /** Callbacks that are waiting for a link, by tab. */
   readonly #waiting = new Map<NodeId, Set<Done>>();
   #uses = 0;
 
   constructor(context: RoomLinksContext) {
     this.#context = context;
-    this.#overlay = new Wishes(context.mesh, 'room');
-    this.#spare = new Wishes(context.mesh, 'room/spare');
-    this.#servers = new Wishes(context.mesh, 'lab/servers');
-    this.#asked = new Wishes(context.mesh, 'lab/client');
+    this.#overlay = new LinkRequestSet(context.mesh, 'room');
+    this.#spare = new LinkRequestSet(context.mesh, 'room/spare');
+    this.#servers = new LinkRequestSet(context.mesh, 'lab/servers');
+    this.#clientLinks = new LinkRequestSet(context.mesh, 'lab/client');
   }
 
   /** Applies the member list received from the signaling server. */
   setMembers(members: readonly Member[]): void {
-    this.#seats = members.map((member) => member.nodeId);
+    this.#joinOrder = members.map((member) => member.nodeId);
     this.#members = members;
     this.update();
   }
@@ -93,10 +93,10 @@ export class RoomLinks {
   }
 
   /** Keeps links to the run's servers for a while, because this tab is about to send them a request. */
-  askServers(): void {
+  ensureServerLinks(): void {
     const now = this.#context.scheduler.now();
-    const isAsking = now < this.#askingUntilMs;
-    this.#askingUntilMs = now + askingMs;
+    const isAsking = now < this.#needsServersUntilMs;
+    this.#needsServersUntilMs = now + serverLinkHoldMs;
     if (!isAsking) this.update();
   }
 
@@ -104,8 +104,8 @@ export class RoomLinks {
    * Returns whether a tab is present: it is linked to this tab, listed by the server, or linked to a present
    * tab.
    */
-  isHere(node: NodeId): boolean {
-    return node === this.#context.self || this.#here.has(node);
+  isPresent(node: NodeId): boolean {
+    return node === this.#context.self || this.#present.has(node);
   }
 
   /**
@@ -121,31 +121,31 @@ export class RoomLinks {
    * The names of members that the server lists but the network cannot reach. They appear in no tab list,
    * because their records never arrived.
    */
-  get unreached(): readonly string[] {
+  get unreachable(): readonly string[] {
     const { self, mesh } = this.#context;
     const links = mesh.links();
     return this.#members
-      .filter(({ nodeId }) => nodeId !== self && !this.#reached.has(nodeId))
-      .filter(({ nodeId }) => noWay.has(links.get(nodeId)?.problem ?? null))
+      .filter(({ nodeId }) => nodeId !== self && !this.#reachable.has(nodeId))
+      .filter(({ nodeId }) => unreachableProblems.has(links.get(nodeId)?.problem ?? null))
       .map(({ name }) => name);
   }
 
   /** The number of present tabs, including this one. */
   get tabCount(): number {
-    return this.#here.size + 1;
+    return this.#present.size + 1;
   }
 
   /** True if some present tab has no link to this one. */
   get isPartial(): boolean {
     const { linked, self } = this.#context;
-    return [...this.#here].some((node) => node !== self && !linked.has(node));
+    return [...this.#present].some((node) => node !== self && !linked.has(node));
   }
 
   /** Sorts nodes by join order. Those that the server does not list come last, in their given order. */
   inOrderOfJoining(nodes: readonly NodeId[]): NodeId[] {
     const place = (node: NodeId): number => {
-      const at = this.#seats.indexOf(node);
-      return at < 0 ? this.#seats.length : at;
+      const at = this.#joinOrder.indexOf(node);
+      return at < 0 ? this.#joinOrder.length : at;
     };
     return [...nodes].sort((a, b) => place(a) - place(b));
   }
@@ -153,19 +153,19 @@ export class RoomLinks {
   /** Recomputes presence and link requests. Call it when a link or record changes, and periodically. */
   update(): void {
     const { self, overlay, linked, linksOf, scheduler } = this.#context;
-    const joined = this.#joinedTo(linked);
-    this.#reached = joined;
+    const joined = this.#reachableFrom(linked);
+    this.#reachable = joined;
     const known = [...linked, ...this.#members.map(({ nodeId }) => nodeId)];
-    this.#here = this.#joinedTo(known, this.#isFullMesh() ? () => [] : linksOf);
+    this.#present = this.#reachableFrom(known, this.#isFullMesh() ? () => [] : linksOf);
     const isUp = (peer: NodeId): boolean => linked.has(peer);
     const countOf = (node: NodeId): number => linksOf(node).length;
     const now = scheduler.now();
-    const servers = new Set(this.#runServers.filter((node) => node !== self && this.#here.has(node)));
+    const servers = new Set(this.#runServers.filter((node) => node !== self && this.#present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
-    this.#overlay.set(overlay.neighbours(this.#here, joined), isUp, now);
-    this.#spare.set(this.#spareLinks.choose({ here: this.#here, linked, countOf, nowMs: now }), isUp, now);
+    this.#overlay.set(overlay.neighbours(this.#present, joined), isUp, now);
+    this.#spare.set(this.#spareLinks.choose({ present: this.#present, linked, countOf, nowMs: now }), isUp, now);
     this.#servers.set(this.#hasServer ? servers : none, isUp, now);
-    this.#asked.set(now < this.#askingUntilMs ? servers : none, isUp, now);
+    this.#clientLinks.set(now < this.#needsServersUntilMs ? servers : none, isUp, now);
   }
 
   /**
@@ -203,7 +203,7 @@ export class RoomLinks {
       done(error);
     };
     waiting.add(go);
-    const cancel = this.#context.scheduler.after(reachWithinMs, () =>
+    const cancel = this.#context.scheduler.after(linkTimeoutMs, () =>
       go(new QuorateError('unreachable', `Could not link to ${node}. If its tab is closed, open it again.`)),
     );
   }
@@ -219,15 +219,15 @@ export class RoomLinks {
   }
 
   /** Returns these nodes and all nodes reachable from them, according to the links that tabs report. */
-  #joinedTo(nodes: Iterable<NodeId>, linksOf = this.#context.linksOf): ReadonlySet<NodeId> {
+  #reachableFrom(nodes: Iterable<NodeId>, linksOf = this.#context.linksOf): ReadonlySet<NodeId> {
     const { self, isRemoved } = this.#context;
-    const here = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
-    for (const node of here) {
+    const present = new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)));
+    for (const node of present) {
       // Skip this tab's own record, which is older than its actual links.
       if (node !== self)
-        for (const next of linksOf(node)) if (!here.has(next) && !isRemoved(next)) here.add(next);
+        for (const next of linksOf(node)) if (!present.has(next) && !isRemoved(next)) present.add(next);
     }
-    here.delete(self);
-    return here;
+    present.delete(self);
+    return present;
   }
 }

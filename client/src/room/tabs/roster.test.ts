@@ -1,6 +1,6 @@
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { Roster, type TabRecord, tabsMax } from './roster.js';
+import { Roster, type TabRecord, maxTabs } from './roster.js';
 
 function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
   return {
@@ -11,12 +11,12 @@ function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
     stamp: 1,
     watching: false,
     hidden: false,
-    left: false,
-    lab: 'idle',
+    markLeft: false,
+    nodeState: 'idle',
     browser: 'Chrome, laptop',
     answered: 0,
-    replayed: null,
-    enlarged: null,
+    projectorReplay: null,
+    projectorOverlay: null,
     links: [],
     ...change,
   };
@@ -28,14 +28,14 @@ describe('Roster', () => {
     expect(roster.merge(tab(1, { stamp: 4 }))).toBe(false);
     expect(roster.merge(tab(1, { stamp: 5 }))).toBe(false);
     expect(roster.get(tab(1).id)?.hidden).toBe(true);
-    expect(roster.merge(tab(1, { stamp: 6, lab: 'crashed' }))).toBe(true);
-    expect(roster.get(tab(1).id)?.lab).toBe('crashed');
+    expect(roster.merge(tab(1, { stamp: 6, nodeState: 'crashed' }))).toBe(true);
+    expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
   });
 
   test('accepts updates from a tab whose stamp has reached the maximum', () => {
-    const roster = new Roster([tab(1, { stamp: counterMax })]);
-    expect(roster.merge(tab(1, { stamp: counterMax, lab: 'crashed' }))).toBe(true);
-    expect(roster.get(tab(1).id)?.lab).toBe('crashed');
+    const roster = new Roster([tab(1, { stamp: maxCounter })]);
+    expect(roster.merge(tab(1, { stamp: maxCounter, nodeState: 'crashed' }))).toBe(true);
+    expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
   });
 
   test('lists tabs in join order and breaks ties by id', () => {
@@ -44,7 +44,7 @@ describe('Roster', () => {
   });
 
   test('evicts tabs that left first, then the longest absent, and never a linked tab', () => {
-    const records = Array.from({ length: tabsMax }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
+    const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { markLeft: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));
     const isLinked = (id: string): boolean => id !== tab(7).id && id !== tab(9).id && id !== tab(8).id;
@@ -53,7 +53,7 @@ describe('Roster', () => {
     expect(roster.merge(tab(1001), isLinked)).toBe(true);
     expect(roster.get(tab(8).id)).toBeUndefined();
     expect(roster.merge(tab(1002), () => true)).toBe(false);
-    expect(roster.list()).toHaveLength(tabsMax);
+    expect(roster.list()).toHaveLength(maxTabs);
     expect(forgotten).toEqual([tab(7).id, tab(8).id]);
   });
 });

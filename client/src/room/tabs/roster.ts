@@ -1,18 +1,18 @@
-import { CounterSchema, compareIds, counterMax, type NodeId } from '@quorate/shared/core';
+import { CounterSchema, compareIds, maxCounter, type NodeId } from '@quorate/shared/core';
 import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 
 /** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
-export const tabsMax = 256;
+export const maxTabs = 256;
 
-const PlaceSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
-const ReplayedSchema = v.object({
+const TimelinePositionSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
+const ProjectorReplaySchema = v.object({
   serial: CounterSchema,
   run: RunIdSchema,
-  from: PlaceSchema,
-  to: PlaceSchema,
-  forMs: v.pipe(CounterSchema, v.maxValue(60_000)),
+  from: TimelinePositionSchema,
+  to: TimelinePositionSchema,
+  durationMs: v.pipe(CounterSchema, v.maxValue(60_000)),
 });
 
 /**
@@ -29,8 +29,8 @@ export const TabRecordSchema = v.object({
   stamp: CounterSchema,
   watching: v.boolean(),
   hidden: v.boolean(),
-  left: v.boolean(),
-  lab: v.picklist(['idle', 'running', 'crashed']),
+  markLeft: v.boolean(),
+  nodeState: v.picklist(['idle', 'running', 'crashed']),
   browser: v.pipe(v.string(), v.maxLength(80)),
   /**
    * The serial number of the last poll that the tab answered. The answer itself goes only to the poll's
@@ -38,16 +38,16 @@ export const TabRecordSchema = v.object({
    */
   answered: v.optional(CounterSchema, 0),
   /** The replay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
-  replayed: v.optional(v.nullable(ReplayedSchema), null),
+  projectorReplay: v.optional(v.nullable(ProjectorReplaySchema), null),
   /** The overlay that the tab wants every projector view to show. Honoured only for the host and co-hosts. */
-  enlarged: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
+  projectorOverlay: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
   /** The ids of the tabs to which it has an open link. */
-  links: v.pipe(v.array(NodeIdSchema), v.maxLength(tabsMax)),
+  links: v.pipe(v.array(NodeIdSchema), v.maxLength(maxTabs)),
   /** The tab's links that go through a TURN server or the relay. */
-  detours: v.exactOptional(
+  indirectLinks: v.exactOptional(
     v.pipe(
       v.array(v.object({ to: NodeIdSchema, by: v.picklist(['turn', 'relayed']) })),
-      v.maxLength(tabsMax),
+      v.maxLength(maxTabs),
     ),
   ),
 });
@@ -58,8 +58,8 @@ export type TabRecord = v.InferOutput<typeof TabRecordSchema>;
  * Returns true if `record` supersedes `current`. At the maximum stamp the latest record wins, so that a tab
  * can still publish updates.
  */
-function isNews(record: TabRecord, current: TabRecord): boolean {
-  return record.stamp > current.stamp || (record.stamp === counterMax && current.stamp === counterMax);
+function isNewer(record: TabRecord, current: TabRecord): boolean {
+  return record.stamp > current.stamp || (record.stamp === maxCounter && current.stamp === maxCounter);
 }
 
 /** Stores the newest known record of each tab in the room. */
@@ -88,8 +88,8 @@ export class Roster {
    */
   merge(record: TabRecord, isLinked: (id: NodeId) => boolean = () => false): boolean {
     const current = this.#records.get(record.id);
-    if (current !== undefined && !isNews(record, current)) return false;
-    if (current === undefined && this.#records.size >= tabsMax && !this.#forgetOne(isLinked)) return false;
+    if (current !== undefined && !isNewer(record, current)) return false;
+    if (current === undefined && this.#records.size >= maxTabs && !this.#forgetOne(isLinked)) return false;
     this.#records.set(record.id, record);
     return true;
   }
@@ -105,7 +105,7 @@ export class Roster {
 
   #forgetOne(isLinked: (id: NodeId) => boolean): boolean {
     const gone = this.list().filter((record) => !isLinked(record.id));
-    const byAge = gone.sort((a, b) => Number(b.left) - Number(a.left) || a.stamp - b.stamp);
+    const byAge = gone.sort((a, b) => Number(b.markLeft) - Number(a.markLeft) || a.stamp - b.stamp);
     const [first] = byAge;
     if (first === undefined) return false;
     this.forget(first.id);

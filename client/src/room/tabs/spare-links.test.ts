@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { linksMin, SpareLinks } from './spare-links.js';
+import { minLinks, SpareLinks } from './spare-links.js';
 
 const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a'));
 
@@ -11,18 +11,18 @@ const tabs = Array.from({ length: 9 }, (_, i): NodeId => `tab${i}`.padEnd(26, 'a
 function spareLinks(counts: readonly number[] = []) {
   const links = new SpareLinks();
   const linked = new Set<NodeId>();
-  const here = new Set(tabs);
+  const present = new Set(tabs);
   const countOf = (node: NodeId) => counts[tabs.indexOf(node)] ?? 5;
   let nowMs = 0;
   const after = (seconds: number) => {
     let chosen: ReadonlySet<NodeId> = new Set();
     for (let i = 0; i < seconds; i += 1) {
       nowMs += 1_000;
-      chosen = links.choose({ here, linked, countOf, nowMs });
+      chosen = links.choose({ present, linked, countOf, nowMs });
     }
     return [...chosen];
   };
-  return { linked, here, after };
+  return { linked, present, after };
 }
 
 test('adds spare links for a tab that stays short of links, preferring peers with few links', () => {
@@ -33,13 +33,13 @@ test('adds spare links for a tab that stays short of links, preferring peers wit
 });
 
 test('replaces a spare link that does not come up and forgets a tab that has gone', () => {
-  const { linked, here, after } = spareLinks([5, 5, 5, 1]);
-  for (const node of tabs.slice(0, linksMin - 1)) linked.add(node);
+  const { linked, present, after } = spareLinks([5, 5, 5, 1]);
+  for (const node of tabs.slice(0, minLinks - 1)) linked.add(node);
   expect(after(11)).toEqual([tabs[3]]);
   const next = after(10);
   expect(next).toHaveLength(1);
   expect(next).not.toContain(tabs[3]);
-  for (const node of next) here.delete(node);
+  for (const node of next) present.delete(node);
   expect(after(1)).toEqual([]);
 });
 

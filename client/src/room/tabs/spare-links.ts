@@ -4,19 +4,19 @@ import type { NodeId } from '@quorate/shared/core';
  * The minimum number of links that a tab should have. With fewer it could lose them all at once and, without
  * the server, be unable to reconnect.
  */
-export const linksMin = 4;
+export const minLinks = 4;
 /** The size of a full active view in the overlay. */
-const linksPlenty = 5;
+const fullViewSize = 5;
 /**
  * How long the overlay gets to fill its view, or a link to come up, before spare links are chosen. In real
  * ms.
  */
-const patienceMs = 10_000;
-const patienceMsATab = 1_000;
+const graceMs = 10_000;
+const graceMsPerTab = 1_000;
 
-export type LinksSeen = {
+export type LinkSnapshot = {
   /** All present tabs except this one. */
-  readonly here: ReadonlySet<NodeId>;
+  readonly present: ReadonlySet<NodeId>;
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
   /** Returns the number of links that a tab reports having. */
@@ -33,18 +33,18 @@ export class SpareLinks {
   #shortSinceMs: number | null = null;
 
   /** Returns the tabs to link to in addition to the overlay's neighbours. */
-  choose(seen: LinksSeen): ReadonlySet<NodeId> {
-    const { here, linked, countOf, nowMs } = seen;
-    const patience = Math.max(patienceMs, patienceMsATab * here.size);
-    const isEnough = linked.size >= Math.min(linksMin, here.size);
-    this.#held = new Set([...this.#held].filter((node) => here.has(node)));
+  choose(seen: LinkSnapshot): ReadonlySet<NodeId> {
+    const { present, linked, countOf, nowMs } = seen;
+    const waitMs = Math.max(graceMs, graceMsPerTab * present.size);
+    const isEnough = linked.size >= Math.min(minLinks, present.size);
+    this.#held = new Set([...this.#held].filter((node) => present.has(node)));
     const others = [...linked].filter((node) => !this.#held.has(node));
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
     // Keep a spare link if the other end would have too few links without it.
-    if (others.length >= linksPlenty)
-      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= linksMin));
-    else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= patience) {
+    if (others.length >= fullViewSize)
+      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinks));
+    else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
       this.#held = this.#refill(seen);
     }
@@ -54,13 +54,13 @@ export class SpareLinks {
   /**
    * Keeps the spare links that are up and replaces the rest, preferring tabs that have few links themselves.
    */
-  #refill({ here, linked, countOf }: LinksSeen): ReadonlySet<NodeId> {
-    const kept = [...this.#held].filter((node) => linked.has(node));
-    const candidates = [...here]
+  #refill({ present, linked, countOf }: LinkSnapshot): ReadonlySet<NodeId> {
+    const stored = [...this.#held].filter((node) => linked.has(node));
+    const candidates = [...present]
       .filter((node) => !linked.has(node) && !this.#held.has(node))
       .map((node) => ({ node, links: countOf(node) }))
       .sort((a, b) => a.links - b.links);
-    const chosen = candidates.slice(0, linksMin - linked.size).map(({ node }) => node);
-    return new Set([...kept, ...chosen]);
+    const chosen = candidates.slice(0, minLinks - linked.size).map(({ node }) => node);
+    return new Set([...stored, ...chosen]);
   }
 }

@@ -29,5 +29,5 @@ export function uniqueNames(
 }
 
 function withSuffix(name: string, suffix: string): string {
-  return [...name].slice(0, signalingLimits.nameCodePointsMax - suffix.length).join('') + suffix;
+  return [...name].slice(0, signalingLimits.maxNameCodePoints - suffix.length).join('') + suffix;
 }

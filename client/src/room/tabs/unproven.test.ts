@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { MeshListener, ProofProblem, SignalWay } from '../../mesh/index.js';
-import { logUnproven } from './unproven.js';
+import type { MeshListener, ProofProblem, SignalRoute } from '../../mesh/index.js';
+import { logAuthFailures } from './unproven.js';
 
 const warn = vi.spyOn(console, 'warn');
 
@@ -11,7 +11,7 @@ beforeEach(() => {
 function createLog() {
   let listener: MeshListener = {};
   let nowMs = 0;
-  const log = logUnproven(
+  const log = logAuthFailures(
     {
       on: (given) => {
         listener = given;
@@ -20,20 +20,20 @@ function createLog() {
     },
     () => ++nowMs,
   );
-  const tell = (node: string, problem: ProofProblem, way: SignalWay = { by: 'server' }): void =>
-    listener.onUnproven?.(node, problem, way);
-  return { log, tell };
+  const reportFailure = (node: string, problem: ProofProblem, route: SignalRoute = { by: 'server' }): void =>
+    listener.onAuthFailed?.(node, problem, route);
+  return { log, reportFailure };
 }
 
 describe('logAuthFailures', () => {
   it('records each failure with its signaling route, counting repeats and moving them to the end', () => {
-    const { log, tell } = createLog();
-    tell('jun', 'fingerprint-swapped');
-    tell('jun', 'fingerprint-swapped', { by: 'tab', tab: 'eve' });
-    tell('jun', 'fingerprint-swapped');
+    const { log, reportFailure } = createLog();
+    reportFailure('jun', 'fingerprint-swapped');
+    reportFailure('jun', 'fingerprint-swapped', { by: 'tab', tab: 'eve' });
+    reportFailure('jun', 'fingerprint-swapped');
     expect(log.entries).toEqual([
-      { node: 'jun', problem: 'fingerprint-swapped', via: 'eve', atMs: 2, times: 1 },
-      { node: 'jun', problem: 'fingerprint-swapped', via: null, atMs: 3, times: 2 },
+      { node: 'jun', problem: 'fingerprint-swapped', via: 'eve', atMs: 2, count: 1 },
+      { node: 'jun', problem: 'fingerprint-swapped', via: null, atMs: 3, count: 2 },
     ]);
     expect(warn.mock.calls.map(([line]) => line)).toEqual([
       expect.stringContaining('jun (fingerprint-swapped); its signals came through the signaling server'),
@@ -43,8 +43,8 @@ describe('logAuthFailures', () => {
   });
 
   it('keeps only the sixteen newest entries', () => {
-    const { log, tell } = createLog();
-    for (let count = 0; count < 40; count += 1) tell(`node ${count}`, 'identity-mismatch');
+    const { log, reportFailure } = createLog();
+    for (let count = 0; count < 40; count += 1) reportFailure(`node ${count}`, 'identity-mismatch');
     expect(log.entries.map(({ node }) => node)).toEqual(
       Array.from({ length: 16 }, (_, index) => `node ${index + 24}`),
     );

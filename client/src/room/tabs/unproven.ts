@@ -1,23 +1,23 @@
-import type { Unproven } from '../../api/types.js';
+import type { AuthFailure } from '../../api/types.js';
 import type { Mesh } from '../../mesh/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 
-const entriesMax = 16;
+const maxEntries = 16;
 
 /**
  * Starts logging peers that fail authentication and relayed packets that fail verification. Returns the log.
  */
-export function logUnproven(
+export function logAuthFailures(
   mesh: Pick<Mesh, 'on'>,
   nowMs: () => number,
-): CountedLog<Omit<Unproven, 'times'>> {
-  const log = new CountedLog<Omit<Unproven, 'times'>>(
-    entriesMax,
+): CountedLog<Omit<AuthFailure, 'count'>> {
+  const log = new CountedLog<Omit<AuthFailure, 'count'>>(
+    maxEntries,
     (a, b) => a.node === b.node && a.problem === b.problem && a.via === b.via,
   );
   mesh.on({
-    onUnproven: (node, problem, way) => {
-      const via = way.by === 'tab' ? way.tab : null;
+    onAuthFailed: (node, problem, route) => {
+      const via = route.by === 'tab' ? route.tab : null;
       const by = via === null ? 'the signaling server' : `the tab ${via}`;
       console.warn(`no link to ${node} (${problem}); its signals came through ${by}`);
       log.add({ node, problem, via, atMs: nowMs() });

@@ -8,7 +8,7 @@ export const lingerMs = 10_000;
  * The set of links that one owner requests from the mesh. Links that are no longer wanted are released
  * gradually, once their replacements are up.
  */
-export class Wishes {
+export class LinkRequestSet {
   readonly #mesh: Pick<Mesh, 'want' | 'release'>;
   readonly #owner: string;
   /** For each held link, the time since which it has been unwanted, or null if it is still wanted. */
@@ -20,23 +20,23 @@ export class Wishes {
   }
 
   /** Replaces the set of wanted links. An unwanted link that is not up is released immediately. */
-  set(wished: ReadonlySet<NodeId>, isUp: (peer: NodeId) => boolean, nowMs: number): void {
-    for (const peer of wished) {
+  set(requested: ReadonlySet<NodeId>, isUp: (peer: NodeId) => boolean, nowMs: number): void {
+    for (const peer of requested) {
       if (!this.#held.has(peer)) this.#mesh.want(peer, this.#owner);
       this.#held.set(peer, null);
     }
     for (const [peer, sinceMs] of this.#held) {
-      if (wished.has(peer)) continue;
+      if (requested.has(peer)) continue;
       if (!isUp(peer)) this.#release(peer);
       else if (sinceMs === null) this.#held.set(peer, nowMs);
     }
-    this.#letGo(isUp, nowMs);
+    this.#releaseExpired(isUp, nowMs);
   }
 
-  #letGo(isUp: (peer: NodeId) => boolean, nowMs: number): void {
-    const wished = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
+  #releaseExpired(isUp: (peer: NodeId) => boolean, nowMs: number): void {
+    const requested = [...this.#held].flatMap(([peer, sinceMs]) => (sinceMs === null ? [peer] : []));
     // Keep the old links until at least half of the wanted ones are up.
-    if (2 * wished.filter(isUp).length < wished.length) return;
+    if (2 * requested.filter(isUp).length < requested.length) return;
     for (const [peer, sinceMs] of this.#held)
       if (sinceMs !== null && nowMs - sinceMs >= lingerMs) this.#release(peer);
   }

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { RunEntry } from '../document/document.js';
 
 /** Creates the document entry of a newly started, room-wide Raft run, with optional overrides. */
-export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry> = {}): RunEntry {
+export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<RunEntry> = {}): RunEntry {
   return {
     id,
     protocol: 'raft',
@@ -11,15 +11,15 @@ export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry>
     servers: voters,
     retired: [],
     observers: false,
-    salvaged: null,
+    recoveredFrom: null,
     options: {},
-    running: true,
+    requireRun: true,
     pace: 1,
     paused: false,
     until: null,
     stoppedAt: null,
     faults: [],
     revealed: [],
-    ...others,
+    ...overrides,
   };
 }

@@ -3,7 +3,7 @@ import type { PagePort } from '../room-options.js';
 import { verify } from './cast.js';
 
 /** Creates a visible page in virtual time, for tests. */
-export function quietPage(scheduler = new VirtualClock()): PagePort & { readonly scheduler: VirtualClock } {
+export function createVirtualPage(scheduler = new VirtualClock()): PagePort & { readonly scheduler: VirtualClock } {
   return {
     scheduler,
     wallMs: () => scheduler.dateMs(),

@@ -1,27 +1,27 @@
 /** A log entry with the number of times that it has occurred. */
-export type Counted<What> = What & { readonly times: number };
+export type Counted<Entry> = Entry & { readonly count: number };
 
 /**
  * A bounded log of recent events, oldest first. A repeated event is counted in one entry, which moves to the
  * end.
  */
-export class CountedLog<What extends object> {
-  readonly #entriesMax: number;
-  readonly #isSame: (a: What, b: What) => boolean;
-  #entries: readonly Counted<What>[] = [];
+export class CountedLog<Entry extends object> {
+  readonly #maxEntries: number;
+  readonly #isSame: (a: Entry, b: Entry) => boolean;
+  #entries: readonly Counted<Entry>[] = [];
 
-  constructor(entriesMax: number, isSame: (a: What, b: What) => boolean) {
-    this.#entriesMax = entriesMax;
+  constructor(maxEntries: number, isSame: (a: Entry, b: Entry) => boolean) {
+    this.#maxEntries = maxEntries;
     this.#isSame = isSame;
   }
 
-  get entries(): readonly Counted<What>[] {
+  get entries(): readonly Counted<Entry>[] {
     return this.#entries;
   }
 
-  add(what: What): void {
-    const same = this.#entries.find((entry) => this.#isSame(entry, what));
+  add(value: Entry): void {
+    const same = this.#entries.find((entry) => this.#isSame(entry, value));
     const others = this.#entries.filter((entry) => entry !== same);
-    this.#entries = [...others, { ...what, times: (same?.times ?? 0) + 1 }].slice(-this.#entriesMax);
+    this.#entries = [...others, { ...value, count: (same?.count ?? 0) + 1 }].slice(-this.#maxEntries);
   }
 }

@@ -9,7 +9,7 @@ export type Done = (error: QuorateError | null) => void;
  * Returns the result of `make`, or the `QuorateError` that it throws. Any other error is a bug and is
  * rethrown.
  */
-export function orRefusal<Made>(make: () => Made): Made | QuorateError {
+export function catchQuorateError<Result>(make: () => Result): Result | QuorateError {
   try {
     return make();
   } catch (error) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { InOrder } from './in-order.js';
+import { FairTaskQueue } from './in-order.js';
 
 test('limits each sender separately and serves senders round-robin', () => {
-  const queue = new InOrder(3);
+  const queue = new FairTaskQueue(3);
   const started: string[] = [];
   const running: (() => void)[] = [];
   const add = (sender: string, number: number): boolean =>

@@ -1,21 +1,21 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
-import { Admission, type ServedRun } from './admission.js';
+import { TraceAdmissionFilter, type RunMembership } from './admission.js';
 import { ObservedRuns } from './observed-runs.js';
-import { SafetyRuns } from './safety-runs.js';
+import { SafetyMonitor } from './safety-runs.js';
 import { Telemetry } from './telemetry.js';
 
 const voters = ['a', 'b', 'c'];
-const raft: ServedRun = { id: 'r', protocol: 'raft', group: null, voters, servers: voters, observers: false };
+const raft: RunMembership = { id: 'r', protocol: 'raft', group: null, voters, servers: voters, observers: false };
 
 function event(node: string, seq = 1, instance = 'server'): TraceEvent {
   const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };
-  return { type: 'timerFired', timer: 'election', node, life: 1, seq, run: 'r', instance, ...at };
+  return { type: 'timerFired', timer: 'election', node, incarnation: 1, seq, run: 'r', instance, ...at };
 }
 
 /** Returns the events that are admitted in a room with this run. */
-function admitted(run: ServedRun, ...events: TraceEvent[]): readonly TraceEvent[] {
-  const admission = new Admission();
+function admitted(run: RunMembership, ...events: TraceEvent[]): readonly TraceEvent[] {
+  const admission = new TraceAdmissionFilter();
   admission.followRuns([run]);
   return admission.admit(events);
 }
@@ -27,31 +27,31 @@ describe('admitting trace events', () => {
   });
 
   test('admits server events from non-voters in a run with observers', () => {
-    const told = [event('a'), event('e')];
-    expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...told)).toEqual(told);
+    const emitted = [event('a'), event('e')];
+    expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
   });
 
   test('admits server events from every node in a gossip run, except from other groups', () => {
-    const told = [event('a'), event('d')];
-    expect(admitted({ ...raft, protocol: 'gossip' }, ...told)).toEqual(told);
-    expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...told)).toEqual([event('a')]);
+    const emitted = [event('a'), event('d')];
+    expect(admitted({ ...raft, protocol: 'gossip' }, ...emitted)).toEqual(emitted);
+    expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...emitted)).toEqual([event('a')]);
   });
 
   test('buffers events in order until the document lists their run and node', () => {
-    const admission = new Admission();
-    const told = [event('d', 1), event('d', 2, 'client'), event('d', 3)];
-    expect(admission.admit([...told, event('a')])).toEqual([]);
+    const admission = new TraceAdmissionFilter();
+    const emitted = [event('d', 1), event('d', 2, 'client'), event('d', 3)];
+    expect(admission.admit([...emitted, event('a')])).toEqual([]);
     expect(admission.followRuns([raft])).toEqual([event('a')]);
     expect(admission.admit([event('d', 4, 'client')])).toEqual([]);
     expect(admission.followRuns([{ ...raft, servers: [...voters, 'd'] }])).toEqual([
-      ...told,
+      ...emitted,
       event('d', 4, 'client'),
     ]);
     expect(admission.followRuns([raft])).toEqual([]);
   });
 
   test('admits events from a node that has just left its group', () => {
-    const admission = new Admission();
+    const admission = new TraceAdmissionFilter();
     admission.followRuns([{ ...raft, group: 1 }]);
     admission.followRuns([{ ...raft, group: 1, servers: ['a', 'b'] }]);
     expect(admission.admit([event('c')])).toEqual([event('c')]);
@@ -60,7 +60,7 @@ describe('admitting trace events', () => {
   });
 
   test("buffers events up to a limit, and a flood evicts only its sender's events", () => {
-    const admission = new Admission();
+    const admission = new TraceAdmissionFilter();
     admission.followRuns([raft]);
     admission.admit([event('d')]);
     expect(admission.admit([event('d', 2, 'client')])).toEqual([]);
@@ -102,41 +102,41 @@ describe('admitting trace events', () => {
 describe('a non-voter that claims to be leader and fabricates reports', () => {
   const observation = {
     role: 'leader',
-    reign: Number.MAX_SAFE_INTEGER,
+    epoch: Number.MAX_SAFE_INTEGER,
     leader: 'x',
     firstIndex: 1,
     lastIndex: 1,
     commitIndex: 1,
     appliedIndex: 1,
-    logReigns: [],
+    logEpochs: [],
     voters: ['x'],
     detail: {},
   };
 
-  function hear(): Telemetry {
+  function receiveForgedEvents(): Telemetry {
     const telemetry = new Telemetry(100);
     telemetry.followRuns([raft]);
     for (const node of ['x', 'y']) {
-      telemetry.heard(node, [
+      telemetry.receive(node, [
         { ...event(node), type: 'state', observation: { ...observation, leader: node }, timers: {} },
         { ...event(node, 2), type: 'applied', first: 5, last: 5, digest: 'false', report: 1 },
       ]);
     }
-    telemetry.heard('a', [{ ...event('a'), type: 'applied', first: 5, last: 5, digest: 'true', report: 1 }]);
+    telemetry.receive('a', [{ ...event('a'), type: 'applied', first: 5, last: 5, digest: 'true', report: 1 }]);
     return telemetry;
   }
 
   test('does not change the observed leader or voters', () => {
     const observed = new ObservedRuns('a', () => true);
-    observed.takeEvents(hear().events(), ['r']);
+    observed.addEvents(receiveForgedEvents().events(), ['r']);
     expect(observed.of('r')?.membership(voters).voters).toEqual(voters);
-    expect(observed.of('r')?.fromOutside(null).leader).toBeNull();
+    expect(observed.of('r')?.clusterStatus(null).leader).toBeNull();
   });
 
   test('does not cause an invariant violation', () => {
-    const run = { id: 'r', protocol: 'raft', voters, options: {}, salvaged: null };
-    const safety = new SafetyRuns();
-    safety.takeEvents([], [run], () => hear().events(), 0);
+    const run = { id: 'r', protocol: 'raft', voters, options: {}, recoveredFrom: null };
+    const safety = new SafetyMonitor();
+    safety.addEvents([], [run], () => receiveForgedEvents().events(), 0);
     expect(safety.verdict(run, [])?.rules.filter(({ verdict }) => verdict === 'broken')).toEqual([]);
     expect(safety.verdict(run, [])?.rules.some(({ verdict }) => verdict === 'holds')).toBe(true);
   });

@@ -1,16 +1,16 @@
 import { instancesAt, type NodeId, type RunId } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { hasServer, type RunEntry, takesPart } from '../document/document.js';
+import { hasServer, type RunEntry, isRunMember } from '../document/document.js';
 
 /** Maximum number of buffered events: a few seconds of a run that has just started. */
-const waitingMax = 4_096;
+const maxBufferedEvents = 4_096;
 
 /** The event types that a node's runtime emits itself, rather than for a protocol instance. */
-const ofHosts: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
+const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
 
 /** The fields of a run's document entry that determine which nodes have a server in it. */
-export type ServedRun = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
+export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
 
 /**
  * Admits trace events only for protocol instances that the room document gives their node, so that a node
@@ -18,31 +18,31 @@ export type ServedRun = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 
  * simply have arrived first. Later events from the same node and run are buffered too, to preserve their
  * order.
  */
-export class Admission {
-  #runs: ReadonlyMap<RunId, ServedRun> = new Map();
+export class TraceAdmissionFilter {
+  #runs: ReadonlyMap<RunId, RunMembership> = new Map();
   /** The run and node pairs that have buffered events. */
-  #behind: ReadonlySet<string> = new Set();
+  #blockedSources: ReadonlySet<string> = new Set();
   #waiting: readonly TraceEvent[] = [];
 
   admit(events: readonly TraceEvent[]): readonly TraceEvent[] {
-    const behind = new Set(this.#behind);
+    const blocked = new Set(this.#blockedSources);
     const early: TraceEvent[] = [];
     const admitted = events.filter((event) => {
-      if (!behind.has(tellerOf(event)) && this.#mayTell(event)) return true;
-      behind.add(tellerOf(event));
+      if (!blocked.has(sourceKeyOf(event)) && this.#isAuthorised(event)) return true;
+      blocked.add(sourceKeyOf(event));
       early.push(event);
       return false;
     });
     if (early.length > 0) {
       this.#waiting = trimFairly([...this.#waiting, ...early]);
       // Rebuild the set, or invented run ids would stay in it for ever.
-      this.#behind = new Set(this.#waiting.map(tellerOf));
+      this.#blockedSources = new Set(this.#waiting.map(sourceKeyOf));
     }
     return admitted;
   }
 
   /** Applies the room document's runs and returns the buffered events that can now be admitted. */
-  followRuns(runs: readonly ServedRun[]): readonly TraceEvent[] {
+  followRuns(runs: readonly RunMembership[]): readonly TraceEvent[] {
     const before = this.#runs;
     this.#runs = new Map(
       runs.map((run) => {
@@ -54,19 +54,19 @@ export class Admission {
     );
     const waiting = this.#waiting;
     this.#waiting = [];
-    this.#behind = new Set();
+    this.#blockedSources = new Set();
     return this.admit(waiting);
   }
 
-  #mayTell({ run: id, node, instance, type, report }: TraceEvent): boolean {
+  #isAuthorised({ run: id, node, instance, type, report }: TraceEvent): boolean {
     const run = this.#runs.get(id);
-    const protocol = findFacts(run?.protocol ?? '');
+    const protocol = findManifest(run?.protocol ?? '');
     if (run === undefined || protocol === null) return false;
     // The runtime reports on all its instances together, and on messages addressed to an instance that it
     // does not have.
-    if (instance === '') return ofHosts.has(type);
+    if (instance === '') return runtimeEventTypes.has(type);
     if (type === 'lost' && report === undefined) return true;
-    return takesPart(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
+    return isRunMember(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
   }
 }
 
@@ -75,15 +75,15 @@ export class Admission {
  * flood evicts only its sender's.
  */
 function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  if (events.length <= waitingMax) return events;
+  if (events.length <= maxBufferedEvents) return events;
   const counts = new Map<NodeId, number>();
   for (const { node } of events) counts.set(node, (counts.get(node) ?? 0) + 1);
   const surplus = new Map<NodeId, number>();
-  let free = waitingMax;
+  let free = maxBufferedEvents;
   for (const [node, count] of [...counts].sort(([, a], [, b]) => a - b)) {
-    const kept = Math.min(count, Math.floor(free / (counts.size - surplus.size)));
-    surplus.set(node, count - kept);
-    free -= kept;
+    const stored = Math.min(count, Math.floor(free / (counts.size - surplus.size)));
+    surplus.set(node, count - stored);
+    free -= stored;
   }
   return events.filter(({ node }) => {
     const left = surplus.get(node) ?? 0;
@@ -92,6 +92,6 @@ function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
   });
 }
 
-function tellerOf({ run, node }: TraceEvent): string {
+function sourceKeyOf({ run, node }: TraceEvent): string {
   return `${run} ${node}`;
 }

@@ -5,24 +5,24 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { pbft } from '@quorate/shared/consensus/pbft';
 import { raft } from '@quorate/shared/consensus/raft';
-import type { AnyFacts } from '@quorate/shared/core';
-import { statementBytes } from '@quorate/shared/evidence';
+import type { AnyManifest } from '@quorate/shared/core';
+import { encodeStatement } from '@quorate/shared/evidence';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { verifyLater } from '../../live/signatures.js';
+import { verifyWithCallback } from '../../live/signatures.js';
 import { generateKeys, nodeIdOf, type StoredKeys, signWith } from '../../node/keys/index.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';
 const run = 'pbft-1';
 let keys: StoredKeys;
-let liar: string;
+let byzantineNode: string;
 let voters: string[];
 
 beforeAll(async () => {
   keys = await generateKeys();
-  liar = nodeIdOf(keys.publicKey);
-  voters = [liar, 'b', 'c', 'd'];
+  byzantineNode = nodeIdOf(keys.publicKey);
+  voters = [byzantineNode, 'b', 'c', 'd'];
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
 });
 
@@ -35,14 +35,14 @@ function statement(digest: string, sequence = 1, by = keys) {
 
 /** Returns a statement by the Byzantine node, signed as its runtime would sign it. */
 async function signedBy(type: string, body: object, by = keys) {
-  const part = { signer: liar, instance: 'server', statement: type, body, signature: null };
-  const bytes = statementBytes(room, run, part);
+  const part = { signer: byzantineNode, instance: 'server', statement: type, body, signature: null };
+  const bytes = encodeStatement(room, run, part);
   return { bytes: hex(bytes), signature: hex(await signWith(by, bytes)), from: 'c' };
 }
 type Part = Awaited<ReturnType<typeof statement>>;
 
 const envelope = {
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   report: 1,
@@ -58,29 +58,29 @@ function event(first: Part, second: Part, node = 'b', sequence = 1): TraceEvent 
     ...envelope,
     type: 'evidence',
     node,
-    signer: liar,
+    signer: byzantineNode,
     publicKey: hex(keys.publicKey),
     slot: `pre-prepare 0/${sequence}`,
     statements: [first, second],
   };
 }
 
-function makeLog(isKnown = () => true, protocol: AnyFacts = pbft) {
+function makeLog(isKnown = () => true, protocol: AnyManifest = pbft) {
   return new EvidenceLog({
     room,
-    verify: verifyLater,
+    verify: verifyWithCallback,
     runOf: () => (isKnown() ? { protocol, voters } : null),
   });
 }
 
 /** A protocol in which some messages are signed and others are not. */
-const halfSigned: AnyFacts = { ...pbft, rules: { ...pbft.rules, sayings: () => [] } };
+const halfSigned: AnyManifest = { ...pbft, invariants: { ...pbft.invariants, claims: () => [] } };
 
 /** Returns reports from two receivers that `from` sent them conflicting messages in each of `slots` slots. */
 function madeUp(from: string, slots: number): TraceEvent[] {
   return Array.from({ length: slots }, (_, i) => i + 1).flatMap((sequence) =>
     ['c', 'd'].map((node): TraceEvent => {
-      return { ...envelope, type: 'told', node, from, sayings: [[`pre-prepare 0/${sequence}`, node]] };
+      return { ...envelope, type: 'told', node, from, claims: [[`pre-prepare 0/${sequence}`, node]] };
     }),
   );
 }
@@ -88,20 +88,20 @@ function madeUp(from: string, slots: number): TraceEvent[] {
 describe('signed evidence', () => {
   it('lists evidence with both decoded statements once its signatures are verified', async () => {
     const log = makeLog();
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    expect([...log.provedLiars(run)]).toEqual([liar]);
-    expect([...log.provedLiars('pbft-2')]).toEqual([]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([byzantineNode]);
+    expect([...log.provenByzantineNodes('pbft-2')]).toEqual([]);
     expect(log.entries).toMatchObject([
       {
         kind: 'signed',
-        sender: liar,
+        sender: byzantineNode,
         slot: 'pre-prepare 0/1',
         foundBy: 'b',
         atMs: 5,
         statements: [
-          { from: 'c', says: { statement: 'pre-prepare', body: { digest: '0'.repeat(64) } } },
-          { from: 'c', says: { statement: 'pre-prepare', body: { digest: '1'.repeat(64) } } },
+          { from: 'c', decoded: { statement: 'pre-prepare', body: { digest: '0'.repeat(64) } } },
+          { from: 'c', decoded: { statement: 'pre-prepare', body: { digest: '1'.repeat(64) } } },
         ],
       },
     ]);
@@ -120,15 +120,15 @@ describe('signed evidence', () => {
       ...event(await statement('0', 1, other), await statement('1', 1, other)),
       publicKey: hex(other.publicKey),
     };
-    log.takeEvents([
+    log.addEvents([
       made,
       otherKey,
       event(first, first),
       { ...event(first, second), slot: 'pre-prepare 0/2' },
     ]);
     await vi.waitFor(() => expect(console.warn).toHaveBeenCalledTimes(4));
-    expect([...log.provedLiars(run)]).toEqual([]);
-    log.takeEvents([event(first, second, 'd'), event(first, second, 'b')]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([]);
+    log.addEvents([event(first, second, 'd'), event(first, second, 'b')]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
@@ -136,43 +136,43 @@ describe('signed evidence', () => {
   it("verifies genuine evidence after fabricated evidence in the same reporter's name", async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
-    log.takeEvents(Array.from({ length: 20 }, () => event(first, first)));
-    log.takeEvents([event(first, second)]);
+    log.addEvents(Array.from({ length: 20 }, () => event(first, first)));
+    log.addEvents([event(first, second)]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
   it('verifies genuine evidence while the Byzantine node floods the log', async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
-    const madeUp = Array.from({ length: 200 }, () => event(first, first, liar));
-    for (const told of [madeUp, [event(first, second)], madeUp]) log.takeEvents(told);
+    const madeUp = Array.from({ length: 200 }, () => event(first, first, byzantineNode));
+    for (const reported of [madeUp, [event(first, second)], madeUp]) log.addEvents(reported);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
   it('does not let unsigned claims evict signed evidence', async () => {
     const log = makeLog(undefined, halfSigned);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    for (let i = 0; i < 200; i += 1) log.takeEvents(madeUp(`x${i}`, 1));
+    for (let i = 0; i < 200; i += 1) log.addEvents(madeUp(`x${i}`, 1));
     expect(log.entries).toHaveLength(128);
     expect(log.entries[0]?.kind).toBe('signed');
   });
 
   it('accepts signed evidence after many unsigned claims about the same node', async () => {
     const log = makeLog(undefined, halfSigned);
-    log.takeEvents(madeUp(liar, 8));
+    log.addEvents(madeUp(byzantineNode, 8));
     expect(log.entries).toHaveLength(8);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries.at(-1)?.kind).toBe('signed'));
   });
 
   it('holds evidence until its run is known', async () => {
     let isKnown = false;
     const log = makeLog(() => isKnown);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     isKnown = true;
     expect(log.entries).toEqual([]);
-    log.takeEvents([]);
+    log.addEvents([]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
@@ -181,7 +181,7 @@ describe('signed evidence', () => {
     const many = Array.from({ length: 12 }, async (_, i) =>
       event(await statement('0', i + 1), await statement('1', i + 1), 'b', i + 1),
     );
-    log.takeEvents(await Promise.all(many));
+    log.addEvents(await Promise.all(many));
     await vi.waitFor(() => expect(log.entries).toHaveLength(8));
   });
 });
@@ -189,35 +189,35 @@ describe('signed evidence', () => {
 describe('unsigned claims', () => {
   it('ignores unsigned claims in a protocol that signs all its statements', () => {
     const log = makeLog();
-    log.takeEvents(madeUp('a', 1));
+    log.addEvents(madeUp('a', 1));
     expect(log.entries).toEqual([]);
   });
 
   it('ignores unsigned claims that do not come from a server', () => {
     const log = makeLog(undefined, raft);
-    log.takeEvents(madeUp('a', 1).map((told) => ({ ...told, instance: 'client' })));
+    log.addEvents(madeUp('a', 1).map((reported) => ({ ...reported, instance: 'client' })));
     expect(log.entries).toEqual([]);
   });
 
   it("lists conflicting claims as unsigned evidence with each claim's reporter", () => {
     const log = makeLog(undefined, raft);
-    const told = (node: string, what: string): TraceEvent => {
+    const reported = (node: string, what: string): TraceEvent => {
       const { statements, signer, publicKey, slot, ...envelope } = event(
         ...([{}, {}] as unknown as [Part, Part]),
         node,
       );
-      return { ...envelope, type: 'told', from: 'a', sayings: [['vote 3', what]] };
+      return { ...envelope, type: 'told', from: 'a', claims: [['vote 3', what]] };
     };
-    log.takeEvents([told('b', 'b'), told('c', 'c')]);
-    expect([...log.provedLiars(run)]).toEqual([]);
+    log.addEvents([reported('b', 'b'), reported('c', 'c')]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([]);
     expect(log.entries).toMatchObject([
       {
         kind: 'unsigned',
         sender: 'a',
         slot: 'vote 3',
-        hearings: [
-          { by: 'b', what: 'b' },
-          { by: 'c', what: 'c' },
+        claims: [
+          { reportedBy: 'b', value: 'b' },
+          { reportedBy: 'c', value: 'c' },
         ],
       },
     ]);
@@ -238,25 +238,25 @@ describe('docs/evidence.md', () => {
 
   it('contains a script that accepts genuine saved evidence and rejects forged evidence', async () => {
     const log = makeLog();
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    const told = await check(log.entries);
-    expect(told).toContain(`${liar} pre-prepare 0/1: it has signed both, and they exclude each other`);
-    expect(told).toContain(`"view":0,"sequence":1} {"digest":"${'0'.repeat(64)}"}`);
+    const reported = await check(log.entries);
+    expect(reported).toContain(`${byzantineNode} pre-prepare 0/1: it has signed both, and they exclude each other`);
+    expect(reported).toContain(`"view":0,"sequence":1} {"digest":"${'0'.repeat(64)}"}`);
     const [entry] = log.entries;
     expect(await check([{ ...entry, sender: 'b' }])).toContain('NOT PROVEN');
     const forged = JSON.parse(JSON.stringify(entry).replace('"signature":"', '"signature":"00'));
     expect(await check([forged])).toContain('NOT PROVEN');
     // A correct node signs thousands of statements. Only conflicting ones count as evidence.
-    const honest = [await statement('0', 70_000), await statement('1', 70_001)];
-    expect(await check([{ ...entry, statements: honest }])).toContain('NOT PROVEN');
+    const compatible = [await statement('0', 70_000), await statement('1', 70_001)];
+    expect(await check([{ ...entry, statements: compatible }])).toContain('NOT PROVEN');
   });
 
   it('does not treat new-view messages that differ only in their signatures as conflicting', async () => {
     const newView = async (digest: string, signature: number) => {
       const proposal = { view: 1, sequence: 300, digest: digest.repeat(64) };
       const prePrepare = {
-        signer: liar,
+        signer: byzantineNode,
         instance: 'server',
         statement: 'pre-prepare',
         body: proposal,
@@ -265,14 +265,14 @@ describe('docs/evidence.md', () => {
       const voted = voters.slice(0, 3).map((voter) => [voter, 'f'.repeat(64)]);
       return signedBy('new-view', { view: 1, viewChanges: voted, prePrepares: [prePrepare] });
     };
-    const said = (first: Part, second: Part) => ({
+    const evidenceOf = (first: Part, second: Part) => ({
       kind: 'signed',
-      sender: liar,
+      sender: byzantineNode,
       publicKey: hex(keys.publicKey),
       slot: 'new-view 1',
       statements: [first, second],
     });
-    expect(await check([said(await newView('0', 1), await newView('0', 2))])).toContain('NOT PROVEN');
-    expect(await check([said(await newView('0', 1), await newView('1', 1))])).toContain('exclude each other');
+    expect(await check([evidenceOf(await newView('0', 1), await newView('0', 2))])).toContain('NOT PROVEN');
+    expect(await check([evidenceOf(await newView('0', 1), await newView('1', 1))])).toContain('exclude each other');
   });
 });

@@ -3,10 +3,10 @@ import { FaultCounts } from './fault-counts.js';
 
 test("sums each fault's count over the latest report from every node", () => {
   const counts = new FaultCounts();
-  counts.takeCounts('n1', { f: 3 });
-  counts.takeCounts('n2', { f: 4, g: 1 });
-  counts.takeCounts('n1', { f: 5 });
-  expect(['f', 'g', 'h'].map((fault) => counts.of(fault))).toEqual([9, 1, 0]);
+  counts.setCounts('n1', { f: 3 });
+  counts.setCounts('n2', { f: 4, g: 1 });
+  counts.setCounts('n1', { f: 5 });
+  expect(['f', 'g', 'h'].map((fault) => counts.total(fault))).toEqual([9, 1, 0]);
   counts.forget('n2');
-  expect(counts.of('f')).toBe(5);
+  expect(counts.total('f')).toBe(5);
 });

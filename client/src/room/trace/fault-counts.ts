@@ -1,25 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
 
 /** The number of messages that each fault has affected at one node, by fault id. */
-export type Touched = { readonly [fault: string]: number };
+export type NodeFaultCounts = { readonly [fault: string]: number };
 
 /** Aggregates the nodes' reports of how many messages each fault has affected. */
 export class FaultCounts {
-  readonly #touched = new Map<NodeId, Touched>();
+  readonly #countsByNode = new Map<NodeId, NodeFaultCounts>();
 
-  takeCounts(node: NodeId, counts: Touched): void {
-    this.#touched.set(node, counts);
+  setCounts(node: NodeId, counts: NodeFaultCounts): void {
+    this.#countsByNode.set(node, counts);
   }
 
   /** Returns the number of messages that a fault has affected across all nodes. */
-  of(fault: string): number {
+  total(fault: string): number {
     let sum = 0;
-    for (const counts of this.#touched.values()) sum += counts[fault] ?? 0;
+    for (const counts of this.#countsByNode.values()) sum += counts[fault] ?? 0;
     return sum;
   }
 
   /** Discards the counts of a tab that the room has forgotten. */
   forget(node: NodeId): void {
-    this.#touched.delete(node);
+    this.#countsByNode.delete(node);
   }
 }

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { ObservedRuns } from './observed-runs.js';
 
 /** Returns a state event in which `node` leads `run`. */
-function leads(run: string, node: string, reign: number): TraceEvent {
+function leads(run: string, node: string, epoch: number): TraceEvent {
   return {
     node,
-    life: 1,
+    incarnation: 1,
     seq: 1,
     count: 1,
     run,
@@ -17,13 +17,13 @@ function leads(run: string, node: string, reign: number): TraceEvent {
     type: 'state',
     observation: {
       role: 'leader',
-      reign,
+      epoch,
       leader: node,
       firstIndex: 1,
-      lastIndex: reign,
-      commitIndex: reign,
-      appliedIndex: reign,
-      logReigns: [],
+      lastIndex: epoch,
+      commitIndex: epoch,
+      appliedIndex: epoch,
+      logEpochs: [],
       detail: {},
     },
     timers: {},
@@ -32,15 +32,15 @@ function leads(run: string, node: string, reign: number): TraceEvent {
 
 test("keeps each run's state separate and forgets a run that has stopped", () => {
   const observed = new ObservedRuns('b', () => true);
-  observed.takeEvents([leads('one', 'a', 9), leads('two', 'b', 2), leads('three', 'c', 5)], ['one', 'two']);
-  expect(observed.of('one')?.fromOutside(null)).toMatchObject({ leader: 'a', reign: 9 });
-  expect(observed.of('two')?.fromOutside(null)).toMatchObject({ leader: 'b', reign: 2 });
-  expect(observed.of('one')?.own().role).toBeNull();
-  expect(observed.of('two')?.own().role).toBe('leader');
+  observed.addEvents([leads('one', 'a', 9), leads('two', 'b', 2), leads('three', 'c', 5)], ['one', 'two']);
+  expect(observed.of('one')?.clusterStatus(null)).toMatchObject({ leader: 'a', epoch: 9 });
+  expect(observed.of('two')?.clusterStatus(null)).toMatchObject({ leader: 'b', epoch: 2 });
+  expect(observed.of('one')?.ownStatus().role).toBeNull();
+  expect(observed.of('two')?.ownStatus().role).toBe('leader');
   expect(observed.of('three')).toBeNull();
   observed.forgetOwn();
-  expect(observed.of('two')?.own().role).toBeNull();
-  observed.takeEvents([], ['two']);
+  expect(observed.of('two')?.ownStatus().role).toBeNull();
+  observed.addEvents([], ['two']);
   expect(observed.of('one')).toBeNull();
-  expect(observed.of('two')?.fromOutside(null).leader).toBe('b');
+  expect(observed.of('two')?.clusterStatus(null).leader).toBe('b');
 });

@@ -1,16 +1,16 @@
-import { leaderAmong, leads, type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
+import { findLeader, isLeader, type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { NodeSummary, Status } from '../../api/types.js';
 
 /** The fields of `status()` that describe one node, or a cluster as seen by a non-voter. */
-export type Seen = Pick<
+export type ObservedStatus = Pick<
   Status,
-  'role' | 'reign' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
+  'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
 >;
 
-export const nothingSeen: Seen = {
+export const emptyObservedStatus: ObservedStatus = {
   role: null,
-  reign: 0,
+  epoch: 0,
   leader: null,
   lastIndex: 0,
   commitIndex: 0,
@@ -22,22 +22,22 @@ export const nothingSeen: Seen = {
  * A cluster's members. `incoming` is the new voter set during a membership change, and `learners` cannot vote
  * yet.
  */
-export type Membership = Pick<Status, 'voters' | 'incoming' | 'learners'>;
+export type ObservedMembership = Pick<Status, 'voters' | 'incoming' | 'learners'>;
 
 /** The extent of a node's log, as that node last reported it. */
-export type Survivor = { readonly node: string; readonly lastIndex: number; readonly committedIndex: number };
+export type SurvivingLog = { readonly node: string; readonly lastIndex: number; readonly committedIndex: number };
 
 /**
  * The latest state that this tab has observed in one run: its own server's, the leader's, and every other
  * node's.
  */
-export class Observed {
+export class ObservedRun {
   readonly #run: string;
   readonly #self: string;
   readonly #isUp: (node: NodeId) => boolean;
-  #own: NodeSummary | null = null;
+  #ownStatus: NodeSummary | null = null;
   /** The newest incarnation of this tab's node. Events from earlier ones are stale. */
-  #life = 0;
+  #incarnation = 0;
   #lastLeader: { readonly node: NodeId; readonly observation: Observation } | null = null;
   readonly #newest = new Map<string, NodeSummary>();
 
@@ -53,19 +53,19 @@ export class Observed {
    * incarnation.
    */
   forgetOwn(): void {
-    this.#own = null;
+    this.#ownStatus = null;
   }
 
-  takeEvent(event: TraceEvent): void {
+  addEvent(event: TraceEvent): void {
     if (event.run !== this.#run || event.instance !== serverInstance || event.type !== 'state') return;
     const { node, observation, applied = null, decided = [], tally = [] } = event;
-    const told = { observation, applied, decided, tally };
-    if (node === this.#self && event.life >= this.#life) {
-      this.#life = event.life;
-      this.#own = told;
+    const reported = { observation, applied, decided, tally };
+    if (node === this.#self && event.incarnation >= this.#incarnation) {
+      this.#incarnation = event.incarnation;
+      this.#ownStatus = reported;
     }
-    this.#newest.set(node, told);
-    if (leads(node, observation) && observation.reign >= (this.#leader?.reign ?? 0))
+    this.#newest.set(node, reported);
+    if (isLeader(node, observation) && observation.epoch >= (this.#leader?.epoch ?? 0))
       this.#lastLeader = { node, observation };
   }
 
@@ -83,18 +83,18 @@ export class Observed {
    * Returns the latest status of this node's own server. The leader is null if it is down, even while the
    * server still follows it.
    */
-  own(): Seen {
-    if (this.#own === null) return nothingSeen;
-    const { role, reign, leader, lastIndex, commitIndex, appliedIndex } = this.#own.observation;
+  ownStatus(): ObservedStatus {
+    if (this.#ownStatus === null) return emptyObservedStatus;
+    const { role, epoch, leader, lastIndex, commitIndex, appliedIndex } = this.#ownStatus.observation;
     const isLed = leader !== null && this.#isUp(leader);
     return {
       role,
-      reign,
+      epoch,
       leader: isLed ? leader : null,
       lastIndex,
       commitIndex,
       appliedIndex,
-      digest: this.#own.applied?.[1] ?? null,
+      digest: this.#ownStatus.applied?.[1] ?? null,
     };
   }
 
@@ -102,14 +102,14 @@ export class Observed {
    * Returns the cluster's status for a non-voter, as reported by the current leader or, if there is none, by
    * the last one.
    */
-  fromOutside(role: string | null): Seen {
-    const leader = leaderAmong(
+  clusterStatus(role: string | null): ObservedStatus {
+    const leader = findLeader(
       [...this.#newest].flatMap(([node, { observation }]) => (this.#isUp(node) ? [[node, observation]] : [])),
     );
-    const told = leader === null ? this.#leader : this.#newest.get(leader)?.observation;
-    if (!told) return { ...nothingSeen, role };
-    const { reign, lastIndex, commitIndex } = told;
-    return { ...nothingSeen, role, reign, leader, lastIndex, commitIndex };
+    const reported = leader === null ? this.#leader : this.#newest.get(leader)?.observation;
+    if (!reported) return { ...emptyObservedStatus, role };
+    const { epoch, lastIndex, commitIndex } = reported;
+    return { ...emptyObservedStatus, role, epoch, leader, lastIndex, commitIndex };
   }
 
   /**
@@ -117,8 +117,8 @@ export class Observed {
    * that have since gone.
    */
   decided(): readonly string[] {
-    const told = [...this.#newest.values()].filter(({ decided }) => decided.length > 0);
-    return told.toSorted((one, other) => decidedBy(other) - decidedBy(one))[0]?.decided ?? [];
+    const reported = [...this.#newest.values()].filter(({ decided }) => decided.length > 0);
+    return reported.toSorted((one, other) => decidedCountOf(other) - decidedCountOf(one))[0]?.decided ?? [];
   }
 
   /** The highest commit index in any node's latest report. */
@@ -134,15 +134,15 @@ export class Observed {
   /**
    * Returns the membership reported in the newest epoch, or `initial` if the protocol does not report one.
    */
-  membership(initial: readonly string[]): Membership {
-    const observation = this.#own?.observation ?? null;
-    const own = observation?.voters === undefined ? null : observation;
-    const isOwnNewer = own !== null && own.reign > (this.#leader?.reign ?? 0);
-    const told = isOwnNewer ? own : (this.#leader ?? own);
+  membership(initial: readonly string[]): ObservedMembership {
+    const observation = this.#ownStatus?.observation ?? null;
+    const ownStatus = observation?.voters === undefined ? null : observation;
+    const isOwnNewer = ownStatus !== null && ownStatus.epoch > (this.#leader?.epoch ?? 0);
+    const reported = isOwnNewer ? ownStatus : (this.#leader ?? ownStatus);
     return {
-      voters: told?.voters ?? initial,
-      incoming: told?.incoming ?? [],
-      learners: told?.learners ?? [],
+      voters: reported?.voters ?? initial,
+      incoming: reported?.incoming ?? [],
+      learners: reported?.learners ?? [],
     };
   }
 
@@ -150,22 +150,22 @@ export class Observed {
    * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
    * its log.
    */
-  mostAdvanced(nodes: readonly string[]): Survivor | null {
-    let best: { readonly reign: number; readonly survivor: Survivor } | null = null;
+  mostAdvanced(nodes: readonly string[]): SurvivingLog | null {
+    let best: { readonly epoch: number; readonly survivor: SurvivingLog } | null = null;
     for (const node of nodes) {
-      const told = this.#newest.get(node)?.observation;
-      if (told === undefined) continue;
-      const reign = told.logReigns.at(-1)?.[1] ?? 0;
-      const { lastIndex } = told;
+      const reported = this.#newest.get(node)?.observation;
+      if (reported === undefined) continue;
+      const epoch = reported.logEpochs.at(-1)?.[1] ?? 0;
+      const { lastIndex } = reported;
       const isBetter =
-        best === null || reign > best.reign || (reign === best.reign && lastIndex > best.survivor.lastIndex);
-      if (isBetter) best = { reign, survivor: { node, lastIndex, committedIndex: told.commitIndex } };
+        best === null || epoch > best.epoch || (epoch === best.epoch && lastIndex > best.survivor.lastIndex);
+      if (isBetter) best = { epoch, survivor: { node, lastIndex, committedIndex: reported.commitIndex } };
     }
     return best?.survivor ?? null;
   }
 }
 
 /** Returns the number of entries that a node has committed, or of broadcasts that it has delivered. */
-function decidedBy({ observation: { commitIndex, detail } }: NodeSummary): number {
+function decidedCountOf({ observation: { commitIndex, detail } }: NodeSummary): number {
   return commitIndex + Number(detail['delivered'] ?? 0);
 }

@@ -1,40 +1,40 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { SafetyRuns } from './safety-runs.js';
+import { SafetyMonitor } from './safety-runs.js';
 
 const voters = ['a', 'b', 'c', 'd'];
 
 /**
  * Returns the number of Byzantine nodes that the verdict reports as tolerated for a run with these options.
  */
-function borneBy(protocol: string, options: unknown): number | undefined {
-  const run = { id: 'run', protocol, voters, options, salvaged: null };
-  const runs = new SafetyRuns();
-  runs.takeEvents([], [run], () => [], 0);
-  return runs.verdict(run, [])?.liarsTolerated;
+function toleratedBy(protocol: string, options: unknown): number | undefined {
+  const run = { id: 'run', protocol, voters, options, recoveredFrom: null };
+  const runs = new SafetyMonitor();
+  runs.addEvents([], [run], () => [], 0);
+  return runs.verdict(run, [])?.byzantineTolerated;
 }
 
 describe('the number of tolerated Byzantine nodes', () => {
   it('is f for PBFT, even with the read-only optimisation', () => {
-    expect(borneBy('pbft', {})).toBe(1);
-    expect(borneBy('pbft', { readOnlyOptimisation: true })).toBe(1);
+    expect(toleratedBy('pbft', {})).toBe(1);
+    expect(toleratedBy('pbft', { readOnlyOptimisation: true })).toBe(1);
   });
 
   it('is zero for Raft', () => {
-    expect(borneBy('raft', {})).toBe(0);
+    expect(toleratedBy('raft', {})).toBe(0);
   });
 });
 
 describe('conflicting reports from PBFT replicas c and d', () => {
-  function agreement(liars: readonly string[], removed: readonly string[]): string | undefined {
-    const run = { id: 'run', protocol: 'pbft', voters, options: {}, salvaged: null };
-    const at = { run: 'run', instance: 'server', life: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
+  function agreement(byzantineNodes: readonly string[], removed: readonly string[]): string | undefined {
+    const run = { id: 'run', protocol: 'pbft', voters, options: {}, recoveredFrom: null };
+    const at = { run: 'run', instance: 'server', incarnation: 1, seq: 1, count: 1, clock: 1, atMs: 1, wallMs: 1 };
     const reports = ['c', 'd'].map(
       (node): TraceEvent => ({ ...at, type: 'applied', node, first: 1, last: 1, digest: node, report: 1 }),
     );
-    const runs = new SafetyRuns();
-    runs.takeEvents([], [run], () => reports, 0);
-    return runs.verdict(run, liars, removed)?.rules.find(({ rule }) => rule === 'agreement')?.verdict;
+    const runs = new SafetyMonitor();
+    runs.addEvents([], [run], () => reports, 0);
+    return runs.verdict(run, byzantineNodes, removed)?.rules.find(({ rule: invariant }) => invariant === 'agreement')?.verdict;
   }
 
   it.each([
@@ -45,9 +45,9 @@ describe('conflicting reports from PBFT replicas c and d', () => {
     { liars: ['a'], removed: ['b', 'c'] },
   ])(
     'are ignored if c is Byzantine or removed and nothing else explains them: %j',
-    ({ liars, removed }) => {
+    ({ liars: byzantineNodes, removed }) => {
       expect(agreement([], [])).toBe('broken');
-      expect(agreement(liars, removed)).toBe('unchecked');
+      expect(agreement(byzantineNodes, removed)).toBe('unchecked');
     },
   );
 
@@ -55,7 +55,7 @@ describe('conflicting reports from PBFT replicas c and d', () => {
     { liars: ['a', 'b', 'c'], removed: [] },
     { liars: ['a', 'b', 'c', 'd'], removed: [] },
     { liars: ['a', 'b'], removed: ['c'] },
-  ])('remain a violation once more than f other replicas are Byzantine: %j', ({ liars, removed }) => {
-    expect(agreement(liars, removed)).toBe('broken');
+  ])('remain a violation once more than f other replicas are Byzantine: %j', ({ liars: byzantineNodes, removed }) => {
+    expect(agreement(byzantineNodes, removed)).toBe('broken');
   });
 });

@@ -2,9 +2,9 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
 import { Telemetry } from './telemetry.js';
 
-function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'life'>> = {}): TraceEvent {
+function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {
   const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };
-  const envelope = { node: 'n1', life: 1, run: 'r', instance: 'server', ...at };
+  const envelope = { node: 'n1', incarnation: 1, run: 'r', instance: 'server', ...at };
   return { type: 'timerFired', timer: 'election', seq, ...envelope, ...change };
 }
 
@@ -20,7 +20,7 @@ function inRoom(): Telemetry {
 describe('receiving trace events', () => {
   test('drops and reports invalid events and events about other nodes', () => {
     const telemetry = inRoom();
-    const wrong = telemetry.heard('n1', [
+    const wrong = telemetry.receive('n1', [
       event(1),
       { ...event(2), type: 'state', timers: null },
       event(2, { node: 'n2' }),
@@ -30,12 +30,12 @@ describe('receiving trace events', () => {
     ]);
     expect(telemetry.events()).toEqual([event(1), event(3)]);
     expect(wrong).toBe('4 of 6 trace events are invalid; the first: state has an invalid field: observation');
-    expect(telemetry.heard('n1', [event(4)])).toBeNull();
+    expect(telemetry.receive('n1', [event(4)])).toBeNull();
   });
 
   test('skips event types from newer versions without an error', () => {
     const telemetry = inRoom();
-    expect(telemetry.heard('n1', [event(1), { ...event(2), type: 'suspected' }])).toBeNull();
+    expect(telemetry.receive('n1', [event(1), { ...event(2), type: 'suspected' }])).toBeNull();
     expect(telemetry.events()).toEqual([event(1)]);
   });
 });
@@ -45,16 +45,16 @@ describe('the trace buffer', () => {
     const telemetry = inRoom();
     const batches: (readonly TraceEvent[])[] = [];
     const stop = telemetry.on((events) => batches.push(events));
-    telemetry.heard('n1', [event(1), event(2)]);
+    telemetry.receive('n1', [event(1), event(2)]);
     stop();
-    telemetry.heard('n1', [event(3)]);
+    telemetry.receive('n1', [event(3)]);
     expect(batches).toEqual([[event(1), event(2)]]);
   });
 
   test('returns events after an absolute position and bounds the buffer', () => {
     const telemetry = inRoom();
     for (let batch = 0; batch < 300; batch++) {
-      telemetry.heard(
+      telemetry.receive(
         'n1',
         Array.from({ length: 100 }, (_, i) => event(batch * 100 + i + 1)),
       );

@@ -1,43 +1,43 @@
 import type { NodeId } from '@quorate/shared/core';
-import { readEvent, type TraceEvent } from '@quorate/shared/trace';
-import { Admission, type ServedRun } from './admission.js';
+import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { TraceAdmissionFilter, type RunMembership } from './admission.js';
 
 export type TraceListener = (events: readonly TraceEvent[]) => void;
 
 /** A bounded buffer of the validated trace events that this tab has received, in order of arrival. */
 export class Telemetry {
-  readonly #admission = new Admission();
+  readonly #admission = new TraceAdmissionFilter();
   readonly #listeners = new Set<TraceListener>();
-  readonly #eventsMax: number;
+  readonly #maxEvents: number;
   #events: TraceEvent[] = [];
   #forgotten = 0;
 
-  constructor(eventsMax: number) {
-    this.#eventsMax = eventsMax;
+  constructor(maxEvents: number) {
+    this.#maxEvents = maxEvents;
   }
 
   /** Applies the room document's runs, which determine whose events are admitted as a server's. */
-  followRuns(runs: readonly ServedRun[]): void {
-    this.#keep(this.#admission.followRuns(runs));
+  followRuns(runs: readonly RunMembership[]): void {
+    this.#append(this.#admission.followRuns(runs));
   }
 
   /**
    * Validates and stores events from a node. A node may report only about itself, and event types from newer
    * versions are skipped. Returns a description of any invalid events, or null.
    */
-  heard(from: NodeId, values: readonly unknown[]): string | null {
+  receive(from: NodeId, values: readonly unknown[]): string | null {
     const events: TraceEvent[] = [];
-    const wrong: string[] = [];
+    const errors: string[] = [];
     for (const value of values) {
-      const read = readEvent(value);
-      if (read.kind === 'bad') wrong.push(read.why);
-      else if (read.event.node !== from) wrong.push('an event from another node');
+      const read = parseTraceEvent(value);
+      if (read.kind === 'bad') errors.push(read.why);
+      else if (read.event.node !== from) errors.push('an event from another node');
       else if (read.kind === 'event') events.push(read.event);
     }
-    this.#keep(this.#admission.admit(events));
-    return wrong.length === 0
+    this.#append(this.#admission.admit(events));
+    return errors.length === 0
       ? null
-      : `${wrong.length} of ${values.length} trace events are invalid; the first: ${wrong[0]}`;
+      : `${errors.length} of ${values.length} trace events are invalid; the first: ${errors[0]}`;
   }
 
   /**
@@ -49,7 +49,7 @@ export class Telemetry {
   }
 
   /** The total number of events received, including those already evicted. */
-  get seen(): number {
+  get totalCount(): number {
     return this.#forgotten + this.#events.length;
   }
 
@@ -58,12 +58,12 @@ export class Telemetry {
     return () => this.#listeners.delete(listener);
   }
 
-  #keep(events: readonly TraceEvent[]): void {
+  #append(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
     for (const event of events) this.#events.push(event);
     // Evict in large batches; shifting once per event would take quadratic time.
-    if (this.#events.length > this.#eventsMax * 1.25) {
-      const surplus = this.#events.length - this.#eventsMax;
+    if (this.#events.length > this.#maxEvents * 1.25) {
+      const surplus = this.#events.length - this.#maxEvents;
       this.#events = this.#events.slice(surplus);
       this.#forgotten += surplus;
     }

@@ -1,11 +1,11 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { systemVersion } from '../news/messages.js';
-import { beginning, KeptTraces } from './kept-traces.js';
+import { controlPlaneVersion } from '../news/messages.js';
+import { startCursor, TraceStore } from './kept-traces.js';
 import { TraceFollower } from './trace-follower.js';
-import { answersMax } from './trace-messages.js';
-import { wayTo } from './way-to.js';
+import { maxResponses } from './trace-messages.js';
+import { nextHopTo } from './way-to.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
 
@@ -13,7 +13,7 @@ const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
  * Creates tabs with the given links and a latency of 1 ms. The first tab serves the traces of tabs that have
  * gone.
  */
-function room(links: readonly (readonly [number, number])[], restMs = 0) {
+function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
   const clock = new VirtualClock();
   const frames: string[] = [];
   const bad: string[] = [];
@@ -23,7 +23,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
     links.flatMap(([a, b]) => (idOf(a) === id ? [idOf(b)] : idOf(b) === id ? [idOf(a)] : []));
   const tabs = new Map<string, ReturnType<typeof open>>();
   const open = (id: string) => {
-    const traces = new KeptTraces();
+    const traces = new TraceStore();
     const followed = new Set<string>();
     const follower = new TraceFollower({
       self: id,
@@ -35,24 +35,24 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
         return !isFull;
       },
       followed: () => followed,
-      wayTo: (node) => {
+      nextHopTo: (node) => {
         const source = node === id ? idOf(1) : node;
-        return source === id ? null : wayTo(source, new Set(linksOf(id)), linksOf);
+        return source === id ? null : nextHopTo(source, new Set(linksOf(id)), linksOf);
       },
       isKnown: (node) => node.length === 26,
-      restMs: () => restMs,
+      pollDelayMs: () => pollDelayMs,
       onChunks: () => undefined,
-      onBad: (peer, why) => bad.push(`${peer} ${why}`),
+      onInvalid: (peer, reason) => bad.push(`${peer} ${reason}`),
     });
     let number = 0;
     opened += 1;
-    const life = opened;
-    const tell = (bytes = 1): void => {
+    const incarnation = opened;
+    const emitChunk = (bytes = 1): void => {
       number += 1;
-      traces.add(id, { life, number, wallMs: number, story: new Uint8Array(bytes), noise: null });
-      follower.ownNews();
+      traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail: null });
+      follower.notifyOwnChunk();
     };
-    return { traces, followed, follower, tell };
+    return { traces, followed, follower, emitChunk };
   };
   for (const id of new Set(links.flat().map(idOf))) tabs.set(id, open(id));
   const tab = (n: number) => tabs.get(idOf(n)) ?? expect.fail(`there is no ${n}`);
@@ -74,7 +74,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
       tab(by).followed.add(idOf(node));
       tab(by).follower.follow();
     },
-    has: (by: number, node: number) => tab(by).traces.after(idOf(node), beginning).length,
+    has: (by: number, node: number) => tab(by).traces.after(idOf(node), startCursor).length,
   };
 }
 
@@ -83,20 +83,20 @@ test("sends a node's past and future chunks to its followers and nothing to othe
     [1, 2],
     [1, 3],
   ]);
-  for (let i = 0; i < 5; i += 1) tab(1).tell(40_000);
+  for (let i = 0; i < 5; i += 1) tab(1).emitChunk(40_000);
   follow(2, 1);
   clock.advance(20);
   expect([has(2, 1), has(3, 1)]).toEqual([5, 0]);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(2);
   expect(has(2, 1)).toBe(6);
   // The tab stops following: responses that it had already requested still arrive, and then no more.
   tab(2).followed.clear();
   for (let i = 0; i < 40; i += 1) {
-    tab(1).tell();
+    tab(1).emitChunk();
     clock.advance(20);
   }
-  expect(has(2, 1)).toBeLessThanOrEqual(6 + answersMax);
+  expect(has(2, 1)).toBeLessThanOrEqual(6 + maxResponses);
   expect(frames.some((frame) => frame.includes(idOf(3)))).toBe(false);
   follow(2, 1);
   clock.advance(20);
@@ -111,12 +111,12 @@ test('forwards a trace over several hops, crossing each link once', () => {
     [3, 5],
     [2, 6],
   ]);
-  tab(1).tell();
+  tab(1).emitChunk();
   for (const by of [4, 5, 6]) follow(by, 1);
   clock.advance(100);
   frames.length = 0;
   for (let i = 0; i < 10; i += 1) {
-    tab(1).tell();
+    tab(1).emitChunk();
     clock.advance(100);
   }
   expect([4, 5, 6].map((by) => has(by, 1))).toEqual([11, 11, 11]);
@@ -130,10 +130,10 @@ test("restores a reloaded tab's own history so that late followers get all of it
     [2, 3],
   ]);
   follow(1, 2);
-  for (let i = 0; i < 3; i += 1) tab(2).tell();
+  for (let i = 0; i < 3; i += 1) tab(2).emitChunk();
   clock.advance(10);
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   clock.advance(10);
   expect(has(2, 2)).toBe(4);
   follow(3, 2);
@@ -147,10 +147,10 @@ test("sends a reloaded tab's history to a follower that asked before it was rest
     [2, 3],
   ]);
   follow(1, 2);
-  for (let i = 0; i < 3; i += 1) tab(2).tell();
+  for (let i = 0; i < 3; i += 1) tab(2).emitChunk();
   clock.advance(10);
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   follow(3, 2);
   clock.advance(1);
   expect(has(2, 2)).toBe(1);
@@ -162,11 +162,11 @@ test('restores a long history completely despite a delay between requests', () =
   const { clock, tab, follow, has, reload } = room([[1, 2]], 1_000);
   follow(1, 2);
   for (let i = 0; i < 6; i += 1) {
-    tab(2).tell(40_000);
+    tab(2).emitChunk(40_000);
     clock.advance(2_000);
   }
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   clock.advance(10_000);
   expect(has(2, 2)).toBe(7);
 });
@@ -176,11 +176,11 @@ test('resends chunks that a full link refused and repeats a lost request', () =>
   follow(2, 1);
   clock.advance(10);
   fill(true);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(100);
   fill(false);
   expect(has(2, 1)).toBe(0);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(10);
   expect(has(2, 1)).toBe(2);
   tab(2).followed.clear();
@@ -188,7 +188,7 @@ test('resends chunks that a full link refused and repeats a lost request', () =>
   fill(true);
   follow(2, 1);
   fill(false);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(4_000);
   expect(has(2, 1)).toBe(2);
   clock.advance(1_000);
@@ -204,7 +204,7 @@ test('ignores chunks that were not requested from their sender and reports malfo
   ]);
   const chunkOf = (node: number): Uint8Array => {
     const chunk = [idOf(node), 9, 9, 1, new Uint8Array(1), null];
-    return encodeValue([systemVersion, { type: 'chunks', chunks: [chunk] }]);
+    return encodeValue([controlPlaneVersion, { type: 'chunks', chunks: [chunk] }]);
   };
   tab(2).follower.receive(idOf(3), chunkOf(3));
   follow(2, 1);
@@ -218,12 +218,12 @@ test('ignores chunks that were not requested from their sender and reports malfo
 
 test('rate-limits responses to a tab that floods requests', () => {
   const { clock, tab, frames } = room([[1, 2]]);
-  tab(1).tell(1_000);
-  const question = encodeValue([systemVersion, { type: 'follow', restMs: 1, after: [[idOf(1), 0, 0]] }]);
-  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), question);
+  tab(1).emitChunk(1_000);
+  const request = encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs: 1, after: [[idOf(1), 0, 0]] }]);
+  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), request);
   const answers = (): number => frames.filter((frame) => frame.startsWith(idOf(1))).length;
   expect(answers()).toBe(400);
   clock.advance(1_000);
-  tab(1).follower.receive(idOf(2), question);
+  tab(1).follower.receive(idOf(2), request);
   expect(answers()).toBe(401);
 });

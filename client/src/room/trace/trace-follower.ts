@@ -1,51 +1,51 @@
-import { Coalesced, type NodeId } from '@quorate/shared/core';
-import { PeerBudgets, type Scheduler } from '../../mesh/index.js';
-import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.js';
+import { Throttle, type NodeId } from '@quorate/shared/core';
+import { PeerRateLimiter, type Scheduler } from '../../mesh/index.js';
+import { startCursor, type TraceCursor, isAfter, type TraceStore } from './kept-traces.js';
 import {
-  answersMax,
+  maxResponses,
   encodeFollow,
-  encodeNews,
-  type Places,
+  encodeChunksAfter,
+  type TraceCursors,
   readTraceMessage,
-  type ToldChunk,
+  type NodeChunk,
 } from './trace-messages.js';
 
 /**
  * A request is repeated after this many real ms, because it may have been lost and the peer expires it after
  * `subscriptionTtlMs`.
  */
-const askAgainMs = 5_000;
-const forgetAfterMs = 15_000;
+const requestRetryMs = 5_000;
+const subscriptionTtlMs = 15_000;
 /**
  * The delay before a new page's first request, so that it recovers its own history before others ask for it.
  * In real ms.
  */
-const firstRestMs = 100;
+const initialPollDelayMs = 100;
 /** The rate limit on responses to one neighbour: about ten megabytes per second. */
-const answerLimits = { messagesMax: 400, messagesPerSecond: 200 } as const;
+const responseLimits = { maxMessages: 400, messagesPerSecond: 200 } as const;
 
 export type TraceFollowerContext = {
   readonly self: NodeId;
-  readonly traces: KeptTraces;
+  readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   readonly send: (to: NodeId, frame: Uint8Array) => boolean;
   /** Returns the nodes that this page follows for its own use. */
   readonly followed: () => ReadonlySet<NodeId>;
   /** Returns the neighbour to ask for a node's trace, or null if there is none. */
-  readonly wayTo: (node: NodeId) => NodeId | null;
+  readonly nextHopTo: (node: NodeId) => NodeId | null;
   /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
   /** Returns how long this page waits after a response before its next request, in real ms. */
-  readonly restMs: () => number;
+  readonly pollDelayMs: () => number;
   /** Called after new chunks have arrived and been stored. */
-  readonly onChunks: (chunks: readonly ToldChunk[]) => void;
-  readonly onBad: (peer: NodeId, why: string) => void;
+  readonly onChunks: (chunks: readonly NodeChunk[]) => void;
+  readonly onInvalid: (peer: NodeId, reason: string) => void;
 };
 
 /** A neighbour's request for traces, with the number of responses that it may still receive. */
-type Question = { after: Places; readonly restMs: number; readonly askedMs: number; left: number };
+type Subscription = { after: TraceCursors; readonly pollDelayMs: number; readonly requestedAtMs: number; credit: number };
 /** This tab's request to a neighbour, with the number of responses to expect before it is renewed. */
-type Asked = { readonly nodes: ReadonlySet<NodeId>; readonly askedMs: number; left: number };
+type OutgoingRequest = { readonly nodes: ReadonlySet<NodeId>; readonly requestedAtMs: number; credit: number };
 
 /**
  * Fetches other nodes' traces for this tab and its neighbours, using credit-based flow control. A request
@@ -55,25 +55,25 @@ type Asked = { readonly nodes: ReadonlySet<NodeId>; readonly askedMs: number; le
  */
 export class TraceFollower {
   readonly #context: TraceFollowerContext;
-  readonly #asked = new Map<NodeId, Asked>();
-  readonly #questions = new Map<NodeId, Question>();
-  readonly #budget = new PeerBudgets(answerLimits);
+  readonly #requests = new Map<NodeId, OutgoingRequest>();
+  readonly #subscriptions = new Map<NodeId, Subscription>();
+  readonly #budget = new PeerRateLimiter(responseLimits);
   /**
    * True once this tab has fetched its own trace from before a reload, so that late readers find the whole
    * trace in one place.
    */
-  #hasOwnPast = false;
-  #pastUpTo: Cursor = beginning;
+  #hasOwnHistory = false;
+  #historyCursor: TraceCursor = startCursor;
   /** This node's first incarnation on this page, or null until it has emitted a chunk. */
-  #ownLife: number | null = null;
+  #firstIncarnation: number | null = null;
   #hasAsked = false;
-  readonly #asking: Coalesced;
+  readonly #asking: Throttle;
 
   constructor(context: TraceFollowerContext) {
     this.#context = context;
-    this.#asking = new Coalesced(
-      () => this.#askAll(),
-      () => this.#restMs(),
+    this.#asking = new Throttle(
+      () => this.#requestAll(),
+      () => this.#pollDelayMs(),
       context.scheduler,
     );
   }
@@ -83,119 +83,119 @@ export class TraceFollower {
    * periodically.
    */
   follow(): void {
-    this.#asking.ask();
+    this.#asking.request();
   }
 
   /** Like `follow` but without the delay, for when a user is waiting. */
   followNow(): void {
-    this.#askAll();
+    this.#requestAll();
   }
 
   /** Returns the shortest poll delay among the subscribers to a node's trace, or null if there are none. */
-  restMsFor(node: NodeId): number | null {
-    const rests = [...this.#questions.values()]
+  pollDelayMsFor(node: NodeId): number | null {
+    const rests = [...this.#subscriptions.values()]
       .filter(({ after }) => after.has(node))
-      .map(({ restMs }) => restMs);
+      .map(({ pollDelayMs }) => pollDelayMs);
     return rests.length === 0 ? null : Math.min(...rests);
   }
 
   /** Sends this node's new chunk to its subscribers. */
-  ownNews(): void {
+  notifyOwnChunk(): void {
     const { self, traces } = this.#context;
-    this.#ownLife ??= traces.newest(self)[0];
-    this.#tellNews(self);
+    this.#firstIncarnation ??= traces.newest(self)[0];
+    this.#notifySubscribers(self);
   }
 
-  #tellNews(node: NodeId): void {
-    for (const [peer, { after }] of this.#questions) if (after.has(node)) this.#answer(peer);
+  #notifySubscribers(node: NodeId): void {
+    for (const [peer, { after }] of this.#subscriptions) if (after.has(node)) this.#respond(peer);
   }
 
   /** Returns this tab's poll delay. A tab that forwards traces polls as often as its fastest subscriber. */
-  #restMs(): number {
-    const { restMs, self } = this.#context;
-    const others = [...this.#questions.values()].filter(({ after }) =>
+  #pollDelayMs(): number {
+    const { pollDelayMs, self } = this.#context;
+    const others = [...this.#subscriptions.values()].filter(({ after }) =>
       [...after.keys()].some((node) => node !== self),
     );
-    const first = this.#hasAsked ? [] : [firstRestMs];
-    return Math.min(restMs(), ...first, ...others.map((question) => question.restMs));
+    const first = this.#hasAsked ? [] : [initialPollDelayMs];
+    return Math.min(pollDelayMs(), ...first, ...others.map((subscription) => subscription.pollDelayMs));
   }
 
   linkLost(peer: NodeId): void {
-    this.#asked.delete(peer);
-    this.#questions.delete(peer);
+    this.#requests.delete(peer);
+    this.#subscriptions.delete(peer);
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    const { isKnown, onBad, scheduler } = this.#context;
+    const { isKnown, onInvalid, scheduler } = this.#context;
     if (!isKnown(from)) return;
     const message = readTraceMessage(frame);
-    if (message instanceof Error) return onBad(from, message.message);
-    if (message.type === 'chunks') return this.#takeChunks(from, message.chunks);
-    const told = this.#questions.get(from)?.after;
+    if (message instanceof Error) return onInvalid(from, message.message);
+    if (message.type === 'chunks') return this.#onChunks(from, message.chunks);
+    const sent = this.#subscriptions.get(from)?.after;
     const after = new Map(
       [...message.after]
         .filter(([node]) => isKnown(node))
-        .map(([node, cursor]) => [node, earlier(cursor, told?.get(node) ?? cursor)]),
+        .map(([node, cursor]) => [node, earlier(cursor, sent?.get(node) ?? cursor)]),
     );
-    const { restMs } = message;
-    this.#questions.set(from, { after, restMs, askedMs: scheduler.now(), left: answersFor(restMs) });
-    this.#answer(from);
+    const { pollDelayMs } = message;
+    this.#subscriptions.set(from, { after, pollDelayMs, requestedAtMs: scheduler.now(), credit: creditFor(pollDelayMs) });
+    this.#respond(from);
     if ([...after.keys()].some((node) => node !== this.#context.self)) this.follow();
   }
 
-  #answer(peer: NodeId): void {
+  #respond(peer: NodeId): void {
     const { traces, scheduler, send } = this.#context;
-    const question = this.#questions.get(peer);
-    if (question !== undefined && scheduler.now() - question.askedMs > forgetAfterMs) return;
-    while (question !== undefined && question.left > 0) {
-      const news = encodeNews(traces, question.after);
+    const subscription = this.#subscriptions.get(peer);
+    if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs) return;
+    while (subscription !== undefined && subscription.credit > 0) {
+      const update = encodeChunksAfter(traces, subscription.after);
       // Chunks that cannot be sent now go out with the next response.
-      if (news === null || !this.#budget.spend(peer, scheduler.now()) || !send(peer, news.frame)) return;
-      question.left -= 1;
-      question.after = news.upTo;
+      if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame)) return;
+      subscription.credit -= 1;
+      subscription.after = update.upTo;
     }
   }
 
-  #takeChunks(from: NodeId, told: readonly ToldChunk[]): void {
+  #onChunks(from: NodeId, sent: readonly NodeChunk[]): void {
     const { traces, onChunks } = this.#context;
-    const asked = this.#asked.get(from);
-    if (asked !== undefined) asked.left -= 1;
-    if (asked?.left === 0) this.#asked.delete(from);
-    const [self, ownLife] = [this.#context.self, this.#ownLife ?? Number.POSITIVE_INFINITY];
-    for (const { node, chunk } of told) {
+    const request = this.#requests.get(from);
+    if (request !== undefined) request.credit -= 1;
+    if (request?.credit === 0) this.#requests.delete(from);
+    const [self, firstIncarnation] = [this.#context.self, this.#firstIncarnation ?? Number.POSITIVE_INFINITY];
+    for (const { node, chunk } of sent) {
       if (node !== self) continue;
       // A chunk from this page has come back, so all earlier history has been received.
-      if (chunk.life >= ownLife) this.#hasOwnPast = true;
-      else this.#pastUpTo = [chunk.life, chunk.number];
+      if (chunk.incarnation >= firstIncarnation) this.#hasOwnHistory = true;
+      else this.#historyCursor = [chunk.incarnation, chunk.number];
     }
     // Ignore chunks that were not requested from this peer.
-    const news = told.filter(({ node, chunk }) => asked?.nodes.has(node) === true && traces.add(node, chunk));
-    for (const each of news) this.#goBackTo(each);
-    for (const node of new Set(news.map((each) => each.node))) this.#tellNews(node);
-    if (news.length > 0) onChunks(news);
+    const update = sent.filter(({ node, chunk }) => request?.nodes.has(node) === true && traces.add(node, chunk));
+    for (const each of update) this.#rewindSubscribers(each);
+    for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
+    if (update.length > 0) onChunks(update);
     this.follow();
   }
 
   /** Rewinds subscribers' cursors for a chunk that arrived late, since they have already moved past it. */
-  #goBackTo({ node, chunk }: ToldChunk): void {
-    const before: Cursor = [chunk.life, chunk.number - 1];
-    for (const question of this.#questions.values()) {
-      const told = question.after.get(node);
-      if (told !== undefined) question.after = new Map(question.after).set(node, earlier(before, told));
+  #rewindSubscribers({ node, chunk }: NodeChunk): void {
+    const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
+    for (const subscription of this.#subscriptions.values()) {
+      const sent = subscription.after.get(node);
+      if (sent !== undefined) subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
     }
   }
 
-  #askAll(): void {
-    const { wayTo } = this.#context;
-    const byWay = new Map<NodeId, Set<NodeId>>();
+  #requestAll(): void {
+    const { nextHopTo } = this.#context;
+    const byNextHop = new Map<NodeId, Set<NodeId>>();
     for (const [node, askers] of this.#wanted()) {
-      const way = wayTo(node);
+      const nextHop = nextHopTo(node);
       // Do not ask a neighbour that is asking this tab for the same trace. Their views of the links briefly
       // differ.
-      if (way === null || askers?.has(way) === true) continue;
-      byWay.set(way, (byWay.get(way) ?? new Set()).add(node));
+      if (nextHop === null || askers?.has(nextHop) === true) continue;
+      byNextHop.set(nextHop, (byNextHop.get(nextHop) ?? new Set()).add(node));
     }
-    for (const [peer, nodes] of byWay) this.#ask(peer, nodes);
+    for (const [peer, nodes] of byNextHop) this.#request(peer, nodes);
   }
 
   /**
@@ -205,28 +205,28 @@ export class TraceFollower {
   #wanted(): ReadonlyMap<NodeId, Set<NodeId> | null> {
     const { self, followed, scheduler } = this.#context;
     const wanted = new Map<NodeId, Set<NodeId> | null>();
-    for (const [peer, { after, askedMs }] of this.#questions) {
-      if (scheduler.now() - askedMs > forgetAfterMs) this.#questions.delete(peer);
+    for (const [peer, { after, requestedAtMs }] of this.#subscriptions) {
+      if (scheduler.now() - requestedAtMs > subscriptionTtlMs) this.#subscriptions.delete(peer);
       else for (const node of after.keys()) wanted.set(node, (wanted.get(node) ?? new Set()).add(peer));
     }
     for (const node of followed()) wanted.set(node, null);
-    if (this.#hasOwnPast) wanted.delete(self);
+    if (this.#hasOwnHistory) wanted.delete(self);
     else wanted.set(self, null);
     return wanted;
   }
 
-  #ask(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
+  #request(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
     const { self, scheduler, traces, send } = this.#context;
     const now = scheduler.now();
-    const asked = this.#asked.get(peer);
-    const isAsked = asked !== undefined && now - asked.askedMs < askAgainMs;
-    if (isAsked && [...nodes].every((node) => asked.nodes.has(node))) return;
-    const restMs = this.#restMs();
-    this.#asked.set(peer, { nodes, askedMs: now, left: Math.ceil(answersFor(restMs) / 2) });
+    const request = this.#requests.get(peer);
+    const isAsked = request !== undefined && now - request.requestedAtMs < requestRetryMs;
+    if (isAsked && [...nodes].every((node) => request.nodes.has(node))) return;
+    const pollDelayMs = this.#pollDelayMs();
+    this.#requests.set(peer, { nodes, requestedAtMs: now, credit: Math.ceil(creditFor(pollDelayMs) / 2) });
     const after = new Map(
-      [...nodes].map((node) => [node, node === self ? this.#pastUpTo : traces.newest(node)]),
+      [...nodes].map((node) => [node, node === self ? this.#historyCursor : traces.newest(node)]),
     );
-    const isSent = send(peer, encodeFollow(after, restMs));
+    const isSent = send(peer, encodeFollow(after, pollDelayMs));
     this.#hasAsked ||= isSent;
   }
 }
@@ -235,11 +235,11 @@ export class TraceFollower {
  * Returns the number of responses that a request allows. A tab that waits between requests gets everything in
  * one.
  */
-function answersFor(restMs: number): number {
-  return restMs === 0 ? answersMax : 1;
+function creditFor(pollDelayMs: number): number {
+  return pollDelayMs === 0 ? maxResponses : 1;
 }
 
-function earlier(one: Cursor, other: Cursor): Cursor {
-  const [life, number] = other;
-  return isAfter({ life: one[0], number: one[1] }, { life, number }) ? other : one;
+function earlier(one: TraceCursor, other: TraceCursor): TraceCursor {
+  const [incarnation, number] = other;
+  return isAfter({ incarnation: one[0], number: one[1] }, { incarnation, number }) ? other : one;
 }

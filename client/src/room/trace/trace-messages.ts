@@ -2,20 +2,20 @@ import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
-import { systemVersion } from '../news/messages.js';
-import type { Cursor, KeptTraces } from './kept-traces.js';
+import { controlPlaneVersion } from '../news/messages.js';
+import type { TraceCursor, TraceStore } from './kept-traces.js';
 
-const nodesMax = 512;
+const maxNodes = 512;
 /** The number of responses that one request allows for a live reader. */
-export const answersMax = 16;
+export const maxResponses = 16;
 /** Maximum delay between two requests for a trace. */
-const restMsMax = 60_000;
-const chunksMax = 1_024;
+const maxPollDelayMs = 60_000;
+const maxChunks = 1_024;
 /**
  * A response ends with the chunk that takes it over this size, so that it does not delay other traffic for
  * long.
  */
-const answerBytes = 48 * 1024;
+const responseBytes = 48 * 1024;
 
 const wallMs = v.pipe(v.number(), v.finite());
 const ChunkSchema = v.tuple([
@@ -34,45 +34,45 @@ const TraceMessageSchema = v.variant('type', [
    */
   v.object({
     type: v.literal('follow'),
-    restMs: v.pipe(CounterSchema, v.maxValue(restMsMax)),
-    after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(nodesMax)),
+    pollDelayMs: v.pipe(CounterSchema, v.maxValue(maxPollDelayMs)),
+    after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
   }),
   /** The response to `follow`, sent as soon as there are chunks. */
-  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(chunksMax)) }),
+  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
 ]);
-const FrameSchema = v.tuple([v.literal(systemVersion), TraceMessageSchema]);
+const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
-export type Places = ReadonlyMap<NodeId, Cursor>;
-export type ToldChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
+export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
+export type NodeChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
 export type TraceMessage =
-  | { readonly type: 'follow'; readonly restMs: number; readonly after: Places }
-  | { readonly type: 'chunks'; readonly chunks: readonly ToldChunk[] };
+  | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
+  | { readonly type: 'chunks'; readonly chunks: readonly NodeChunk[] };
 
-export function encodeFollow(after: Places, restMs: number): Uint8Array {
-  const places = [...after].slice(0, nodesMax).map(([node, [life, number]]) => [node, life, number]);
-  return encodeValue([systemVersion, { type: 'follow', restMs, after: places }]);
+export function encodeFollow(after: TraceCursors, pollDelayMs: number): Uint8Array {
+  const places = [...after].slice(0, maxNodes).map(([node, [incarnation, number]]) => [node, incarnation, number]);
+  return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places }]);
 }
 
-export type News = { readonly frame: Uint8Array; readonly upTo: Places };
+export type ChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
 
 /**
  * Encodes a response with the first chunks after these cursors, and returns it with the advanced cursors.
  * Returns null if there are none.
  */
-export function encodeNews(traces: KeptTraces, after: Places): News | null {
+export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): ChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
   for (const [node, cursor] of after) {
-    for (const { life, number, wallMs: toldMs, story, noise } of traces.after(node, cursor)) {
-      if (bytes > answerBytes || chunks.length >= chunksMax) break;
-      bytes += story.length + (noise?.length ?? 0);
-      chunks.push([node, life, number, toldMs, story, noise]);
-      upTo.set(node, [life, number]);
+    for (const { incarnation, number, wallMs: writtenMs, essential, detail } of traces.after(node, cursor)) {
+      if (bytes > responseBytes || chunks.length >= maxChunks) break;
+      bytes += essential.length + (detail?.length ?? 0);
+      chunks.push([node, incarnation, number, writtenMs, essential, detail]);
+      upTo.set(node, [incarnation, number]);
     }
   }
   if (chunks.length === 0) return null;
-  return { frame: encodeValue([systemVersion, { type: 'chunks', chunks }]), upTo };
+  return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
 }
 
 /** Decodes and validates a trace frame. Returns an error if it is invalid. */
@@ -82,12 +82,12 @@ export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
     if (message.type === 'follow')
       return {
         type: 'follow',
-        restMs: message.restMs,
-        after: new Map(message.after.map(([node, life, number]) => [node, [life, number]])),
+        pollDelayMs: message.pollDelayMs,
+        after: new Map(message.after.map(([node, incarnation, number]) => [node, [incarnation, number]])),
       };
-    const chunks = message.chunks.map(([node, life, number, toldMs, story, noise]) => ({
+    const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail]) => ({
       node,
-      chunk: { life, number, wallMs: toldMs, story, noise },
+      chunk: { incarnation, number, wallMs: writtenMs, essential, detail },
     }));
     return { type: 'chunks', chunks };
   } catch (error) {

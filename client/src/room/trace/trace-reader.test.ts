@@ -1,11 +1,11 @@
 import { encodeEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { KeptTraces } from './kept-traces.js';
+import { TraceStore } from './kept-traces.js';
 import { TraceReader } from './trace-reader.js';
 
 test("reads each late chunk exactly once, whether or not the node's trace was read before", () => {
-  const traces = new KeptTraces();
+  const traces = new TraceStore();
   let read = 0;
   const reader = new TraceReader({
     traces,
@@ -14,16 +14,16 @@ test("reads each late chunk exactly once, whether or not the node's trace was re
     onEvents: () => {
       read += 1;
     },
-    onBad: (_, why) => expect.fail(why),
+    onInvalid: (_, reason) => expect.fail(reason),
   });
-  const take = (life: number): void => {
-    const chunk = { life, number: 1, wallMs: life, story: encodeEvents([]), noise: null };
+  const take = (incarnation: number): void => {
+    const chunk = { incarnation, number: 1, wallMs: incarnation, essential: encodeEvents([]), detail: null };
     traces.add('n', chunk);
-    reader.readPast([{ node: 'n', chunk }]);
-    reader.readOn();
+    reader.readLate([{ node: 'n', chunk }]);
+    reader.readNew();
   };
-  for (const [i, life] of [2, 5, 1, 3].entries()) {
-    take(life);
+  for (const [i, incarnation] of [2, 5, 1, 3].entries()) {
+    take(incarnation);
     expect(read).toBe(i + 1);
   }
 });

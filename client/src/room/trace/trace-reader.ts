@@ -1,29 +1,29 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../mesh/index.js';
-import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.js';
-import type { ToldChunk } from './trace-messages.js';
+import { startCursor, type TraceCursor, isAfter, type TraceStore } from './kept-traces.js';
+import type { NodeChunk } from './trace-messages.js';
 
-const inflatedBytesMax = 4 * 1024 * 1024;
+const maxInflatedBytes = 4 * 1024 * 1024;
 /**
  * The number of chunks decoded per event loop turn, so that the page stays responsive when it joins a long
  * lesson late.
  */
-const chunksATurn = 64;
+const chunksPerTurn = 64;
 /**
  * While a backlog is arriving, reading waits in steps of this many real ms, up to `maxWaitMs`, so that it can
  * be read in order.
  */
 const pauseMs = 100;
-const waitMsMax = 2_000;
+const maxWaitMs = 2_000;
 
 export type TraceReaderContext = {
-  readonly traces: KeptTraces;
+  readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
   /** Returns the nodes that this page shows. Empty while the page is hidden. */
   readonly shown: () => ReadonlySet<NodeId>;
   readonly onEvents: (node: NodeId, events: readonly unknown[]) => void;
-  readonly onBad: (node: NodeId, why: string) => void;
+  readonly onInvalid: (node: NodeId, reason: string) => void;
 };
 
 /**
@@ -34,9 +34,9 @@ export class TraceReader {
   /** When true, detail events are skipped as if they had been dropped. */
   isSkimming = false;
   readonly #context: TraceReaderContext;
-  readonly #read = new Map<NodeId, Cursor>();
+  readonly #read = new Map<NodeId, TraceCursor>();
   #isDue = false;
-  #pastCameMs = Number.NEGATIVE_INFINITY;
+  #backlogArrivedMs = Number.NEGATIVE_INFINITY;
   /** When the wait for a backlog started, or null if the reader is not waiting. */
   #waitsSinceMs: number | null = null;
 
@@ -48,10 +48,10 @@ export class TraceReader {
    * Reads newly stored chunks. `isBacklog` means that more from the same period may follow, also from other
    * nodes.
    */
-  readOn(isPast = false): void {
+  readNew(isBacklog = false): void {
     const now = this.#context.scheduler.now();
-    if (isPast) {
-      this.#pastCameMs = now;
+    if (isBacklog) {
+      this.#backlogArrivedMs = now;
       this.#waitsSinceMs ??= now;
     }
     if (this.#isDue) return;
@@ -62,12 +62,12 @@ export class TraceReader {
   /**
    * Reads those of the given chunks that arrived late, after the reader had already passed their position.
    */
-  readPast(told: readonly ToldChunk[]): void {
-    const isLate = ({ node, chunk }: ToldChunk): boolean => {
-      const [life, number] = this.#read.get(node) ?? beginning;
-      return !isAfter(chunk, { life, number });
+  readLate(chunks: readonly NodeChunk[]): void {
+    const isLate = ({ node, chunk }: NodeChunk): boolean => {
+      const [incarnation, number] = this.#read.get(node) ?? startCursor;
+      return !isAfter(chunk, { incarnation, number });
     };
-    for (const each of told.filter(isLate)) this.#readChunk(each);
+    for (const each of chunks.filter(isLate)) this.#readChunk(each);
   }
 
   /** Discards the cursor of a tab that the room has forgotten. */
@@ -80,7 +80,7 @@ export class TraceReader {
     this.#context.scheduler.after(ms, () => {
       this.#isDue = false;
       const now = this.#context.scheduler.now();
-      const isComing = now - this.#pastCameMs < pauseMs && now - (this.#waitsSinceMs ?? now) < waitMsMax;
+      const isComing = now - this.#backlogArrivedMs < pauseMs && now - (this.#waitsSinceMs ?? now) < maxWaitMs;
       if (isComing) return this.#later(pauseMs);
       this.#waitsSinceMs = null;
       this.#readSome();
@@ -90,22 +90,22 @@ export class TraceReader {
   #readSome(): void {
     const { traces, shown } = this.#context;
     const unread = [...shown()].flatMap((node) =>
-      traces.after(node, this.#read.get(node) ?? beginning).map((chunk): ToldChunk => ({ node, chunk })),
+      traces.after(node, this.#read.get(node) ?? startCursor).map((chunk): NodeChunk => ({ node, chunk })),
     );
     unread.sort((a, b) => a.chunk.wallMs - b.chunk.wallMs);
-    for (const told of unread.slice(0, chunksATurn)) {
-      this.#read.set(told.node, [told.chunk.life, told.chunk.number]);
-      this.#readChunk(told);
+    for (const chunks of unread.slice(0, chunksPerTurn)) {
+      this.#read.set(chunks.node, [chunks.chunk.incarnation, chunks.chunk.number]);
+      this.#readChunk(chunks);
     }
-    if (unread.length > chunksATurn) this.#later(1);
+    if (unread.length > chunksPerTurn) this.#later(1);
   }
 
-  #readChunk({ node, chunk }: ToldChunk): void {
-    const { onEvents, onBad } = this.#context;
-    const noise = this.isSkimming ? null : chunk.noise;
-    const parts = [chunk.story, noise].map((part) => (part === null ? [] : eventsIn(part)));
+  #readChunk({ node, chunk }: NodeChunk): void {
+    const { onEvents, onInvalid } = this.#context;
+    const detail = this.isSkimming ? null : chunk.detail;
+    const parts = [chunk.essential, detail].map((part) => (part === null ? [] : eventsIn(part)));
     const bad = parts.find((part) => part instanceof Error);
-    if (bad !== undefined) onBad(node, bad.message);
+    if (bad !== undefined) onInvalid(node, bad.message);
     const events = parts.flatMap((part) => (part instanceof Error ? [] : part));
     onEvents(
       node,
@@ -117,7 +117,7 @@ export class TraceReader {
 /** Decodes one part of a chunk into events that are not yet validated. */
 function eventsIn(part: Uint8Array): readonly unknown[] | Error {
   try {
-    return decodeEvents(part, inflatedBytesMax);
+    return decodeEvents(part, maxInflatedBytes);
   } catch (error) {
     if (error instanceof WireError) return error;
     throw error;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wayTo } from './way-to.js';
+import { nextHopTo } from './way-to.js';
 
 const links: { readonly [node: string]: readonly string[] } = {
   a: ['self', 'c'],
@@ -9,7 +9,7 @@ const links: { readonly [node: string]: readonly string[] } = {
   e: ['d'],
   alone: [],
 };
-const way = (node: string) => wayTo(node, new Set(['a', 'b']), (other) => links[other] ?? []);
+const way = (node: string) => nextHopTo(node, new Set(['a', 'b']), (other) => links[other] ?? []);
 
 test('returns a neighbour itself, and the closest neighbour for any other tab', () => {
   expect(['a', 'c', 'd', 'e'].map(way)).toEqual(['a', 'a', 'b', 'b']);

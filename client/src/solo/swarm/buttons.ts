@@ -1,12 +1,12 @@
 import { nextChance, nextFloat, nextInt, pick, type RandomState } from '@quorate/shared/core';
-import { findFacts, runnableProtocols } from '@quorate/shared/facts';
-import { strategies } from '@quorate/shared/faults';
+import { findManifest, runnableProtocols } from '@quorate/shared/facts';
+import { byzantineStrategies } from '@quorate/shared/faults';
 import type { Fault, QuorateApi } from '../../api/types.js';
 import type { VirtualTab } from '../virtual-tab.js';
-import type { Right } from './rights.js';
+import type { RequiredPermission } from './rights.js';
 
 /** The simulated user who performs the next action. `serial` is used to generate unique names and paths. */
-export type Hand = {
+export type Actor = {
   readonly tab: VirtualTab;
   readonly tabs: readonly VirtualTab[];
   readonly random: RandomState;
@@ -17,9 +17,9 @@ export type Hand = {
  * A user action in the room fuzzer: its label, the permission it requires, and the `window.quorate` call that
  * performs it.
  */
-export type Press = {
+export type UserAction = {
   readonly text: string;
-  readonly needs: Right;
+  readonly needs: RequiredPermission;
   readonly call: (quorate: QuorateApi) => Promise<unknown>;
   /** The node that the action crashes. */
   readonly crashes?: string;
@@ -29,35 +29,35 @@ export type Press = {
    */
   readonly isPrompt?: true;
   /** Set if the action adds or removes a Byzantine behaviour. */
-  readonly isLie?: true;
+  readonly isByzantine?: true;
   /** The name that the action assigns to a tab if it succeeds. */
   readonly renames?: { readonly node: string; readonly name: string };
   readonly puts?: { readonly path: string; readonly value: number };
 };
 
 /** Returns an action that gives a random tab a unique name. */
-export function rename(hand: Hand, what: string): Press {
-  const node = someone(hand).id;
-  const name = `${what} ${hand.serial}`;
-  const call: Press['call'] = ({ members }) => members.rename(node, name);
+export function renameAction(actor: Actor, what: string): UserAction {
+  const node = randomTab(actor).id;
+  const name = `${what} ${actor.serial}`;
+  const call: UserAction['call'] = ({ members }) => members.rename(node, name);
   return { text: `rename to ${name}`, needs: 'co-host', renames: { node, name }, call };
 }
 
 /** Returns an action that starts a random protocol on all connected tabs. */
-export function start({ random }: Pick<Hand, 'random'>): Press {
+export function startAction({ random }: Pick<Actor, 'random'>): UserAction {
   const protocol = pick(random, protocols);
   return { text: `start ${protocol}`, needs: 'lab', call: (quorate) => quorate.start({ protocol }) };
 }
 
 /** Returns an action that puts all other open tabs in one group, leaving the acting tab outside it. */
-export function splitOthers({ tab, tabs }: Pick<Hand, 'tab' | 'tabs'>): Press {
+export function groupOthersAction({ tab, tabs }: Pick<Actor, 'tab' | 'tabs'>): UserAction {
   const others = tabs.flatMap((each) => (each !== tab && each.isOpen ? [each.id] : []));
   return { text: 'group the other tabs', needs: 'lab', call: ({ groups }) => groups.split([others]) };
 }
 
 /** Returns an action that transfers leadership to a random tab. */
-export function transfer(hand: Pick<Hand, 'tabs' | 'random'>): Press {
-  const node = pick(hand.random, hand.tabs).id;
+export function transferLeadershipAction(actor: Pick<Actor, 'tabs' | 'random'>): UserAction {
+  const node = pick(actor.random, actor.tabs).id;
   return {
     text: 'transfer leadership',
     needs: 'lab',
@@ -66,8 +66,8 @@ export function transfer(hand: Pick<Hand, 'tabs' | 'random'>): Press {
 }
 
 /** Returns a client request that suits the protocol: a put, a proposal or a broadcast. */
-function use({ serial }: Hand, protocol: string | undefined): Press {
-  const kind = findFacts(protocol ?? '')?.kind;
+function clientRequestAction({ serial }: Actor, protocol: string | undefined): UserAction {
+  const kind = findManifest(protocol ?? '')?.kind;
   if (kind === 'decision')
     return { text: 'propose', needs: 'anybody', call: (quorate) => quorate.propose(serial) };
   if (kind === 'broadcast')
@@ -81,34 +81,34 @@ function use({ serial }: Hand, protocol: string | undefined): Press {
   };
 }
 
-export const endRoom: Press = {
+export const endRoomAction: UserAction = {
   text: 'end the room',
   needs: 'host',
   call: (quorate) => quorate.endRoom(),
 };
 
-export function restart(node: string, needs: Right): Press {
+export function restartAction(node: string, needs: RequiredPermission): UserAction {
   return { text: 'restart a node', needs, isPrompt: true, call: (quorate) => quorate.restart(node) };
 }
 
-export function dismiss(node: string): Press {
+export function dismissCoHostAction(node: string): UserAction {
   return { text: 'dismiss', needs: 'host', call: ({ members }) => members.dismiss(node) };
 }
 
-export const otherVoters = 'reconfigure';
+export const reconfigureLabel = 'reconfigure';
 
-type Button = readonly [weight: number, press: (hand: Hand) => Press];
+type WeightedAction = readonly [weight: number, createAction: (actor: Actor) => UserAction];
 
 /** Every protocol. Raft has extra weight because only it supports membership changes and leadership transfer. */
 const protocols = [...runnableProtocols(), 'raft', 'raft'] as const;
 
-function someone({ tabs, random }: Hand): VirtualTab {
+function randomTab({ tabs, random }: Actor): VirtualTab {
   return pick(random, tabs);
 }
 
-function fault(hand: Hand): Fault {
-  const { random, tab } = hand;
-  const [from, to] = [pick(random, [tab.id, '*']), someone(hand).id];
+function fault(actor: Actor): Fault {
+  const { random, tab } = actor;
+  const [from, to] = [pick(random, [tab.id, '*']), randomTab(actor).id];
   return pick<Fault>(random, [
     { kind: 'cut', from, to },
     { kind: 'drop', from, to, rate: 0.5 },
@@ -116,9 +116,9 @@ function fault(hand: Hand): Fault {
   ]);
 }
 
-const buttons: readonly Button[] = [
-  [6, start],
-  [0.2, () => endRoom],
+const weightedActions: readonly WeightedAction[] = [
+  [6, startAction],
+  [0.2, () => endRoomAction],
   [1, () => ({ text: 'stop', needs: 'lab', call: (quorate) => quorate.stop() })],
   [
     2,
@@ -130,15 +130,15 @@ const buttons: readonly Button[] = [
   [1, () => ({ text: 'stop groups', needs: 'lab', call: ({ groups }) => groups.stop() })],
   [
     3,
-    (hand) => {
-      const given = fault(hand);
+    (actor) => {
+      const given = fault(actor);
       return { text: `add ${given.kind}`, needs: 'lab', call: ({ faults }) => faults.add(given) };
     },
   ],
   [
     1,
-    (hand) => {
-      const given = [fault(hand), fault(hand)];
+    (actor) => {
+      const given = [fault(actor), fault(actor)];
       return { text: 'other faults', needs: 'lab', call: ({ faults }) => faults.set(given) };
     },
   ],
@@ -151,7 +151,7 @@ const buttons: readonly Button[] = [
     },
   ],
   [1, () => ({ text: 'clear faults', needs: 'lab', call: ({ faults }) => faults.clear() })],
-  [2, () => ({ text: 'clear faults and restart', needs: 'lab', call: (quorate) => quorate.calm() })],
+  [2, () => ({ text: 'clear faults and restart', needs: 'lab', call: (quorate) => quorate.clearFaults() })],
   [1, () => ({ text: 'pause', needs: 'lab', call: (quorate) => quorate.pause() })],
   [2, () => ({ text: 'resume', needs: 'lab', call: (quorate) => quorate.resume() })],
   [
@@ -160,11 +160,11 @@ const buttons: readonly Button[] = [
   ],
   [
     2,
-    (hand) => {
-      const node = someone(hand).id;
-      const sent = hand.tab.room.trace.telemetry.events().findLast(({ type }) => type === 'sent');
+    (actor) => {
+      const node = randomTab(actor).id;
+      const sent = actor.tab.room.trace.telemetry.events().findLast(({ type }) => type === 'sent');
       const next =
-        sent?.type === 'sent' && nextChance(hand.random, 0.5)
+        sent?.type === 'sent' && nextChance(actor.random, 0.5)
           ? { node: sent.to, deliver: sent.message }
           : { node, fire: 'election' };
       return { text: 'step', needs: 'lab', call: (quorate) => quorate.step(next) };
@@ -181,27 +181,27 @@ const buttons: readonly Button[] = [
     4,
     ({ random }) => {
       const students = pick(random, ['nothing', 'own-node', 'everything'] as const);
-      return { text: `permit ${students}`, needs: 'co-host', call: (quorate) => quorate.permit(students) };
+      return { text: `permit ${students}`, needs: 'co-host', call: (quorate) => quorate.setStudentPermissions(students) };
     },
   ],
-  [5, (hand) => rename(hand, 'name')],
+  [5, (actor) => renameAction(actor, 'name')],
   [
     2,
-    (hand) => {
+    (actor) => {
       // Neither the host nor a co-host can be removed.
-      const students = hand.tab.room.info().tabs.filter(({ host, coHost }) => !host && !coHost);
-      const node = (students.length === 0 ? someone(hand) : pick(hand.random, students)).id;
+      const students = actor.tab.room.info().tabs.filter(({ host, coHost }) => !host && !coHost);
+      const node = (students.length === 0 ? randomTab(actor) : pick(actor.random, students)).id;
       return { text: 'remove a tab', needs: 'co-host', call: ({ members }) => members.remove(node) };
     },
   ],
   [
     4,
-    (hand) => {
-      const node = someone(hand).id;
+    (actor) => {
+      const node = randomTab(actor).id;
       return { text: 'appoint', needs: 'host', call: ({ members }) => members.appoint(node) };
     },
   ],
-  [2, (hand) => dismiss(someone(hand).id)],
+  [2, (actor) => dismissCoHostAction(randomTab(actor).id)],
   [
     4,
     ({ tab }) => ({
@@ -214,9 +214,9 @@ const buttons: readonly Button[] = [
   [4, () => ({ text: 'restart own node', needs: 'own-node', call: (quorate) => quorate.restart() })],
   [
     3,
-    (hand) => {
-      const node = someone(hand).id;
-      const needs = node === hand.tab.id ? 'own-node' : 'lab';
+    (actor) => {
+      const node = randomTab(actor).id;
+      const needs = node === actor.tab.id ? 'own-node' : 'lab';
       return {
         text: 'crash a node',
         needs,
@@ -228,61 +228,61 @@ const buttons: readonly Button[] = [
   ],
   [
     3,
-    (hand) => {
-      const node = someone(hand).id;
-      return restart(node, node === hand.tab.id ? 'own-node' : 'lab');
+    (actor) => {
+      const node = randomTab(actor).id;
+      return restartAction(node, node === actor.tab.id ? 'own-node' : 'lab');
     },
   ],
   [
     2,
-    (hand) => {
-      const node = someone(hand).id;
-      const strategy = pick(hand.random, strategies);
-      const needs = node === hand.tab.id ? 'own-node' : 'co-host';
-      return { text: `Byzantine: ${strategy}`, isLie: true, needs, call: ({ lies }) => lies.add(node, strategy) };
+    (actor) => {
+      const node = randomTab(actor).id;
+      const strategy = pick(actor.random, byzantineStrategies);
+      const needs = node === actor.tab.id ? 'own-node' : 'co-host';
+      return { text: `Byzantine: ${strategy}`, isByzantine: true, needs, call: ({ byzantine }) => byzantine.add(node, strategy) };
     },
   ],
   [
     1,
-    (hand) => {
-      const node = someone(hand).id;
-      const needs = node === hand.tab.id ? 'own-node' : 'co-host';
-      return { text: 'remove a Byzantine behaviour', isLie: true, needs, call: ({ lies }) => lies.remove(node) };
+    (actor) => {
+      const node = randomTab(actor).id;
+      const needs = node === actor.tab.id ? 'own-node' : 'co-host';
+      return { text: 'remove a Byzantine behaviour', isByzantine: true, needs, call: ({ byzantine }) => byzantine.remove(node) };
     },
   ],
   [
     1,
-    (hand) => {
-      const node = someone(hand).id;
-      const needs = node === hand.tab.id ? 'own-node' : 'co-host';
+    (actor) => {
+      const node = randomTab(actor).id;
+      const needs = node === actor.tab.id ? 'own-node' : 'co-host';
       return { text: 'reveal', needs, call: (quorate) => quorate.reveal(node) };
     },
   ],
   [
     1,
-    (hand) => {
-      const voters = hand.tabs.filter(() => nextChance(hand.random, 0.6)).map(({ id }) => id);
-      return { text: otherVoters, needs: 'lab', call: (quorate) => quorate.reconfigure(voters) };
+    (actor) => {
+      const voters = actor.tabs.filter(() => nextChance(actor.random, 0.6)).map(({ id }) => id);
+      return { text: reconfigureLabel, needs: 'lab', call: (quorate) => quorate.reconfigure(voters) };
     },
   ],
-  [1, transfer],
-  [1, () => ({ text: 'unsafe recovery', needs: 'lab', call: (quorate) => quorate.salvage() })],
-  [1, () => ({ text: 'stop signaling', needs: 'lab', call: (quorate) => quorate.stopIntroductions() })],
+  [1, transferLeadershipAction],
+  [1, () => ({ text: 'unsafe recovery', needs: 'lab', call: (quorate) => quorate.unsafeRecovery() })],
+  [1, () => ({ text: 'stop signaling', needs: 'lab', call: (quorate) => quorate.stopSignaling() })],
   [
     2,
-    () => ({ text: 'resume signaling', needs: 'lab', call: (quorate) => quorate.resumeIntroductions() }),
+    () => ({ text: 'resume signaling', needs: 'lab', call: (quorate) => quorate.resumeSignaling() }),
   ],
-  [16, (hand) => use(hand, hand.tab.room.run?.protocol)],
-  [2, (hand) => use(hand, pick(hand.random, protocols))],
+  [16, (actor) => clientRequestAction(actor, actor.tab.room.run?.protocol)],
+  [2, (actor) => clientRequestAction(actor, pick(actor.random, protocols))],
 ];
-const total = buttons.reduce((sum, [weight]) => sum + weight, 0);
+const total = weightedActions.reduce((sum, [weight]) => sum + weight, 0);
 
 /** Picks a random user action according to the weights. */
-export function drawPress(hand: Hand): Press {
-  let left = nextFloat(hand.random) * total;
-  for (const [weight, press] of buttons) {
+export function sampleUserAction(actor: Actor): UserAction {
+  let left = nextFloat(actor.random) * total;
+  for (const [weight, createAction] of weightedActions) {
     left -= weight;
-    if (left <= 0) return press(hand);
+    if (left <= 0) return createAction(actor);
   }
   throw new RangeError('the action weights do not add up');
 }

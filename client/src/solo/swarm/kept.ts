@@ -1,16 +1,16 @@
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { RoomDocument } from '../../room/index.js';
 import type { VirtualTab } from '../virtual-tab.js';
-import { otherVoters } from './buttons.js';
-import { orderedName } from './mischief.js';
-import type { Outcome, Pressed, Presses } from './presses.js';
-import type { Broken } from './rules.js';
+import { reconfigureLabel } from './buttons.js';
+import { remoteCommandName } from './mischief.js';
+import type { ActionOutcome, PerformedAction, ActionHistory } from './presses.js';
+import type { RoomViolation } from './rules.js';
 
 /** Number of most recent puts that are read back at the end of a simulation. */
-const readAgainMax = 3;
+const maxVerifiedPuts = 3;
 
 /** Outcomes which guarantee that a rename had no effect. */
-const certainlyRefused: ReadonlySet<Outcome> = new Set([
+const certainlyRefused: ReadonlySet<ActionOutcome> = new Set([
   'not-host',
   'not-allowed',
   'unknown-node',
@@ -22,11 +22,11 @@ const certainlyRefused: ReadonlySet<Outcome> = new Set([
  * notified of the loss.
  */
 export function findLostName(
-  presses: Presses,
+  actionHistory: ActionHistory,
   tabs: readonly VirtualTab[],
   { names }: RoomDocument,
-): Broken | null {
-  const renames = presses.all.filter(({ renames }) => renames !== undefined);
+): RoomViolation | null {
+  const renames = actionHistory.all.filter(({ renames }) => renames !== undefined);
   for (const { renames: given, outcome, atMs, tab, by } of renames) {
     if (outcome !== 'done' || given === undefined || tab.id !== by || !tabs.includes(tab)) continue;
     const isReplaced = renames.some(
@@ -38,10 +38,10 @@ export function findLostName(
     );
     if (
       isReplaced ||
-      names.some(({ node, name }) => node === given.node && (name === given.name || name === orderedName))
+      names.some(({ node, name }) => node === given.node && (name === given.name || name === remoteCommandName))
     )
       continue;
-    if (!presses.wasToldOfLoss(tab))
+    if (!actionHistory.wasNotifiedOfLoss(tab))
       return { rule: 'nothing-lost', why: `the name "${given.name}" assigned by ${tab.name} was lost` };
   }
   return null;
@@ -51,27 +51,27 @@ export function findLostName(
  * Returns the most recent acknowledged puts that must still be readable: those of active runs that have a
  * live quorum and never had a Byzantine node.
  */
-export function readable(
-  presses: Presses,
+export function findVerifiablePuts(
+  actionHistory: ActionHistory,
   tabs: readonly VirtualTab[],
   { runs, removed }: RoomDocument,
-): readonly Pressed[] {
-  const there = new Set(tabs.filter(({ room }) => room.lab?.alive === true).map(({ id }) => id));
-  const sound = runs.filter(({ id, running, paused, faults, servers, voters, protocol }) => {
+): readonly PerformedAction[] {
+  const present = new Set(tabs.filter(({ room }) => room.nodeHandle?.alive === true).map(({ id }) => id));
+  const healthyRuns = runs.filter(({ id, requireRun, paused, faults, servers, voters, protocol }) => {
     // Faults can remain if no authorised tab is left to clear them, and they may prevent a majority.
-    if (!running || paused || faults.length > 0) return false;
-    if (findFacts(protocol)?.kind !== 'log') return false;
-    const inRun = presses.all.filter(({ run }) => run === id);
+    if (!requireRun || paused || faults.length > 0) return false;
+    if (findManifest(protocol)?.kind !== 'log') return false;
+    const inRun = actionHistory.all.filter(({ run }) => run === id);
     // After a reconfiguration request, any server may be needed for a quorum.
-    const isChanged = inRun.some(({ text }) => text === otherVoters);
+    const isChanged = inRun.some(({ text }) => text === reconfigureLabel);
     const spare = isChanged ? 0 : Math.floor((voters.length - 1) / (protocol === 'pbft' ? 3 : 2));
-    const missing = servers.filter((server) => !there.has(server) || removed.includes(server));
-    return missing.length <= spare && !inRun.some(({ isLie }) => isLie);
+    const missing = servers.filter((server) => !present.has(server) || removed.includes(server));
+    return missing.length <= spare && !inRun.some(({ isByzantine }) => isByzantine);
   });
-  return presses.all
+  return actionHistory.all
     .filter(
       ({ puts, outcome, run }) =>
-        puts !== undefined && outcome === 'done' && sound.some(({ id }) => id === run),
+        puts !== undefined && outcome === 'done' && healthyRuns.some(({ id }) => id === run),
     )
-    .slice(-readAgainMax);
+    .slice(-maxVerifiedPuts);
 }

@@ -1,7 +1,7 @@
 import { nextInt, pick, type RandomState } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import type { RoomVersion, TabRecord } from '../../room/index.js';
-import { encodeSystem, type SystemMessage } from '../../room/news/messages.js';
+import { encodeControlMessage, type ControlMessage } from '../../room/news/messages.js';
 import type { VirtualTab } from '../virtual-tab.js';
 
 /**
@@ -9,51 +9,51 @@ import type { VirtualTab } from '../virtual-tab.js';
  * unauthorised.
  */
 export const forgedName = 'forged';
-export const orderedName = 'ordered';
+export const remoteCommandName = 'commandReply';
 /**
  * Marker values for the `browser` field of a forged tab record. The second is used when every open tab knows
  * that the sender was removed.
  */
 const forgedBrowser = 'forged';
-export const outlawedBrowser = 'outlawed';
+export const removedTabBrowser = 'outlawed';
 /** A timestamp later than any that a real clock produces. */
-const farStamp = 2 ** 47;
+const futureStamp = 2 ** 47;
 
-type Order = Extract<SystemMessage, { type: 'order' }>['order'];
+type RemoteCommand = Extract<ControlMessage, { type: 'order' }>['sendToNode'];
 
 /**
  * Sends every linked peer a message that an unmodified page would not send: a remote command without a
  * permission check, or a forged room document. Returns the kind of attack.
  */
-export function doMischief(
+export function sendUnauthorisedMessage(
   tab: VirtualTab,
   tabs: readonly VirtualTab[],
   random: RandomState,
 ): 'crash' | 'rename' | 'forge' {
-  const name = { node: pick(random, tabs).id, name: orderedName };
-  const orders: readonly Order[] = [
+  const name = { node: pick(random, tabs).id, name: remoteCommandName };
+  const commands: readonly RemoteCommand[] = [
     { type: 'node', action: 'crash' },
     { type: 'change', change: { kind: 'rename', ...name } },
   ];
-  const order = pick(random, orders);
+  const sendToNode = pick(random, commands);
   const id = nextInt(random, 1, 1_000);
   const forged = tab.version === null ? null : forge(tab.version);
-  const message: SystemMessage =
+  const message: ControlMessage =
     forged !== null && nextInt(random, 0, 1) === 0
-      ? { type: 'news', document: forged, tabs: [], wantsBack: false }
-      : { type: 'order', id, order };
-  for (const peer of tab.mesh.links().keys()) tab.mesh.send(peer, 'control', encodeSystem(message));
+      ? { type: 'news', document: forged, tabs: [], wantsReply: false }
+      : { type: 'order', id, sendToNode };
+  for (const peer of tab.mesh.links().keys()) tab.mesh.send(peer, 'control', encodeControlMessage(message));
   if (message.type !== 'order') return 'forge';
-  return order.type === 'node' ? 'crash' : 'rename';
+  return sendToNode.type === 'node' ? 'crash' : 'rename';
 }
 
 /**
  * Sends a forged record which claims that a random tab has left, to every peer except that tab. Tab records
  * are unsigned, so the victim has to correct it.
  */
-export function slander(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
+export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
   const victim = pick(random, tabs).id;
-  const isOutlaw = tabs.every(
+  const isRemoved = tabs.every(
     ({ isOpen, version }) => !isOpen || version?.document.removed.includes(tab.id) === true,
   );
   const record: TabRecord = {
@@ -61,19 +61,19 @@ export function slander(tab: VirtualTab, tabs: readonly VirtualTab[], random: Ra
     publicKey: null,
     name: 'nobody',
     joinedMs: 1,
-    stamp: farStamp + Math.floor(tab.room.page.scheduler.now()),
+    stamp: futureStamp + Math.floor(tab.room.page.scheduler.now()),
     watching: false,
     hidden: true,
-    left: true,
-    lab: 'idle',
-    browser: isOutlaw ? outlawedBrowser : forgedBrowser,
+    markLeft: true,
+    nodeState: 'idle',
+    browser: isRemoved ? removedTabBrowser : forgedBrowser,
     answered: 0,
-    replayed: null,
-    enlarged: null,
+    projectorReplay: null,
+    projectorOverlay: null,
     links: [],
   };
-  const lie = encodeSystem({ type: 'news', document: null, tabs: [record], wantsBack: false });
-  for (const peer of tab.mesh.links().keys()) if (peer !== victim) tab.mesh.send(peer, 'control', lie);
+  const forgedMessage = encodeControlMessage({ type: 'news', document: null, tabs: [record], wantsReply: false });
+  for (const peer of tab.mesh.links().keys()) if (peer !== victim) tab.mesh.send(peer, 'control', forgedMessage);
 }
 
 /** Builds the next document version with changed names, reusing the current version's signatures. */

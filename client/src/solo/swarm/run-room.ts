@@ -1,37 +1,37 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { nextChance, nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
 import { digestOf } from '../../room/document/signed.js';
-import { VirtualClass } from '../virtual-class.js';
+import { SimulatedRoom } from '../virtual-class.js';
 import type { VirtualTab } from '../virtual-tab.js';
 import {
-  dismiss,
-  drawPress,
-  endRoom,
-  type Press,
-  rename,
-  restart,
-  splitOthers,
-  start,
-  transfer,
+  dismissCoHostAction,
+  sampleUserAction,
+  endRoomAction,
+  type UserAction,
+  renameAction,
+  restartAction,
+  groupOthersAction,
+  startAction,
+  transferLeadershipAction,
 } from './buttons.js';
-import { Disturbances } from './disturbances.js';
-import { findLostName, readable } from './kept.js';
-import { doMischief, slander } from './mischief.js';
-import { Presses } from './presses.js';
-import { type Broken, Rules, unsettled } from './rules.js';
+import { RoomNemesis } from './disturbances.js';
+import { findLostName, findVerifiablePuts } from './kept.js';
+import { sendUnauthorisedMessage, sendForgedTabRecord } from './mischief.js';
+import { ActionHistory } from './presses.js';
+import { type RoomViolation, RoomInvariantChecker, findUnconvergedState } from './rules.js';
 
 /** Time advances in slices of this length, and pending promises run between slices. */
 const sliceMs = 20;
-const turnsASlice = 8;
+const microtasksPerSlice = 8;
 /** Maximum time for the room to converge after the last fault is repaired. */
 const settledWithinMs = 150_000;
 const readWithinMs = 60_000;
 /** In rooms with more tabs than this, all tabs always join at the start. */
-const smallMax = 6;
+const maxSmallRoomTabs = 6;
 
-export type RoomReport = {
+export type RoomFuzzReport = {
   readonly seed: number;
-  readonly broken: Broken | null;
+  readonly broken: RoomViolation | null;
   readonly virtualMs: number;
   /** Number of user actions per outcome. */
   readonly outcomes: Readonly<Record<string, number>>;
@@ -39,157 +39,157 @@ export type RoomReport = {
   readonly story: readonly string[];
 };
 
-export type RoomSeed = { readonly seed: number; readonly tabs: number; readonly steps: number };
+export type RoomFuzzOptions = { readonly seed: number; readonly tabs: number; readonly steps: number };
 
 /**
  * Fuzzes one simulated room from a seed. It runs random user actions and faults while checking invariants,
  * then repairs all faults and checks that the room converges.
  */
-export function runRoom(seed: RoomSeed): Promise<RoomReport> {
-  return new RoomRun(seed).run();
+export function runRoom(seed: RoomFuzzOptions): Promise<RoomFuzzReport> {
+  return new RoomFuzzer(seed).run();
 }
 
 /** Runs the room fuzzer and returns a fingerprint of the whole execution, for checking determinism. */
-export async function fingerprintOf(seed: RoomSeed): Promise<string> {
-  const room = new RoomRun(seed);
+export async function fingerprintOf(seed: RoomFuzzOptions): Promise<string> {
+  const room = new RoomFuzzer(seed);
   const { broken } = await room.run();
   return `${room.fingerprint()} ${broken === null ? 'whole' : broken.rule}`;
 }
 
-export class RoomRun {
-  readonly #seed: RoomSeed;
+export class RoomFuzzer {
+  readonly #seed: RoomFuzzOptions;
   /** Whether the room is small enough to form a full mesh. */
-  readonly #isSmall: boolean;
+  readonly #isFullMesh: boolean;
   readonly #random: RandomState;
-  readonly lesson: VirtualClass;
-  readonly presses = new Presses();
-  readonly #rules: Rules;
-  readonly #disturbances: Disturbances;
-  readonly #story: string[] = [];
+  readonly sim: SimulatedRoom;
+  readonly actionHistory = new ActionHistory();
+  readonly #checker: RoomInvariantChecker;
+  readonly #nemesis: RoomNemesis;
+  readonly #log: string[] = [];
   readonly #digests: string[] = [];
 
-  constructor(given: RoomSeed) {
+  constructor(given: RoomFuzzOptions) {
     const { seed, tabs } = given;
     this.#seed = given;
     this.#random = seedRandom(seed, 'room');
-    const fullMeshMax = pick(this.#random, [12, 12, 2, 3]);
-    this.lesson = new VirtualClass(tabs, seed, {
-      fullMeshMax,
+    const maxFullMeshTabs = pick(this.#random, [12, 12, 2, 3]);
+    this.sim = new SimulatedRoom(tabs, seed, {
+      maxFullMeshTabs,
       onVersion: (tab, version) => {
-        this.#rules.inForce(tab, version);
+        this.#checker.onVersionAdopted(tab, version);
         this.#digests.push(`${this.#nowMs} ${tab.name} ${version.digest}`);
       },
     });
-    this.#isSmall = tabs < fullMeshMax;
-    for (const tab of this.lesson.tabs) {
+    this.#isFullMesh = tabs < maxFullMeshTabs;
+    for (const tab of this.sim.tabs) {
       // Most browser windows are hidden behind others.
-      tab.show(nextChance(this.#random, 0.7));
-      tab.shown = tab === this.lesson.host ? 'run' : 'own';
-      tab.isDefiant = nextChance(this.#random, 0.5);
+      tab.setHidden(nextChance(this.#random, 0.7));
+      tab.tracedNodes = tab === this.sim.host ? 'run' : 'own';
+      tab.ignoresRemoval = nextChance(this.#random, 0.5);
     }
-    this.#rules = new Rules(this.lesson, this.presses);
-    this.#disturbances = new Disturbances(this.lesson, this.#random, (tab) => this.presses.closed(tab));
+    this.#checker = new RoomInvariantChecker(this.sim, this.actionHistory);
+    this.#nemesis = new RoomNemesis(this.sim, this.#random, (tab) => this.actionHistory.onPageClosed(tab));
   }
 
-  async run(): Promise<RoomReport> {
-    let broken: Broken | null;
+  async run(): Promise<RoomFuzzReport> {
+    let broken: RoomViolation | null;
     try {
       broken = await this.#play();
     } catch (error) {
       broken = {
-        rule: 'own-code',
+        rule: 'node-assertion',
         why: error instanceof Error ? (error.stack ?? error.message) : String(error),
       };
     }
     const outcomes: Record<string, number> = {};
-    for (const { outcome } of this.presses.all) {
+    for (const { outcome } of this.actionHistory.all) {
       const name = outcome ?? 'waiting';
       outcomes[name] = (outcomes[name] ?? 0) + 1;
     }
     return {
       seed: this.#seed.seed,
       broken,
-      virtualMs: this.lesson.clock.now(),
+      virtualMs: this.sim.clock.now(),
       outcomes,
-      story: this.#story,
+      story: this.#log,
     };
   }
 
-  async #play(): Promise<Broken | null> {
-    this.lesson.host.open();
-    await this.#pass(100);
-    if (this.lesson.tabs.length > smallMax || nextChance(this.#random, 0.7)) await this.#ring();
+  async #play(): Promise<RoomViolation | null> {
+    this.sim.host.open();
+    await this.#advance(100);
+    if (this.sim.tabs.length > maxSmallRoomTabs || nextChance(this.#random, 0.7)) await this.#openAllTabs();
     for (let step = 0; step < this.#seed.steps; step += 1) {
       this.#step(step);
       // Sometimes several actions happen at the same instant.
       if (nextChance(this.#random, 0.3)) continue;
       // Sometimes wait long enough for pending commands to reach their deadline.
-      const isWaiting = this.presses.waiting.some(({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs);
+      const isWaiting = this.actionHistory.waiting.some(({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs);
       const isLong = nextChance(this.#random, isWaiting ? 0.5 : 0.05);
-      await this.#pass(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
-      const broken = this.#rules.check();
+      await this.#advance(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
+      const broken = this.#checker.check();
       if (broken !== null) return broken;
     }
     return this.#settle();
   }
 
   /** Opens all tabs within a few seconds, as at the start of a class. */
-  async #ring(): Promise<void> {
-    for (const tab of this.lesson.tabs) {
+  async #openAllTabs(): Promise<void> {
+    for (const tab of this.sim.tabs) {
       if (!tab.isOpen) tab.open();
-      await this.#pass(nextInt(this.#random, 0, 200));
+      await this.#advance(nextInt(this.#random, 0, 200));
     }
-    this.#tell('all tabs are open');
+    this.#logEvent('all tabs are open');
   }
 
   #step(serial: number): void {
-    const { open, tabs } = this.lesson;
-    const awake = open.filter(({ isFrozen }) => !isFrozen);
-    if (awake.length === 0 || nextChance(this.#random, 0.4)) return this.#tell(this.#disturbances.happen());
-    const outlaw = awake.find(({ over }) => over === 'removed');
-    const tab = outlaw !== undefined && nextChance(this.#random, 0.2) ? outlaw : pick(this.#random, awake);
-    if (nextChance(this.#random, tab === outlaw ? 0.5 : 0.03)) return this.#slander(tab);
+    const { openTabs, tabs } = this.sim;
+    const awake = openTabs.filter(({ isFrozen }) => !isFrozen);
+    if (awake.length === 0 || nextChance(this.#random, 0.4)) return this.#logEvent(this.#nemesis.inject());
+    const removedTab = awake.find(({ endReason }) => endReason === 'removed');
+    const tab = removedTab !== undefined && nextChance(this.#random, 0.2) ? removedTab : pick(this.#random, awake);
+    if (nextChance(this.#random, tab === removedTab ? 0.5 : 0.03)) return this.#forgeTabRecord(tab);
     if (nextChance(this.#random, 0.05)) {
-      const mischief = doMischief(tab, tabs, this.#random);
-      if (mischief !== 'forge') this.presses.orders(mischief, tab, tabs, this.#nowMs);
-      return this.#tell(`${tab.name} bypasses the API: ${mischief}`);
+      const attack = sendUnauthorisedMessage(tab, tabs, this.#random);
+      if (attack !== 'forge') this.actionHistory.recordRawCommand(attack, tab, tabs, this.#nowMs);
+      return this.#logEvent(`${tab.name} bypasses the API: ${attack}`);
     }
-    if (nextChance(this.#random, 0.08)) return this.#changeAtOnce(awake, serial);
-    const { host } = this.lesson;
+    if (nextChance(this.#random, 0.08)) return this.#changeConcurrently(awake, serial);
+    const { host } = this.sim;
     // Users tend to restart nodes that do not respond.
-    const silent = open.find(({ isFrozen }) => isFrozen);
+    const silent = openTabs.find(({ isFrozen }) => isFrozen);
     if (silent !== undefined && awake.includes(host) && nextChance(this.#random, 0.1))
-      return this.#press(host, restart(silent.id, 'lab'));
-    if (awake.includes(host) && nextChance(this.#random, 0.3) && this.#teach(host)) return;
+      return this.#perform(host, restartAction(silent.id, 'lab'));
+    if (awake.includes(host) && nextChance(this.#random, 0.3) && this.#driveRun(host)) return;
     // The host performs most actions.
-    const hand = nextChance(this.#random, 0.5) && awake.includes(host) ? host : tab;
-    this.#press(hand, drawPress({ tab: hand, tabs, random: this.#random, serial }));
+    const actor = nextChance(this.#random, 0.5) && awake.includes(host) ? host : tab;
+    this.#perform(actor, sampleUserAction({ tab: actor, tabs, random: this.#random, serial }));
   }
 
-  #slander(tab: VirtualTab): void {
-    slander(tab, this.lesson.tabs, this.#random);
-    this.#tell(`${tab.name} forges a record saying that another tab has left`);
+  #forgeTabRecord(tab: VirtualTab): void {
+    sendForgedTabRecord(tab, this.sim.tabs, this.#random);
+    this.#logEvent(`${tab.name} forges a record saying that another tab has left`);
   }
 
   /**
    * Makes the host start a run if there is none, or transfer leadership in a group to which it does not
    * belong. Returns whether the host acted.
    */
-  #teach(host: VirtualTab): boolean {
-    const { tabs, open } = this.lesson;
+  #driveRun(host: VirtualTab): boolean {
+    const { tabs, openTabs } = this.sim;
     const { run, runInView } = host.room;
     if (host.room.document === null || run !== null) return false;
     if (runInView === null) {
       const isOutside = nextChance(this.#random, 0.2);
-      this.#press(host, isOutside ? splitOthers({ tab: host, tabs }) : start({ random: this.#random }));
+      this.#perform(host, isOutside ? groupOthersAction({ tab: host, tabs }) : startAction({ random: this.#random }));
       return true;
     }
     const { leader } = host.quorate.status();
-    this.#press(host, transfer({ tabs, random: this.#random }));
-    const leading = open.find(({ id }) => id === leader);
+    this.#perform(host, transferLeadershipAction({ tabs, random: this.#random }));
+    const leading = openTabs.find(({ id }) => id === leader);
     if (leading === undefined || nextChance(this.#random, 0.5)) return true;
-    this.#disturbances.strike(leading);
-    this.#tell(`the leader ${leading.name} is killed`);
+    this.#nemesis.kill(leading);
+    this.#logEvent(`the leader ${leading.name} is killed`);
     return true;
   }
 
@@ -197,93 +197,93 @@ export class RoomRun {
    * Makes the host and all co-hosts change the room document concurrently. Appoints a co-host instead if
    * there is none.
    */
-  #changeAtOnce(awake: readonly VirtualTab[], serial: number): void {
-    const { tabs, host } = this.lesson;
+  #changeConcurrently(awake: readonly VirtualTab[], serial: number): void {
+    const { tabs, host } = this.sim;
     const signers = awake.filter(({ room }) => room.document !== null && (room.isHost || room.info().coHost));
-    const [heir] = awake.filter((tab) => !signers.includes(tab));
-    if (signers.length < 2 && heir !== undefined && signers.includes(host))
-      return this.#press(host, {
+    const [candidate] = awake.filter((tab) => !signers.includes(tab));
+    if (signers.length < 2 && candidate !== undefined && signers.includes(host))
+      return this.#perform(host, {
         text: 'appoint',
         needs: 'host',
-        call: ({ members }) => members.appoint(heir.id),
+        call: ({ members }) => members.appoint(candidate.id),
       });
     const [, coHost] = signers;
     const isStopped = coHost !== undefined && signers.includes(host) && nextChance(this.#random, 0.5);
     // The host concurrently dismisses the co-host or, late in the simulation, ends the room.
     const isLate = serial > 0.8 * this.#seed.steps;
-    if (isStopped) this.#press(host, isLate ? endRoom : dismiss(coHost.id));
+    if (isStopped) this.#perform(host, isLate ? endRoomAction : dismissCoHostAction(coHost.id));
     for (const tab of signers) {
       if (isStopped && tab === host) continue;
       const times = nextInt(this.#random, 1, 3);
       for (let time = 1; time <= times; time += 1)
-        this.#press(tab, rename({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`));
+        this.#perform(tab, renameAction({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`));
     }
   }
 
-  #press(tab: VirtualTab, press: Press): void {
-    this.presses.press(tab, press, this.lesson.tabs, () => this.#nowMs);
-    this.#tell(`${tab.name} performs: ${press.text}`);
+  #perform(tab: VirtualTab, press: UserAction): void {
+    this.actionHistory.perform(tab, press, this.sim.tabs, () => this.#nowMs);
+    this.#logEvent(`${tab.name} performs: ${press.text}`);
   }
 
   /**
    * Repairs all faults and checks convergence and durability. If the network is still connected despite its
    * cuts, convergence is first checked with the cuts in place.
    */
-  async #settle(): Promise<Broken | null> {
-    this.#disturbances.end();
-    if (this.#disturbances.hasCuts && this.#disturbances.isWhole) {
-      this.#tell('all faults except cuts are repaired');
-      const broken = await this.#comeToRest();
+  async #settle(): Promise<RoomViolation | null> {
+    this.#nemesis.end();
+    if (this.#nemesis.hasCuts && this.#nemesis.isConnected) {
+      this.#logEvent('all faults except cuts are repaired');
+      const broken = await this.#waitForConvergence();
       if (broken !== null) return broken;
     }
-    this.#disturbances.join();
-    this.#tell('all faults are repaired');
-    const broken = await this.#comeToRest();
-    if (broken !== null || nextChance(this.#random, 0.5)) return broken ?? this.#checkKept();
-    if (this.#isSmall && nextChance(this.#random, 0.5)) {
-      this.#disturbances.loseServer();
-      this.#tell('the server stops permanently');
-    } else this.#slander(pick(this.#random, this.lesson.open));
-    return (await this.#comeToRest()) ?? this.#checkKept();
+    this.#nemesis.healCuts();
+    this.#logEvent('all faults are repaired');
+    const broken = await this.#waitForConvergence();
+    if (broken !== null || nextChance(this.#random, 0.5)) return broken ?? this.#checkDurability();
+    if (this.#isFullMesh && nextChance(this.#random, 0.5)) {
+      this.#nemesis.loseServer();
+      this.#logEvent('the server stops permanently');
+    } else this.#forgeTabRecord(pick(this.#random, this.sim.openTabs));
+    return (await this.#waitForConvergence()) ?? this.#checkDurability();
   }
 
-  async #comeToRest(): Promise<Broken | null> {
+  async #waitForConvergence(): Promise<RoomViolation | null> {
     const untilMs = this.#nowMs + settledWithinMs;
     // Give the latest event time to take effect.
-    await this.#pass(1_000);
+    await this.#advance(1_000);
     for (;;) {
-      const isSmall = this.#isSmall && !this.#disturbances.hasCuts;
-      const left = unsettled(this.lesson, this.presses, isSmall);
-      const broken = this.#rules.check();
+      const isFullMesh = this.#isFullMesh && !this.#nemesis.hasCuts;
+      const left = findUnconvergedState(this.sim, this.actionHistory, isFullMesh);
+      const broken = this.#checker.check();
       if (broken !== null) return broken;
       const isResumed = this.#resume();
       const isOver = this.#nowMs >= untilMs;
       if (left === null && (isResumed || isOver)) return null;
       if (isOver) return left;
-      await this.#pass(1_000);
+      await this.#advance(1_000);
     }
   }
 
   /** Checks that acknowledged renames and puts have not been lost. */
-  async #checkKept(): Promise<Broken | null> {
-    const { tabs } = this.lesson;
-    const open = this.lesson.open.filter(({ over }) => over === null);
+  async #checkDurability(): Promise<RoomViolation | null> {
+    const { tabs } = this.sim;
+    const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);
     const document = open[0]?.version?.document;
     if (document === undefined || document.ended) return null;
-    const lost = findLostName(this.presses, open, document);
+    const lost = findLostName(this.actionHistory, open, document);
     if (lost !== null) return lost;
-    for (const { puts, run } of readable(this.presses, open, document)) {
-      const reader = open.find(({ room }) => room.run?.id === run && room.lab?.alive === true);
+    for (const { puts, run } of findVerifiablePuts(this.actionHistory, open, document)) {
+      const reader = open.find(({ room }) => room.run?.id === run && room.nodeHandle?.alive === true);
       if (puts === undefined || reader === undefined) continue;
       const { path, value } = puts;
-      const read = this.presses.press(
+      const read = this.actionHistory.perform(
         reader,
         { text: `get ${path}`, needs: 'anybody', call: (quorate) => quorate.submit({ op: 'get', path }) },
         tabs,
         () => this.#nowMs,
       );
-      this.#tell(`${reader.name} performs: ${read.text}`);
-      for (let left = readWithinMs; left > 0 && read.outcome === null; left -= 1_000) await this.#pass(1_000);
+      this.#logEvent(`${reader.name} performs: ${read.text}`);
+      for (let left = readWithinMs; left > 0 && read.outcome === null; left -= 1_000) await this.#advance(1_000);
       const found =
         read.answer instanceof Object && 'value' in read.answer ? read.answer.value : read.outcome;
       if (found !== value)
@@ -297,36 +297,36 @@ export class RoomRun {
    * if nothing was left to resume.
    */
   #resume(): boolean {
-    const open = this.lesson.open.filter(({ over }) => over === null);
-    const driver: VirtualTab | undefined = open.find(({ room }) => room.mayDrive);
+    const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);
+    const driver: VirtualTab | undefined = open.find(({ room }) => room.canControl);
     const document = driver?.version?.document;
     if (driver === undefined || document === undefined || document.ended) return true;
     let isResumed = true;
-    const press = (text: string, call: Press['call']): void => {
+    const press = (text: string, call: UserAction['call']): void => {
       isResumed = false;
-      if (this.presses.waiting.some((waiting) => waiting.text === text)) return;
-      this.#press(driver, { text, needs: 'lab', call });
+      if (this.actionHistory.waiting.some((waiting) => waiting.text === text)) return;
+      this.#perform(driver, { text, needs: 'lab', call });
     };
-    if (!document.introductions) press('resume signaling', (quorate) => quorate.resumeIntroductions());
-    for (const { id, running, paused, faults, pace } of document.runs) {
+    if (!document.signalingEnabled) press('resume signaling', (quorate) => quorate.resumeSignaling());
+    for (const { id, requireRun, paused, faults, pace } of document.runs) {
       // Restarting a node requires a direct link to it.
       const hasCrashed =
-        !this.#disturbances.hasCuts &&
-        open.some(({ room }) => room.lab?.alive === false && room.run?.id === id);
-      if (running && (paused || faults.length > 0 || hasCrashed))
-        press('clear faults and restart', (quorate) => quorate.calm(id));
-      if (running && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
+        !this.#nemesis.hasCuts &&
+        open.some(({ room }) => room.nodeHandle?.alive === false && room.run?.id === id);
+      if (requireRun && (paused || faults.length > 0 || hasCrashed))
+        press('clear faults and restart', (quorate) => quorate.clearFaults(id));
+      if (requireRun && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
     }
     return isResumed;
   }
 
   get #nowMs(): number {
-    return this.lesson.clock.now();
+    return this.sim.clock.now();
   }
 
-  #tell(what: string): void {
-    const documents = this.lesson.tabs.map(({ version }) => version?.document.version ?? 0).join(' ');
-    this.#story.push(`${(this.#nowMs / 1000).toFixed(3)} ${what} [${documents}]`);
+  #logEvent(what: string): void {
+    const documents = this.sim.tabs.map(({ version }) => version?.document.version ?? 0).join(' ');
+    this.#log.push(`${(this.#nowMs / 1000).toFixed(3)} ${what} [${documents}]`);
   }
 
   /**
@@ -334,15 +334,15 @@ export class RoomRun {
    * tabs.
    */
   fingerprint(): string {
-    const traces = this.lesson.open.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
-    const text = [...this.#story, ...this.#digests, ...traces].join('\n');
+    const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
+    const text = [...this.#log, ...this.#digests, ...traces].join('\n');
     return bytesToHex(digestOf(new TextEncoder().encode(text)));
   }
 
-  async #pass(ms: number): Promise<void> {
+  async #advance(ms: number): Promise<void> {
     for (let left = ms; left > 0; left -= sliceMs) {
-      this.lesson.advance(Math.min(left, sliceMs));
-      for (let turn = 0; turn < turnsASlice; turn += 1) await undefined;
+      this.sim.advance(Math.min(left, sliceMs));
+      for (let turn = 0; turn < microtasksPerSlice; turn += 1) await undefined;
     }
   }
 }

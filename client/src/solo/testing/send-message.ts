@@ -4,7 +4,7 @@ import type { VirtualTab } from '../virtual-tab.js';
 let messages = 1_000_000;
 
 /** Sends a protocol message over the tab's own authenticated link, as a modified page could. The frame claims to come from a server. */
-export function sendMessage(
+export function sendForgedMessage(
   from: VirtualTab,
   to: VirtualTab,
   run: string,
@@ -12,6 +12,6 @@ export function sendMessage(
   instance = 'server',
 ): void {
   messages += 1;
-  const header = { run, from: 'server', to: instance, message: messages, life: 1, clock: 0 };
+  const header = { run, from: 'server', to: instance, message: messages, incarnation: 1, clock: 0 };
   from.mesh.send(to.id, 'protocol', encodeFrame({ kind: 'message', ...header, body }));
 }

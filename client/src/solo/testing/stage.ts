@@ -7,15 +7,15 @@ import type { VirtualTab } from '../virtual-tab.js';
  * Reduces a tab's trace events one by one as they arrive, as the cluster view does. Returns a function that
  * reads the current view state.
  */
-export function stageOf(tab: VirtualTab): () => ViewState {
+export function observeViewState(tab: VirtualTab): () => ViewState {
   let views: RunViews = new Map();
   const draw = (): void => {
     const events = tab.quorate.trace(drawn);
-    drawn = tab.quorate.status().traced;
+    drawn = tab.quorate.status().traceCursor;
     const nowMs = tab.room.page.wallMs();
     const { run } = tab.quorate.status();
     for (const event of events)
-      views = reduceRuns(views, { on: run === null ? [] : [run], events: [event], nowMs, down: [] });
+      views = reduceRuns(views, { activeRuns: run === null ? [] : [run], events: [event], nowMs, down: [] });
   };
   let drawn = 0;
   tab.room.trace.telemetry.on(draw);
@@ -27,15 +27,15 @@ export function stageOf(tab: VirtualTab): () => ViewState {
  * Extracts the parts of a view state that do not depend on when the events were received, so that two views
  * can be compared.
  */
-export const shown = ({ nodes, stores, deliveries, tallies, happened }: ViewState) => ({
+export const comparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
   nodes: [...nodes.values()]
-    .map(({ id, life, lab, observation, digest }) => ({ id, life, lab, observation, digest }))
+    .map(({ id, incarnation: scheduler, nodeState: node, observation, digest }) => ({ id, scheduler, node, observation, digest }))
     .sort((a, b) => (a.id < b.id ? -1 : 1)),
   stores,
   deliveries,
   tallies: new Map([...tallies].sort()),
   // The view may merge near-simultaneous events or commits into one line, so expand them before comparing.
-  happened: happened
+  eventLog: eventLog
     .flatMap(({ node, code, data }) => {
       const { first, last, term } = data;
       if (code === 'note:committed')

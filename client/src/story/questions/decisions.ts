@@ -1,43 +1,43 @@
-import { chosenIn, runningIn } from '../decision.js';
-import { upOf } from './lookups.js';
-import { type Family, nothingMs, placeOf } from './question.js';
+import { findChosenValue, runningAcceptors } from '../decision.js';
+import { countRunningVoters } from './lookups.js';
+import { type PollTemplates, noProgressMs, choiceIndex } from './question.js';
 
 /** Poll templates for single-decree Paxos. */
-export const decisions = {
+export const paxosPolls = {
   /**
    * Offered when a value's proposer has crashed, exactly a quorum of acceptors is running, one of them has
    * accepted the value, and another node wants to propose a different value.
    */
   'which-value': {
-    offer: ({ story, quorum }) => {
-      const running = runningIn(story, quorum);
+    offer: ({ narration, quorum }) => {
+      const running = runningAcceptors(narration, quorum);
       const [held] = running
         .flatMap(({ node, ballots: { accepted, quorum: needed } }) =>
           accepted !== null && needed === running.length ? [{ node, ...accepted }] : [],
         )
         .sort((a, b) => b.ballot - a.ballot);
-      if (held === undefined || chosenIn(story) !== null) return null;
+      if (held === undefined || findChosenValue(narration) !== null) return null;
       const { text: value, by } = held.value;
-      const members = [...story.members].filter(([, { isUp }]) => isUp);
+      const members = [...narration.members].filter(([, { isUp }]) => isUp);
       // Once a proposer is in phase 2, the screen already shows the answer.
       if (members.some(([node, { role }]) => node === by || role === 'proposing')) return null;
-      const wishes = members.flatMap(([node, { observation }]) => {
+      const rivals = members.flatMap(([node, { observation }]) => {
         const wanted = observation?.detail['wanted'];
         return typeof wanted === 'string' && wanted !== value ? [{ node, wanted }] : [];
       });
-      const [wish] = wishes;
-      if (wish === undefined) return null;
+      const [rival] = rivals;
+      if (rival === undefined) return null;
       return {
-        about: [value, held.node, wish.node, wish.wanted],
-        choices: [value, wish.wanted, 'nothing'],
+        about: [value, held.node, rival.node, rival.wanted],
+        choices: [value, rival.wanted, 'nothing'],
       };
     },
-    answer: ({ choices }, { story, quorum, watchedMs }) => {
-      const chosen = chosenIn(story);
-      if (chosen !== null) return placeOf(choices, chosen.text);
-      return upOf(story, quorum) < quorum.needed && watchedMs >= nothingMs
-        ? placeOf(choices, 'nothing')
+    answer: ({ choices }, { narration, quorum, watchedMs }) => {
+      const chosen = findChosenValue(narration);
+      if (chosen !== null) return choiceIndex(choices, chosen.text);
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= noProgressMs
+        ? choiceIndex(choices, 'nothing')
         : null;
     },
   },
-} satisfies Family;
+} satisfies PollTemplates;

@@ -1,51 +1,51 @@
 import { leadersOf } from '../headline.js';
 import { isLeading } from '../story.js';
-import { lackedBy, membersOf, upOf } from './lookups.js';
-import { type Family, nothingMs, placeOf } from './question.js';
+import { lastMissingCommand, filterMembers, countRunningVoters } from './lookups.js';
+import { type PollTemplates, noProgressMs, choiceIndex } from './question.js';
 
 /** Poll templates about the next leader. */
-export const elections = {
+export const electionPolls = {
   /** Offered when at least two nodes are candidates in the same term. */
   'who-wins': {
-    offer: ({ story }) => {
-      const asking = membersOf(story, ({ isUp, role }) => isUp && role === 'candidate');
-      const reign = Math.max(...asking.map(([, member]) => member.reign));
-      const rivals = asking.filter(([, member]) => member.reign === reign).map(([node]) => node);
-      if (rivals.length < 2 || leadersOf(story).length > 0) return null;
-      return { about: [String(reign)], choices: [...rivals, 'nobody'] };
+    offer: ({ narration }) => {
+      const asking = filterMembers(narration, ({ isUp, role }) => isUp && role === 'candidate');
+      const epoch = Math.max(...asking.map(([, member]) => member.epoch));
+      const rivals = asking.filter(([, member]) => member.epoch === epoch).map(([node]) => node);
+      if (rivals.length < 2 || leadersOf(narration).length > 0) return null;
+      return { about: [String(epoch)], choices: [...rivals, 'nobody'] };
     },
-    answer: ({ about: [reign], choices }, { story }) => {
-      const [leader] = membersOf(story, (member) => isLeading(member) && member.reign === Number(reign));
-      if (leader !== undefined) return placeOf(choices, leader[0]);
-      const isOver = membersOf(story, (member) => member.isUp && member.reign > Number(reign)).length > 0;
-      return isOver ? placeOf(choices, 'nobody') : null;
+    answer: ({ about: [epoch], choices }, { narration }) => {
+      const [leader] = filterMembers(narration, (member) => isLeading(member) && member.epoch === Number(epoch));
+      if (leader !== undefined) return choiceIndex(choices, leader[0]);
+      const isOver = filterMembers(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
+      return isOver ? choiceIndex(choices, 'nobody') : null;
     },
   },
   /** Offered when the leader has crashed. */
   'who-leads': {
-    offer: ({ story, protocol, quorum, patience, underWay, isStuck }) => {
-      const last = story.moments.findLast(({ kind }) => kind === 'leads');
-      if (last?.kind !== 'leads' || leadersOf(story).length > 0 || isStuck === true) return null;
+    offer: ({ narration, protocol, quorum, electionTimeouts, sendersInFlight, isStuck }) => {
+      const last = narration.events.findLast(({ kind }) => kind === 'leads');
+      if (last?.kind !== 'leads' || leadersOf(narration).length > 0 || isStuck === true) return null;
       // Wait for the leader's last heartbeat: it resets the election timeouts, which determine the first
       // candidate.
-      if (underWay.has(last.node) && story.members.get(last.node)?.isUp === false) return null;
-      const up = quorum.voters.filter((node) => story.members.get(node)?.isUp);
-      const isEven = up.every((node) => lackedBy(story, { ...quorum, voters: up }, node) === null);
+      if (sendersInFlight.has(last.node) && narration.members.get(last.node)?.isUp === false) return null;
+      const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
+      const isEven = up.every((node) => lastMissingCommand(narration, { ...quorum, voters: up }, node) === null);
       // ZAB elects the node with the most complete log. If all logs are equal, students cannot predict the
       // winner.
       if (protocol === 'zab' && isEven) return null;
       // PBFT backups run their view-change timer only while a request is pending.
-      return !up.some((node) => patience.has(node))
+      return !up.some((node) => electionTimeouts.has(node))
         ? null
-        : { about: [last.node, String(last.reign)], choices: [...up, 'nobody'] };
+        : { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] };
     },
-    answer: ({ about: [, reign], choices }, { story, quorum, watchedMs }) => {
-      const [leader] = leadersOf(story);
+    answer: ({ about: [, epoch], choices }, { narration, quorum, watchedMs }) => {
+      const [leader] = leadersOf(narration);
       if (leader !== undefined)
-        return (story.members.get(leader)?.reign ?? 0) > Number(reign) ? placeOf(choices, leader) : null;
-      return upOf(story, quorum) < quorum.needed && watchedMs >= nothingMs
-        ? placeOf(choices, 'nobody')
+        return (narration.members.get(leader)?.epoch ?? 0) > Number(epoch) ? choiceIndex(choices, leader) : null;
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= noProgressMs
+        ? choiceIndex(choices, 'nobody')
         : null;
     },
   },
-} satisfies Family;
+} satisfies PollTemplates;

@@ -1,18 +1,18 @@
-import type { QuestionFact, QuestionInput } from '../../api/types.js';
-import { broadcasts } from './broadcasts.js';
-import { decisions } from './decisions.js';
-import { elections } from './elections.js';
+import type { PollNodeState, PollInput } from '../../api/types.js';
+import { broadcastPolls } from './broadcasts.js';
+import { paxosPolls } from './decisions.js';
+import { electionPolls } from './elections.js';
 import { byzantinePolls } from './lies.js';
-import { logs } from './logs.js';
-import { lackedBy, unheardBy } from './lookups.js';
-import type { Answer, Ready, Scene, Since } from './question.js';
-import { reads } from './reads.js';
+import { logPolls } from './logs.js';
+import { lastMissingCommand, undeliveredBroadcast } from './lookups.js';
+import type { PollOutcome, PollTemplate, PollContext, PollOutcomeContext } from './question.js';
+import { readPolls } from './reads.js';
 
-export { tooMany } from './lies.js';
-export type { Lies, Scene } from './question.js';
+export { minColludersToBreakSafety } from './lies.js';
+export type { ByzantineKnowledge, PollContext } from './question.js';
 
 /** The topics of the built-in polls, in order of preference. */
-export const topics = [
+export const pollTopics = [
   'who-wins',
   'what-is-read',
   'whose-word',
@@ -27,30 +27,30 @@ export const topics = [
   'which-value',
   'will-hear',
 ] as const;
-export type Topic = (typeof topics)[number];
+export type PollTopic = (typeof pollTopics)[number];
 
-const ready: { readonly [topic in Topic]: Ready } = {
-  ...elections,
+const templates: { readonly [topic in PollTopic]: PollTemplate } = {
+  ...electionPolls,
   ...byzantinePolls,
-  ...logs,
-  ...decisions,
-  ...broadcasts,
-  ...reads,
+  ...logPolls,
+  ...paxosPolls,
+  ...broadcastPolls,
+  ...readPolls,
 };
 
 /** A built-in poll that applies to the current state of a run. */
-export type Question = Required<QuestionInput> & { readonly topic: Topic };
+export type SuggestedPoll = Required<PollInput> & { readonly topic: PollTopic };
 
 /**
  * These polls concern one specific entry, so it would not help to show which other entries a node is missing.
  */
-const ofWords: ReadonlySet<Topic> = new Set(['whose-word', 'is-struck', 'is-lost'] as const);
+const singleEntryTopics: ReadonlySet<PollTopic> = new Set(['whose-word', 'is-struck', 'is-lost'] as const);
 
 /** Returns the built-in polls that apply to the current state of a run, best first. */
-export function questionsFor(scene: Scene): readonly Question[] {
-  return topics.flatMap((topic) => {
-    const offered = ready[topic].offer(scene);
-    return offered === null ? [] : [{ topic, ...offered, facts: factsOf(scene, !ofWords.has(topic)) }];
+export function suggestPolls(scene: PollContext): readonly SuggestedPoll[] {
+  return pollTopics.flatMap((topic) => {
+    const offered = templates[topic].offer(scene);
+    return offered === null ? [] : [{ topic, ...offered, nodeStates: nodeFactsOf(scene, !singleEntryTopics.has(topic)) }];
   });
 }
 
@@ -58,24 +58,24 @@ export function questionsFor(scene: Scene): readonly Question[] {
  * Returns the index of the choice that the run has shown to be correct since the poll closed. Returns
  * `'none'` if no choice matches the outcome, and null if there is no outcome yet.
  */
-export function answerTo(
-  question: Pick<Question, 'about' | 'choices'> & { readonly topic: string },
-  since: Since,
-): Answer {
-  const topic = topics.find((each) => each === question.topic);
-  return topic === undefined ? null : ready[topic].answer(question, since);
+export function resolvePoll(
+  question: Pick<SuggestedPoll, 'about' | 'choices'> & { readonly topic: string },
+  since: PollOutcomeContext,
+): PollOutcome {
+  const topic = pollTopics.find((each) => each === question.topic);
+  return topic === undefined ? null : templates[topic].answer(question, since);
 }
 
-function factsOf({ story, quorum, patience }: Scene, tellsLack: boolean): readonly QuestionFact[] {
-  const longest = Math.max(1, ...patience.values());
+function nodeFactsOf({ narration, quorum, electionTimeouts }: PollContext, includesMissingEntry: boolean): readonly PollNodeState[] {
+  const longest = Math.max(1, ...electionTimeouts.values());
   return quorum.voters.map((node) => {
-    const isUp = story.members.get(node)?.isUp ?? false;
-    const left = patience.get(node);
+    const isUp = narration.members.get(node)?.isUp ?? false;
+    const left = electionTimeouts.get(node);
     return {
       node,
       isUp,
-      patience: isUp && left !== undefined ? Math.max(0, left / longest) : null,
-      lacks: isUp && tellsLack ? (lackedBy(story, quorum, node) ?? unheardBy(story, node)) : null,
+      timeoutRemaining: isUp && left !== undefined ? Math.max(0, left / longest) : null,
+      missingCommand: isUp && includesMissingEntry ? (lastMissingCommand(narration, quorum, node) ?? undeliveredBroadcast(narration, node)) : null,
     };
   });
 }

@@ -1,15 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
-import { agreeingOn } from '../agreeing.js';
-import { leadersOf, type Quorum } from '../headline.js';
-import type { Story } from '../story.js';
-import { lastDecided, upOf } from './lookups.js';
-import { type Family, type Lies, longMs, nothingMs, placeOf } from './question.js';
+import { prepareProgressOf } from '../agreeing.js';
+import { leadersOf, type QuorumConfig } from '../headline.js';
+import type { Narration } from '../story.js';
+import { lastCommittedIndex, countRunningVoters } from './lookups.js';
+import { type PollTemplates, type ByzantineKnowledge, giveUpMs, noProgressMs, choiceIndex } from './question.js';
 
 /**
  * Returns the number of colluding Byzantine nodes that suffices to form a quorum with each half of the
  * correct nodes.
  */
-export function tooMany({ voters, needed }: Quorum): number {
+export function minColludersToBreakSafety({ voters, needed }: QuorumConfig): number {
   return 2 * needed - voters.length;
 }
 
@@ -19,66 +19,66 @@ export function tooMany({ voters, needed }: Quorum): number {
 export const byzantinePolls = {
   /** Offered when two nodes claim that a third sent them conflicting messages. */
   'who-lies': {
-    offer: ({ story, lies }) => {
-      const accused = accusedIn(story, lies);
-      if (accused === null || lies?.revealed.has(accused[0]) === true) return null;
+    offer: ({ narration, byzantine }) => {
+      const accused = latestAccusation(narration, byzantine);
+      if (accused === null || byzantine?.revealed.has(accused[0]) === true) return null;
       // After a violation the screens mark every node that is proven Byzantine.
-      if (lies?.areApart === true && lies.proved.has(accused[0])) return null;
+      if (byzantine?.hasDiverged === true && byzantine.proved.has(accused[0])) return null;
       return { about: accused, choices: [accused[0], 'one-of-them', 'nobody-knows'] };
     },
-    answer: ({ about: [node = ''], choices }, { lies, watchedMs }) => {
-      if (lies?.proved.has(node)) return placeOf(choices, node);
+    answer: ({ about: [node = ''], choices }, { byzantine, watchedMs }) => {
+      if (byzantine?.proved.has(node)) return choiceIndex(choices, node);
       // With signed messages, proof arrives quickly. Without proof, the two accusers could be the Byzantine
       // ones.
-      const isHearsay = lies?.hearsay.some(([accused]) => accused === node) === true;
-      return isHearsay || watchedMs >= longMs ? placeOf(choices, 'nobody-knows') : null;
+      const isUnsignedClaim = byzantine?.unsignedClaims.some(([accused]) => accused === node) === true;
+      return isUnsignedClaim || watchedMs >= giveUpMs ? choiceIndex(choices, 'nobody-knows') : null;
     },
   },
   /** Offered when more nodes collude than the protocol tolerates. */
   'same-for-all': {
-    offer: ({ story, quorum, lies }) => {
-      const club = secretly(lies, 'colluding');
-      if (club.length < tooMany(quorum) || lies?.areApart === true || leadersOf(story).length === 0)
+    offer: ({ narration, quorum, byzantine }) => {
+      const colluders = secretNodesWith(byzantine, 'colluding');
+      if (colluders.length < minColludersToBreakSafety(quorum) || byzantine?.hasDiverged === true || leadersOf(narration).length === 0)
         return null;
-      return { about: [String(club.length), String(lastDecided(story))], choices: ['yes', 'no', 'neither'] };
+      return { about: [String(colluders.length), String(lastCommittedIndex(narration))], choices: ['yes', 'no', 'neither'] };
     },
-    answer: ({ about: [, before], choices }, { story, quorum, lies, watchedMs }) => {
-      if (lies?.areApart === true) return placeOf(choices, 'no');
-      if (watchedMs < nothingMs) return null;
-      const news = [...story.decided.keys()].filter((index) => index > Number(before)).sort((a, b) => a - b);
-      if (news.length === 0) return watchedMs < longMs ? null : placeOf(choices, 'neither');
+    answer: ({ about: [, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
+      if (byzantine?.hasDiverged === true) return choiceIndex(choices, 'no');
+      if (watchedMs < noProgressMs) return null;
+      const newCommits = [...narration.committed.keys()].filter((index) => index > Number(before)).sort((a, b) => a - b);
+      if (newCommits.length === 0) return watchedMs < giveUpMs ? null : choiceIndex(choices, 'neither');
       // At least two new commands are needed to compare their order.
-      const second = news[1] ?? Number.POSITIVE_INFINITY;
-      const states = quorum.voters.flatMap((node) => story.members.get(node)?.observation ?? []);
-      return states.every(({ appliedIndex }) => appliedIndex >= second) ? placeOf(choices, 'yes') : null;
+      const second = newCommits[1] ?? Number.POSITIVE_INFINITY;
+      const states = quorum.voters.flatMap((node) => narration.members.get(node)?.observation ?? []);
+      return states.every(({ appliedIndex }) => appliedIndex >= second) ? choiceIndex(choices, 'yes') : null;
     },
   },
   /** Offered when a node is secretly silent. */
   'is-next-decided': {
-    offer: ({ story, lies }) => {
-      const [leader] = leadersOf(story);
-      const reign = story.members.get(leader ?? '')?.reign;
-      if (secretly(lies, 'silent').length === 0 || reign === undefined || agreeingOn(story).length > 0)
+    offer: ({ narration, byzantine }) => {
+      const [leader] = leadersOf(narration);
+      const epoch = narration.members.get(leader ?? '')?.epoch;
+      if (secretNodesWith(byzantine, 'silent').length === 0 || epoch === undefined || prepareProgressOf(narration).length > 0)
         return null;
-      return { about: [String(reign), String(lastDecided(story))], choices: ['yes', 'new-leader', 'no'] };
+      return { about: [String(epoch), String(lastCommittedIndex(narration))], choices: ['yes', 'new-leader', 'no'] };
     },
-    answer: ({ about: [reign, before], choices }, { story, quorum, lies, watchedMs }) => {
-      const next = [...story.decided.values()].find(({ index }) => index > Number(before));
-      if (next !== undefined) return placeOf(choices, next.reign > Number(reign) ? 'new-leader' : 'yes');
-      const silent = secretly(lies, 'silent').filter((node) => story.members.get(node)?.isUp);
-      const isStuck = upOf(story, quorum) - silent.length < quorum.needed && watchedMs >= nothingMs;
-      return isStuck ? placeOf(choices, 'no') : null;
+    answer: ({ about: [epoch, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
+      const next = [...narration.committed.values()].find(({ index }) => index > Number(before));
+      if (next !== undefined) return choiceIndex(choices, next.epoch > Number(epoch) ? 'new-leader' : 'yes');
+      const silent = secretNodesWith(byzantine, 'silent').filter((node) => narration.members.get(node)?.isUp);
+      const isStuck = countRunningVoters(narration, quorum) - silent.length < quorum.needed && watchedMs >= noProgressMs;
+      return isStuck ? choiceIndex(choices, 'no') : null;
     },
   },
-} satisfies Family;
+} satisfies PollTemplates;
 
 /** Returns the most recently accused node followed by its two accusers, or null if there is no accusation. */
-function accusedIn({ moments }: Story, lies: Lies | undefined): readonly [NodeId, NodeId, NodeId] | null {
-  const last = moments.findLast(({ kind }) => kind === 'two-stories');
-  if (last?.kind === 'two-stories') return [last.node, last.told[0].to, last.told[1].to];
-  return lies?.hearsay.at(-1) ?? null;
+function latestAccusation({ events }: Narration, byzantine: ByzantineKnowledge | undefined): readonly [NodeId, NodeId, NodeId] | null {
+  const last = events.findLast(({ kind }) => kind === 'equivocation');
+  if (last?.kind === 'equivocation') return [last.node, last.proposals[0].to, last.proposals[1].to];
+  return byzantine?.unsignedClaims.at(-1) ?? null;
 }
 
-function secretly(lies: Lies | undefined, strategy: string): readonly NodeId[] {
-  return [...(lies?.secret ?? [])].flatMap(([node, ways]) => (ways.includes(strategy) ? [node] : []));
+function secretNodesWith(byzantine: ByzantineKnowledge | undefined, strategy: string): readonly NodeId[] {
+  return [...(byzantine?.secret ?? [])].flatMap(([node, strategies]) => (strategies.includes(strategy) ? [node] : []));
 }

@@ -1,26 +1,26 @@
 import { leadersOf } from '../headline.js';
-import { hasWord } from '../word.js';
-import { type Family, nothingMs, placeOf } from './question.js';
+import { hasEntry } from '../word.js';
+import { type PollTemplates, noProgressMs, choiceIndex } from './question.js';
 
 /** Poll templates about the result of a read. */
-export const reads = {
+export const readPolls = {
   /**
    * Offered when a deposed leader with a slow clock still considers its lease valid, and the value that it
    * would read has since changed.
    */
   'what-is-read': {
-    offer: ({ story, slow }) => {
-      const [, ...stale] = leadersOf(story);
+    offer: ({ narration, slow }) => {
+      const [, ...stale] = leadersOf(narration);
       const reader = stale.find((node) => slow?.has(node));
-      const observation = story.members.get(reader ?? '')?.observation ?? null;
+      const observation = narration.members.get(reader ?? '')?.observation ?? null;
       if (reader === undefined || observation?.lease === undefined) return null;
-      const written = [...story.decided.values()].sort((a, b) => a.index - b.index);
-      const newer = written.findLast((word) => word.path !== undefined);
+      const written = [...narration.committed.values()].sort((a, b) => a.index - b.index);
+      const newer = written.findLast((entry) => entry.path !== undefined);
       const older = written.findLast(
-        (word) => word.path === newer?.path && hasWord(observation, word) !== false,
+        (entry) => entry.path === newer?.path && hasEntry(observation, entry) !== false,
       );
       // If the node has served a read since the change, the screen already shows the answer.
-      const hasRead = (story.leaseReads.get(reader) ?? 0) >= (newer?.index ?? 0);
+      const hasRead = (narration.leaseReads.get(reader) ?? 0) >= (newer?.index ?? 0);
       if (newer?.path === undefined || older === undefined || older.text === newer.text || hasRead)
         return null;
       return {
@@ -28,13 +28,13 @@ export const reads = {
         choices: [older.text, newer.text, 'no-answer'],
       };
     },
-    answer: ({ about: [reader = '', , , index], choices }, { story, watchedMs }) => {
+    answer: ({ about: [reader = '', , , index], choices }, { narration, watchedMs }) => {
       // The node served a stale read.
-      if ((story.leaseReads.get(reader) ?? 0) >= Number(index)) return 0;
-      const member = story.members.get(reader);
+      if ((narration.leaseReads.get(reader) ?? 0) >= Number(index)) return 0;
+      const member = narration.members.get(reader);
       // The poll no longer applies if the node has caught up or crashed.
       if (member?.isUp !== true || (member.observation?.commitIndex ?? 0) >= Number(index)) return 'none';
-      return watchedMs >= nothingMs ? placeOf(choices, 'no-answer') : null;
+      return watchedMs >= noProgressMs ? choiceIndex(choices, 'no-answer') : null;
     },
   },
-} satisfies Family;
+} satisfies PollTemplates;

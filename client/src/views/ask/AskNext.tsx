@@ -1,29 +1,29 @@
-import { questionsFor } from '../../story/index.js';
-import { pieces, runStrings } from '../../strings/index.js';
+import { suggestPolls } from '../../story/index.js';
+import { splitSentence, runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useTick } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
-import { wordsOfQuestion } from './question-words.js';
-import { sceneOf } from './scene.js';
+import { pollTextOf } from './question-words.js';
+import { pollContextOf } from './scene.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
-export function AskNext() {
+export function SuggestedPollButton() {
   const screen = useScreen();
-  const text = runStrings.value.questions;
+  const text = runStrings.value.polls;
   useTick(500);
-  if (!screen.mayManage || screen.question.value !== null) return null;
+  if (!screen.canManageRoom || screen.poll.value !== null) return null;
   // The playground has no class to poll.
-  const [best] = screen.app.lab === null ? questionsFor(sceneOf(screen)) : [];
-  if (best === undefined) return <GoOn />;
-  const ask = pieces(wordsOfQuestion(screen, best).ask)
+  const [best] = screen.app.playground === null ? suggestPolls(pollContextOf(screen)) : [];
+  if (best === undefined) return <ResumeButton />;
+  const ask = splitSentence(pollTextOf(screen, best).ask)
     .map((piece) => piece.text)
     .join('');
   return (
     <Button
       kind="main"
-      off={screen.pastOff()}
+      disabledReason={screen.historyDisabledReason()}
       title={ask}
-      onClick={() => screen.act(() => screen.app.quorate.questions.ask(best))}
+      onClick={() => screen.act(() => screen.app.quorate.polls.open(best))}
     >
       {text.askClass(ask)}
     </Button>
@@ -31,23 +31,23 @@ export function AskNext() {
 }
 
 /** A Resume button, shown when the run is paused and no poll applies. */
-function GoOn() {
+function ResumeButton() {
   const screen = useScreen();
-  if (!screen.isOn || !screen.app.status.value.paused || screen.pastOff() !== null) return null;
+  if (!screen.isRunActive || !screen.app.status.value.paused || screen.historyDisabledReason() !== null) return null;
   return (
     <Button kind="main" onClick={() => screen.act(() => screen.app.quorate.resume(screen.run))}>
-      {runStrings.value.story.goOn}
+      {runStrings.value.narration.resume}
     </Button>
   );
 }
 
 /** A button that opens the dialog for choosing or writing a poll. */
-export function AskSomething() {
+export function NewPollButton() {
   const screen = useScreen();
-  if (!screen.mayManage || screen.question.value !== null || screen.app.lab !== null) return null;
+  if (!screen.canManageRoom || screen.poll.value !== null || screen.app.playground !== null) return null;
   return (
     <Button
-      off={screen.pastOff()}
+      disabledReason={screen.historyDisabledReason()}
       onClick={() => {
         screen.overlay.value = 'ask';
       }}

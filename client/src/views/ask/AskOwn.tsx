@@ -1,58 +1,58 @@
 import { useState } from 'preact/hooks';
-import type { QuestionInput } from '../../api/types.js';
-import { questionsFor } from '../../story/index.js';
+import type { PollInput } from '../../api/types.js';
+import { suggestPolls } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
-import { letterOf, wordsOfQuestion } from './question-words.js';
-import { sceneOf } from './scene.js';
+import { choiceLetter, pollTextOf } from './question-words.js';
+import { pollContextOf } from './scene.js';
 
 /** Maximum number of choices in a custom poll. */
-const choicesMax = 6;
+const maxChoices = 6;
 
 /**
  * Creates a warm-up poll for before the first run. It checks that every phone works and that the back row can
  * read the projector.
  */
-function warmUp(choices: readonly string[]): QuestionInput {
-  const word = choices[Math.floor(Math.random() * choices.length)] ?? '';
-  return { topic: 'warm-up', about: [word], choices };
+function warmUp(choices: readonly string[]): PollInput {
+  const choice = choices[Math.floor(Math.random() * choices.length)] ?? '';
+  return { topic: 'warm-up', about: [choice], choices };
 }
 
 /** A form that lists the applicable built-in polls and lets the host write a custom one. */
-export function AskOwn() {
+export function NewPollForm() {
   const screen = useScreen();
-  const text = runStrings.value.questions;
+  const text = runStrings.value.polls;
   const [about, setAbout] = useState('');
   const [choices, setChoices] = useState<readonly string[]>(['', '']);
   const given = choices.map((choice) => choice.trim()).filter((choice) => choice !== '');
-  const isWhole = about.trim() !== '' && given.length >= 2;
-  const ask = (question: Parameters<typeof screen.app.quorate.questions.ask>[0]): void => {
+  const isComplete = about.trim() !== '' && given.length >= 2;
+  const ask = (question: Parameters<typeof screen.app.quorate.polls.open>[0]): void => {
     screen.overlay.value = null;
-    screen.act(() => screen.app.quorate.questions.ask(question));
+    screen.act(() => screen.app.quorate.polls.open(question));
   };
   return (
     <form
       class="ask-own"
       onSubmit={(event) => {
         event.preventDefault();
-        if (isWhole) ask({ topic: 'own', about: [about.trim()], choices: given });
+        if (isComplete) ask({ topic: 'own', about: [about.trim()], choices: given });
       }}
     >
-      <h2>{text.put}</h2>
+      <h2>{text.startPoll}</h2>
       <ul class="ready">
-        {!screen.isOn && (
+        {!screen.isRunActive && (
           <li>
-            <Button onClick={() => ask(warmUp(screen.words.ready))}>
-              {wordsOfQuestion(screen, warmUp(screen.words.ready)).ask}
+            <Button onClick={() => ask(warmUp(screen.presets.values))}>
+              {pollTextOf(screen, warmUp(screen.presets.values)).ask}
             </Button>
           </li>
         )}
-        {questionsFor(sceneOf(screen)).map((question) => (
+        {suggestPolls(pollContextOf(screen)).map((question) => (
           <li key={question.topic}>
             <Button onClick={() => ask(question)}>
-              <Sentence text={wordsOfQuestion(screen, question).ask} />
+              <Sentence text={pollTextOf(screen, question).ask} />
             </Button>
           </li>
         ))}
@@ -62,8 +62,8 @@ export function AskOwn() {
         <input value={about} maxLength={200} onInput={(event) => setAbout(event.currentTarget.value)} />
       </label>
       {choices.map((choice, i) => (
-        <label key={letterOf(i)}>
-          {text.ownChoice(letterOf(i))}
+        <label key={choiceLetter(i)}>
+          {text.ownChoice(choiceLetter(i))}
           <input
             value={choice}
             maxLength={80}
@@ -74,13 +74,13 @@ export function AskOwn() {
         </label>
       ))}
       <div class="buttons">
-        {choices.length < choicesMax && (
+        {choices.length < maxChoices && (
           <Button kind="quiet" onClick={() => setChoices([...choices, ''])}>
             {text.ownMore}
           </Button>
         )}
-        <Button kind="main" off={isWhole ? null : text.ownMissing}>
-          {text.put}
+        <Button kind="main" disabledReason={isComplete ? null : text.ownMissing}>
+          {text.startPoll}
         </Button>
       </div>
     </form>

@@ -1,23 +1,23 @@
 import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
-import { AskControls } from './AskControls.js';
-import { wordsOfQuestion } from './question-words.js';
+import { PollControls } from './AskControls.js';
+import { pollTextOf } from './question-words.js';
 
 /** Shows this tab's own poll and its controls on screens other than the cluster view. */
-export function AskedBar() {
+export function PollBar() {
   const screen = useScreen();
-  const question = screen.question.value;
-  if (question === null || !screen.hasAsked) return null;
+  const question = screen.poll.value;
+  if (question === null || !screen.isPollOwner) return null;
   return (
     <section class="asked-bar">
       <div>
         <h2>
-          <Sentence text={wordsOfQuestion(screen, question).ask} />
+          <Sentence text={pollTextOf(screen, question).ask} />
         </h2>
-        <p>{runStrings.value.questions.answered(question.answered, question.asked)}</p>
+        <p>{runStrings.value.polls.answered(question.answered, question.participants)}</p>
       </div>
-      <AskControls question={question} />
+      <PollControls question={question} />
     </section>
   );
 }

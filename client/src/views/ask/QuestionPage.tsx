@@ -1,69 +1,69 @@
-import type { QuestionInfo } from '../../api/types.js';
+import type { PollInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
-import { useLasting } from '../parts/useLasting.js';
+import { useSustained } from '../parts/useLasting.js';
 import { useScreen } from '../screen.js';
-import { QuestionPicture } from './QuestionPicture.js';
-import { QuestionWall } from './QuestionWall.js';
-import { type QuestionWords, reasonOf, wordsOfQuestion } from './question-words.js';
+import { PollDiagram } from './QuestionPicture.js';
+import { ProjectorPoll } from './QuestionWall.js';
+import { type PollText, explainPollResult, pollTextOf } from './question-words.js';
 
 /** An answer normally arrives at once; only a longer delay is worth a message. */
 const delayNoticeMs = 1_000;
 
 /** The full-screen page that students and projector views see during a poll. */
-export function QuestionPage() {
+export function PollPage() {
   const screen = useScreen();
-  const question = screen.question.value;
+  const question = screen.poll.value;
   if (question === null) return null;
-  const words = wordsOfQuestion(screen, question);
-  if (screen.isWall) return <QuestionWall question={question} words={words} />;
+  const texts = pollTextOf(screen, question);
+  if (screen.isProjector) return <ProjectorPoll question={question} texts={texts} />;
   return (
     <>
-      <Step question={question} words={words} />
+      <Step question={question} texts={texts} />
       {/* A co-host can withdraw the poll, because its owner may have left. */}
-      {screen.mayManage && (
-        <Button kind="quiet" onClick={() => screen.act(() => screen.app.quorate.questions.withdraw())}>
-          {runStrings.value.questions.takeAway}
+      {screen.canManageRoom && (
+        <Button kind="quiet" onClick={() => screen.act(() => screen.app.quorate.polls.withdraw())}>
+          {runStrings.value.polls.closePoll}
         </Button>
       )}
     </>
   );
 }
 
-function Step({ question, words }: Props) {
+function Step({ question, texts }: Props) {
   switch (question.phase) {
     case 'open':
-    case 'talk':
-      return <Asked question={question} words={words} />;
+    case 'discuss':
+      return <OpenPoll question={question} texts={texts} />;
     case 'closed':
-      return <Waiting question={question} words={words} />;
+      return <ClosedPoll question={question} texts={texts} />;
     case 'told':
-      return <Told question={question} words={words} />;
+      return <PollResult question={question} texts={texts} />;
   }
 }
 
-type Props = { readonly question: QuestionInfo; readonly words: QuestionWords };
+type Props = { readonly question: PollInfo; readonly texts: PollText };
 
-function Asked({ question, words }: Props) {
+function OpenPoll({ question, texts }: Props) {
   const screen = useScreen();
-  const text = runStrings.value.questions;
+  const text = runStrings.value.polls;
   const { pending } = question;
-  const chosen = pending ?? question.own;
-  const isDelayed = useLasting(pending !== null, delayNoticeMs);
-  const answer = (choice: number): void => screen.act(() => screen.app.quorate.questions.answer(choice));
+  const chosen = pending ?? question.ownAnswer;
+  const isDelayed = useSustained(pending !== null, delayNoticeMs);
+  const answer = (choice: number): void => screen.act(() => screen.app.quorate.polls.answer(choice));
   return (
     <main class="mine asked">
       <p class="question-before">
-        <Sentence text={words.before} />
+        <Sentence text={texts.before} />
       </p>
       <h1>
-        <Sentence text={words.ask} />
+        <Sentence text={texts.ask} />
       </h1>
-      <QuestionPicture question={question} words={words} />
-      {words.hint !== '' && <p class="soft">{words.hint}</p>}
+      <PollDiagram question={question} texts={texts} />
+      {texts.hint !== '' && <p class="soft">{texts.hint}</p>}
       <ul class="answer-list">
-        {words.choices.map(({ letter, text: choice, node }, i) => (
+        {texts.choices.map(({ letter, text: choice, node }, i) => (
           <li key={letter}>
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
@@ -78,56 +78,56 @@ function Asked({ question, words }: Props) {
           {text.stillSending}
         </p>
       )}
-      {question.phase === 'talk' && <p class="question-talk">{text.talkNow}</p>}
+      {question.phase === 'discuss' && <p class="question-talk">{text.discussNow}</p>}
       <p class="soft">{text.canChange}</p>
     </main>
   );
 }
 
 /** Asks the student to watch the projector while the run continues. */
-function Waiting({ question, words }: Props) {
-  const text = runStrings.value.questions;
-  const own = question.own === null ? undefined : words.choices[question.own];
+function ClosedPoll({ question, texts }: Props) {
+  const text = runStrings.value.polls;
+  const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
   return (
     <main class="mine asked look-up">
-      <h1>{text.lookUp}</h1>
-      <p>{own === undefined ? text.youSaidNothing : text.youSaid(own.text)}</p>
+      <h1>{text.watchProjector}</h1>
+      <p>{own === undefined ? text.notAnswered : text.yourAnswer(own.text)}</p>
     </main>
   );
 }
 
-function Told({ question, words }: Props) {
+function PollResult({ question, texts }: Props) {
   const screen = useScreen();
-  const text = runStrings.value.questions;
-  const { own, right } = question;
-  const chosen = own === null ? undefined : words.choices[own];
-  const came = right === null ? undefined : words.choices[right];
-  const why = reasonOf(screen, question);
+  const text = runStrings.value.polls;
+  const { ownAnswer, correctChoice } = question;
+  const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
+  const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
+  const why = explainPollResult(screen, question);
   return (
     <main class="mine asked look-up">
       <p class="question-before">
-        <Sentence text={words.ask} />
+        <Sentence text={texts.ask} />
       </p>
       <h1>
-        {came === undefined
+        {correct === undefined
           ? question.topic === 'own'
             ? text.noneIsRight
             : text.isVoid
           : chosen === undefined
-            ? came.text
-            : own === right
+            ? correct.text
+            : ownAnswer === correctChoice
               ? text.isRight
               : text.isWrong}
       </h1>
       <dl>
         {/* For a student who did not answer, the heading already shows the correct choice. */}
-        {came !== undefined && chosen !== undefined && (
+        {correct !== undefined && chosen !== undefined && (
           <div>
             <dt>{text.answer}</dt>
-            <dd>{came.text}</dd>
+            <dd>{correct.text}</dd>
           </div>
         )}
-        {chosen !== undefined && own !== right && (
+        {chosen !== undefined && ownAnswer !== correctChoice && (
           <div>
             <dt>{text.yours}</dt>
             <dd>{chosen.text}</dd>
@@ -142,7 +142,7 @@ function Told({ question, words }: Props) {
       <Button
         kind="main"
         onClick={() => {
-          screen.answerSeen.value = question.serial;
+          screen.dismissedPoll.value = question.serial;
         }}
       >
         {text.back}

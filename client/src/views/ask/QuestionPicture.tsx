@@ -1,27 +1,27 @@
-import type { QuestionInfo } from '../../api/types.js';
+import type { PollInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { labelAnchors, labelOffset, ringOf } from '../model/geometry.js';
-import { fitParts } from '../parts/fit-text.js';
+import { redact } from '../cover/written.js';
+import { labelAnchors, labelOffset, layOutRing } from '../model/geometry.js';
+import { fitTextParts } from '../parts/fit-text.js';
 import { rootFontPx } from '../parts/font.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import type { QuestionWords } from './question-words.js';
+import type { PollText } from './question-words.js';
 
-type Props = { readonly question: QuestionInfo; readonly words: QuestionWords };
+type Props = { readonly question: PollInfo; readonly texts: PollText };
 
 /**
  * Draws the cluster state that students need to answer a poll: which nodes are running, their election
  * timeouts and their missing entries. Every tab shows the same diagram.
  */
-export function QuestionPicture({ question, words }: Props) {
+export function PollDiagram({ question, texts }: Props) {
   const screen = useScreen();
-  const text = runStrings.value.questions;
+  const text = runStrings.value.polls;
   const { ref, size } = useSize<HTMLDivElement>();
-  const fontPx = rootFontPx() * (screen.isWall ? 1.3 : 1);
-  const { facts } = question;
-  if (facts.length === 0) return null;
-  const ring = ringOf(facts.length, size.width, size.height, fontPx);
+  const fontPx = rootFontPx() * (screen.isProjector ? 1.3 : 1);
+  const { nodeStates } = question;
+  if (nodeStates.length === 0) return null;
+  const ring = layOutRing(nodeStates.length, size.width, size.height, fontPx);
   const { disc } = ring;
   const reach = disc * 1.22;
   return (
@@ -31,19 +31,19 @@ export function QuestionPicture({ question, words }: Props) {
           width={size.width}
           height={size.height}
           role="img"
-          aria-label={words.hint === '' ? words.ask : words.hint}
+          aria-label={texts.hint === '' ? texts.ask : texts.hint}
         >
-          {facts.map((fact, i) => {
+          {nodeStates.map((fact, i) => {
             const at = ring.places[i];
             if (at === undefined) return null;
-            const choice = words.choices.find(({ node }) => node === fact.node);
+            const choice = texts.choices.find(({ node }) => node === fact.node);
             const isBeside = at.label === 'left' || at.label === 'right';
             const x = isBeside ? labelOffset(disc) * (at.label === 'left' ? -1 : 1) : 0;
             const y = isBeside ? 0 : labelOffset(disc);
             const more = fact.isUp
-              ? fact.lacks === null
+              ? fact.missingCommand === null
                 ? ''
-                : text.lacks(written(fact.lacks))
+                : text.lacks(redact(fact.missingCommand))
               : text.crashed;
             const arm = disc * 0.3;
             return (
@@ -57,24 +57,24 @@ export function QuestionPicture({ question, words }: Props) {
                   <path class="cross" d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
                 )}
                 {/* Draw the timeout ring only if the poll has a hint that explains it. */}
-                {fact.patience !== null && words.hint !== '' && (
+                {fact.timeoutRemaining !== null && texts.hint !== '' && (
                   <>
                     <circle class="whole" r={reach} />
                     <circle
                       class="left"
                       r={reach}
                       pathLength={1}
-                      stroke-dasharray={`${fact.patience} 1`}
+                      stroke-dasharray={`${fact.timeoutRemaining} 1`}
                       transform="rotate(-90)"
                     />
                   </>
                 )}
                 <g text-anchor={labelAnchors[at.label]} style={{ fontSize: `${fontPx}px` }}>
                   <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
-                    {fitParts([screen.nameOf(fact.node)], at.room, fontPx, 600)}
+                    {fitTextParts([screen.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
                   </text>
                   <text class="question-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
-                    {fitParts([more], at.room, fontPx * 0.9, 400)}
+                    {fitTextParts([more], at.labelWidth, fontPx * 0.9, 400)}
                   </text>
                 </g>
               </g>

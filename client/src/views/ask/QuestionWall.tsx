@@ -1,40 +1,40 @@
-import type { QuestionInfo } from '../../api/types.js';
+import type { PollInfo } from '../../api/types.js';
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { spoken, useInvite } from '../parts/invite.js';
+import { redact } from '../cover/written.js';
+import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { Sentence } from '../parts/Sentence.js';
-import { QuestionPicture } from './QuestionPicture.js';
-import type { QuestionWords } from './question-words.js';
+import { PollDiagram } from './QuestionPicture.js';
+import type { PollText } from './question-words.js';
 
 /** Shows an open poll in the projector view, in type that is large enough for the back row. */
-export function QuestionWall(props: { readonly question: QuestionInfo; readonly words: QuestionWords }) {
-  const { question, words } = props;
-  const text = runStrings.value.questions;
+export function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {
+  const { question, texts } = props;
+  const text = runStrings.value.polls;
   const invite = useInvite();
   return (
     <main class="question-wall">
       <header>
         <div>
           <p class="question-before">
-            <Sentence text={words.before} />
+            <Sentence text={texts.before} />
           </p>
           <h1>
-            <Sentence text={words.ask} />
+            <Sentence text={texts.ask} />
           </h1>
         </div>
         <p class="count">
-          <strong>{question.answered}</strong> / {question.asked}
+          <strong>{question.answered}</strong> / {question.participants}
           <small>{text.haveAnswered}</small>
         </p>
       </header>
       <div class="question-body">
         {question.topic === 'warm-up' ? (
-          <strong class="on-the-wall">{written(question.about[0] ?? '')}</strong>
+          <strong class="on-the-wall">{redact(question.about[0] ?? '')}</strong>
         ) : (
-          <QuestionPicture question={question} words={words} />
+          <PollDiagram question={question} texts={texts} />
         )}
         <ol>
-          {words.choices.map(({ letter, text: choice }) => (
+          {texts.choices.map(({ letter, text: choice }) => (
             <li key={letter}>
               <span class="key">{letter}</span> {choice}
             </li>
@@ -43,11 +43,11 @@ export function QuestionWall(props: { readonly question: QuestionInfo; readonly 
       </div>
       <footer class="question-foot">
         <p>
-          {words.hint} {question.phase === 'talk' && text.talkNow}
+          {texts.hint} {question.phase === 'discuss' && text.discussNow}
         </p>
         {/* The join address, for students who arrive late. */}
         <p>
-          {invite.address} <strong>{spoken(invite.code)}</strong>
+          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>
       </footer>
     </main>

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { tab } from '../../api/testing/tab.js';
+import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { TabInfo } from '../../api/types.js';
-import { noStory } from '../../story/index.js';
-import { asleepOf, isVoid } from './away.js';
+import { emptyNarration } from '../../story/index.js';
+import { unresponsiveNodesOf, isPollVoid } from './away.js';
 
-const awake = tab('ada', { browser: 'Safari/phone' });
-const fact = { isUp: true, patience: null, lacks: null };
-const facts = [
+const awake = fakeTabInfo('ada', { browser: 'Safari/phone' });
+const fact = { isUp: true, timeoutRemaining: null, missingCommand: null };
+const nodeStates = [
   { ...fact, node: 'ada' },
   { ...fact, node: 'tomas' },
   { ...fact, node: 'jun', isUp: false },
@@ -14,13 +14,13 @@ const facts = [
 const tomas = (change: Partial<TabInfo>): readonly TabInfo[] => [awake, { ...awake, id: 'tomas', ...change }];
 
 test('treats a hidden tab on a phone or a tab with a silent link as unresponsive', () => {
-  const asleep = (change: Partial<TabInfo>) => asleepOf({ facts }, tomas(change));
+  const asleep = (change: Partial<TabInfo>) => unresponsiveNodesOf({ nodeStates }, tomas(change));
   expect(asleep({})).toEqual([]);
   expect(asleep({ hidden: true })).toEqual(['tomas']);
   expect(asleep({ hidden: true, browser: 'Chrome/laptop' })).toEqual([]);
   expect(asleep({ link: 'silent', browser: 'Chrome/laptop' })).toEqual(['tomas']);
   // Crashed nodes are not listed, because the screen already shows them as down.
-  expect(asleep({ hidden: true, lab: 'crashed' })).toEqual([]);
+  expect(asleep({ hidden: true, nodeState: 'crashed' })).toEqual([]);
   expect(asleep({ hidden: true, presence: 'crashed' })).toEqual([]);
   // Neither a client nor a node that was already down is listed.
   expect(asleep({ id: 'lea', hidden: true })).toEqual([]);
@@ -28,15 +28,15 @@ test('treats a hidden tab on a phone or a tab with a silent link as unresponsive
 });
 
 test('voids a poll if a node has crashed or restarted since it started and no student chose the outcome', () => {
-  const member = { life: 1, role: '', reign: 1, observation: null };
+  const member = { incarnation: 1, role: '', epoch: 1, observation: null };
   const after = (
     up: readonly string[],
     last: readonly number[],
     change: Partial<TabInfo> = {},
     topic = 'who-leads',
   ) => {
-    const members = new Map(facts.map(({ node }) => [node, { ...member, isUp: up.includes(node) }]));
-    return isVoid({ topic, facts, counts: { first: null, last } }, 0, { ...noStory, members }, tomas(change));
+    const members = new Map(nodeStates.map(({ node }) => [node, { ...member, isUp: up.includes(node) }]));
+    return isPollVoid({ topic, nodeStates, counts: { first: null, last } }, 0, { ...emptyNarration, members }, tomas(change));
   };
   expect(after(['ada', 'tomas'], [0, 9])).toBe(false);
   expect(after(['ada'], [0, 9])).toBe(true);

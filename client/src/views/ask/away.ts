@@ -1,8 +1,8 @@
-import type { QuestionInfo, TabInfo } from '../../api/types.js';
-import type { Story, Topic } from '../../story/index.js';
+import type { PollInfo, TabInfo } from '../../api/types.js';
+import type { Narration, PollTopic } from '../../story/index.js';
 
 /** The poll topics whose answer depends on which nodes are running. */
-const ofThoseUp: ReadonlySet<string> = new Set<Topic>([
+const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
   'who-leads',
   'who-wins',
   'whose-word',
@@ -15,14 +15,14 @@ const ofThoseUp: ReadonlySet<string> = new Set<Topic>([
  * Returns the nodes that were running when the poll started but may be suspended now, because their link is
  * silent or they are a hidden tab on a phone.
  */
-export function asleepOf(
-  { facts }: Pick<QuestionInfo, 'facts'>,
+export function unresponsiveNodesOf(
+  { nodeStates }: Pick<PollInfo, 'nodeStates'>,
   tabs: readonly TabInfo[],
 ): readonly string[] {
-  const wereUp = new Set(facts.flatMap(({ node, isUp }) => (isUp ? node : [])));
-  return tabs.flatMap(({ id, presence, lab, link, hidden, browser }) => {
+  const wereUp = new Set(nodeStates.flatMap(({ node, isUp }) => (isUp ? node : [])));
+  return tabs.flatMap(({ id, presence, nodeState, link, hidden, browser }) => {
     const isAsleep = link === 'silent' || (hidden && browser.endsWith('/phone'));
-    return wereUp.has(id) && presence === 'here' && lab === 'running' && isAsleep ? id : [];
+    return wereUp.has(id) && presence === 'here' && nodeState === 'running' && isAsleep ? id : [];
   });
 }
 
@@ -30,15 +30,15 @@ export function asleepOf(
  * Returns whether a poll should be voided as unfair: no student chose the actual outcome, and a node has
  * crashed, restarted or been suspended since the poll started.
  */
-export function isVoid(
-  question: Pick<QuestionInfo, 'topic' | 'facts' | 'counts'>,
+export function isPollVoid(
+  question: Pick<PollInfo, 'topic' | 'nodeStates' | 'counts'>,
   right: number,
-  { members }: Pick<Story, 'members'>,
+  { members }: Pick<Narration, 'members'>,
   tabs: readonly TabInfo[],
 ): boolean {
-  if (!ofThoseUp.has(question.topic) || question.counts?.last[right] !== 0) return false;
-  const asleep = asleepOf(question, tabs);
-  return question.facts.some(
+  if (!livenessDependentTopics.has(question.topic) || question.counts?.last[right] !== 0) return false;
+  const asleep = unresponsiveNodesOf(question, tabs);
+  return question.nodeStates.some(
     ({ node, isUp }) => asleep.includes(node) || isUp !== (members.get(node)?.isUp ?? false),
   );
 }

@@ -4,7 +4,7 @@ import type { Screen } from '../screen.js';
  * Returns whether the run is paused for a poll. Explanations are withheld then, because they would give the
  * answer away.
  */
-export function isQuestionPending({ app }: Screen): boolean {
+export function isPollPending({ app }: Screen): boolean {
   const { paused, stoppedAt } = app.status.value;
-  return paused && stoppedAt === 'question' && app.lab === null;
+  return paused && stoppedAt === 'question' && app.playground === null;
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { QuestionInfo } from '../../api/types.js';
-import { pieces } from '../../strings/index.js';
+import type { PollInfo } from '../../api/types.js';
+import { splitSentence } from '../../strings/index.js';
 import type { Screen } from '../screen.js';
-import { reasonOf, wordsOfQuestion } from './question-words.js';
+import { explainPollResult, pollTextOf } from './question-words.js';
 
 test('shows a poll with an unknown topic verbatim, even if the topic is named like an Object property', () => {
   const screen = {
@@ -11,32 +11,32 @@ test('shows a poll with an unknown topic verbatim, even if the topic is named li
     nameOf: (id: string) => id,
   } as unknown as Screen;
   for (const topic of ['own', 'constructor', 'toString']) {
-    const pollText = wordsOfQuestion(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    const pollText = pollTextOf(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
     expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
     expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
   }
-  const ready = wordsOfQuestion(screen, { topic: 'who-leads', about: ['a'], choices: ['constructor', 'b'] });
+  const ready = pollTextOf(screen, { topic: 'who-leads', about: ['a'], choices: ['constructor', 'b'] });
   expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
 });
 
 test('explains the outcome of an election with a reason specific to each protocol', () => {
   const tabs = ['lea', 'jun', 'ada'];
-  const why = (words: string, own: number | null): string => {
+  const why = (terminology: string, ownAnswer: number | null): string => {
     const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
-    const fact = { isUp: true, lacks: null };
-    const question: Partial<QuestionInfo> = {
+    const fact = { isUp: true, missingCommand: null };
+    const question: Partial<PollInfo> = {
       topic: 'who-leads',
       about: ['ada', '1'],
       choices: ['lea', 'jun', 'nobody'],
-      facts: [
-        { ...fact, node: 'lea', patience: 0.2, lacks: 'tea' },
-        { ...fact, node: 'jun', patience: 0.6 },
+      nodeStates: [
+        { ...fact, node: 'lea', timeoutRemaining: 0.2, missingCommand: 'tea' },
+        { ...fact, node: 'jun', timeoutRemaining: 0.6 },
       ],
-      right: 1,
-      own,
+      correctChoice: 1,
+      ownAnswer,
     };
-    const said = reasonOf({ ...screen, profile: { words } } as unknown as Screen, question as QuestionInfo);
-    return pieces(said)
+    const description = explainPollResult({ ...screen, profile: { words: terminology } } as unknown as Screen, question as PollInfo);
+    return splitSentence(description)
       .map(({ text }) => text)
       .join('');
   };

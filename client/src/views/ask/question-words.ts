@@ -1,10 +1,10 @@
-import type { QuestionInfo, QuestionInput } from '../../api/types.js';
-import { isolated, runStrings, type TopicWords } from '../../strings/index.js';
-import { written } from '../cover/written.js';
+import type { PollInfo, PollInput } from '../../api/types.js';
+import { markName, runStrings, type PollTopicText } from '../../strings/index.js';
+import { redact } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
 /** The text of a poll in the UI's language. */
-export type QuestionWords = {
+export type PollText = {
   /** An introduction that describes the situation. Empty for a custom poll. */
   readonly before: string;
   readonly ask: string;
@@ -17,26 +17,26 @@ export type QuestionWords = {
 };
 
 /** Returns the localised text of a poll. Commands and names in it may carry markup for `Sentence`. */
-export function wordsOfQuestion(
+export function pollTextOf(
   screen: Screen,
-  { topic, about, choices }: Pick<QuestionInput, 'topic' | 'about' | 'choices'>,
-): QuestionWords {
+  { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
+): PollText {
   const words = topicOf(topic);
   const named = about.map((each) =>
-    isolated(screen.tab(each) === undefined ? written(each) : screen.nameOf(each)),
+    markName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
   );
   const textOf = (choice: string): string =>
     screen.tab(choice) !== undefined
       ? screen.nameOf(choice)
       : words !== undefined && Object.hasOwn(words.choices, choice)
         ? (words.choices[choice] ?? choice)
-        : written(choice);
+        : redact(choice);
   return {
     before: words?.before(named) ?? '',
-    ask: words?.ask(named) ?? written(about[0] ?? ''),
-    hint: words?.hint?.(screen.profile.words) ?? '',
+    ask: words?.ask(named) ?? redact(about[0] ?? ''),
+    hint: words?.hint?.(screen.profile.terminology) ?? '',
     choices: choices.map((choice, i) => ({
-      letter: letterOf(i),
+      letter: choiceLetter(i),
       text: textOf(choice),
       node: screen.tab(choice) === undefined ? null : choice,
     })),
@@ -44,13 +44,13 @@ export function wordsOfQuestion(
 }
 
 /** Returns the explanation of a poll's correct answer, or an empty string if there is none. */
-export function reasonOf(screen: Screen, question: QuestionInfo): string {
-  const { topic, choices, right } = question;
-  const choice = choices[right ?? -1];
+export function explainPollResult(screen: Screen, question: PollInfo): string {
+  const { topic, choices, correctChoice } = question;
+  const choice = choices[correctChoice ?? -1];
   if (choice === undefined) return '';
-  const text = isolated(screen.tab(choice) === undefined ? written(choice) : screen.nameOf(choice));
-  const { words } = screen.profile;
-  return topicOf(topic)?.why({ choice, text, words, lacking: lackingOf(screen, question, choice) }) ?? '';
+  const text = markName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
+  const { terminology } = screen.profile;
+  return topicOf(topic)?.why({ choice, text, protocol: terminology, lacking: lackingOf(screen, question, choice) }) ?? '';
 }
 
 /**
@@ -59,27 +59,27 @@ export function reasonOf(screen: Screen, question: QuestionInfo): string {
  */
 function lackingOf(
   screen: Screen,
-  { facts, own, choices }: QuestionInfo,
-  came: string,
+  { nodeStates, ownAnswer, choices }: PollInfo,
+  correct: string,
 ): { readonly node: string; readonly word: string } | null {
-  if (facts.find(({ node }) => node === came)?.lacks !== null) return null;
-  const eager = facts.toSorted((a, b) => (a.patience ?? 1) - (b.patience ?? 1));
-  const chosen = eager.filter(({ node }) => node === choices[own ?? -1]);
-  const found = [...chosen, ...eager].find(({ isUp, lacks }) => isUp && lacks !== null);
+  if (nodeStates.find(({ node }) => node === correct)?.missingCommand !== null) return null;
+  const byTimeout = nodeStates.toSorted((a, b) => (a.timeoutRemaining ?? 1) - (b.timeoutRemaining ?? 1));
+  const chosen = byTimeout.filter(({ node }) => node === choices[ownAnswer ?? -1]);
+  const found = [...chosen, ...byTimeout].find(({ isUp, missingCommand }) => isUp && missingCommand !== null);
   if (found === undefined) return null;
-  return { node: isolated(screen.nameOf(found.node)), word: isolated(written(found.lacks ?? '')) };
+  return { node: markName(screen.nameOf(found.node)), word: markName(redact(found.missingCommand ?? '')) };
 }
 
 /**
  * Looks up a topic's texts. The topic comes from another tab, so inherited keys such as `constructor` must
  * not match.
  */
-function topicOf(topic: string): TopicWords | undefined {
-  const { topics } = runStrings.value.questions;
+function topicOf(topic: string): PollTopicText | undefined {
+  const { topics } = runStrings.value.polls;
   return Object.hasOwn(topics, topic) ? topics[topic] : undefined;
 }
 
 /** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
-export function letterOf(place: number): string {
-  return String.fromCharCode(65 + place);
+export function choiceLetter(index: number): string {
+  return String.fromCharCode(65 + index);
 }

@@ -1,43 +1,43 @@
-import type { Stop } from '../../be-node/index.js';
+import type { QuizQuestion } from '../../be-node/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
-import { LogTable } from './LogTable.js';
-import { sayAnswer, sayAsked, sayChoices, sayKnown, sayRule, sayWhy } from './say.js';
+import { LogComparisonTable } from './LogTable.js';
+import { describeCorrectAnswer, describeIncomingMessage, choiceLabelsOf, describeNodeState, describeProtocolRule, explainAnswer } from './say.js';
 
 type Props = {
-  readonly stop: Stop;
+  readonly stop: QuizQuestion;
   readonly isFirst: boolean;
   /** The learner's answer, or null if there is none yet. */
-  readonly given: Stop['answer'] | null;
-  readonly give: (answer: Stop['answer']) => void;
-  readonly goOn: () => void;
+  readonly given: QuizQuestion['answer'] | null;
+  readonly onAnswer: (answer: QuizQuestion['answer']) => void;
+  readonly onNext: () => void;
 };
 
 /** One step of the quiz: an incoming message, the node's current state and the possible responses. */
-export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
-  const text = runStrings.value.beNode;
+export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) {
+  const text = runStrings.value.quiz;
   const own = text[stop.protocol];
   return (
     <>
       {isFirst && <p class="soft">{own.task}</p>}
       <h1>
-        <Sentence text={sayAsked(stop)} />
+        <Sentence text={describeIncomingMessage(stop)} />
       </h1>
       <p>
-        <Sentence text={sayKnown(stop)} />
+        <Sentence text={describeNodeState(stop)} />
       </p>
-      {stop.protocol === 'raft' && <LogTable stop={stop} />}
+      {stop.protocol === 'raft' && <LogComparisonTable stop={stop} />}
       <div class="be-node-choices">
-        {Object.entries(sayChoices(stop)).map(([choice, said]) => (
+        {Object.entries(choiceLabelsOf(stop)).map(([choice, label]) => (
           <Button
             key={choice}
             pressed={given === choice}
-            off={given === null ? null : text.answered}
-            onClick={() => give(choice)}
+            disabledReason={given === null ? null : text.answered}
+            onClick={() => onAnswer(choice)}
           >
             <span>
-              <Sentence text={said} />
+              <Sentence text={label} />
             </span>
           </Button>
         ))}
@@ -45,21 +45,21 @@ export function AtStop({ stop, isFirst, given, give, goOn }: Props) {
       <div class="be-node-verdict" role="status">
         {given !== null && (
           <>
-            <p class="said">{sayAnswer(stop, given === stop.answer)}</p>
+            <p class="said">{describeCorrectAnswer(stop, given === stop.answer)}</p>
             <p>
-              <Sentence text={sayWhy(stop)} />
+              <Sentence text={explainAnswer(stop)} />
             </p>
-            <p class="soft">{sayRule(stop)}</p>
+            <p class="soft">{describeProtocolRule(stop)}</p>
           </>
         )}
       </div>
       {given !== null && (
-        <Button kind="main" onClick={goOn}>
+        <Button kind="main" onClick={onNext}>
           {text.next}
         </Button>
       )}
       <details class="be-node-words" open={isFirst}>
-        <summary>{own.words}</summary>
+        <summary>{own.glossaryTitle}</summary>
         {own.glossary.map((line) => (
           <p key={line}>{line}</p>
         ))}

@@ -1,42 +1,42 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { NodeProtocol, Stop } from '../../be-node/index.js';
+import type { QuizProtocol, QuizQuestion } from '../../be-node/index.js';
 import { language, runStrings } from '../../strings/index.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { Tabs } from '../parts/Tabs.js';
 import { LanguageAndTheme } from '../parts/TopBar.js';
-import { Run } from './Run.js';
+import { QuizRunner } from './Run.js';
 
 /** The protocol and seed of a quiz, with the answers given so far. */
-export type NodeRun = {
-  readonly protocol: NodeProtocol;
+export type QuizState = {
+  readonly protocol: QuizProtocol;
   readonly seed: number;
-  readonly given: readonly Stop['answer'][];
+  readonly given: readonly QuizQuestion['answer'][];
 };
 
 /** Supplies the quiz page with its initial state and with the steps of each quiz. */
-export type NodeRuns = {
-  readonly first: NodeRun;
-  play(run: NodeRun): Promise<readonly Stop[]>;
+export type QuizSource = {
+  readonly first: QuizState;
+  play(run: QuizState): Promise<readonly QuizQuestion[]>;
   /** Stores the quiz state in the page's URL. */
-  showAddress(run: NodeRun): void;
+  updateUrl(run: QuizState): void;
 };
 
-const protocols: readonly NodeProtocol[] = ['raft', 'paxos'];
+const protocols: readonly QuizProtocol[] = ['raft', 'paxos'];
 
 /** The quiz page, on which the learner responds to protocol messages in a node's place. */
-export function BeNode({ first, play, showAddress }: NodeRuns) {
-  const text = runStrings.value.beNode;
+export function QuizPage({ first, play, updateUrl }: QuizSource) {
+  const text = runStrings.value.quiz;
   const [run, setRun] = useState(first);
-  const [trouble, setTrouble] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const { protocol, seed, given } = run;
   const act = (action: () => Promise<unknown>): void => {
-    setTrouble(null);
-    action().catch((cause: unknown) => setTrouble(cause instanceof Error ? cause.message : String(cause)));
+    setError(null);
+    action().catch((cause: unknown) => setError(cause instanceof Error ? cause.message : String(cause)));
   };
   useEffect(() => {
     document.documentElement.lang = language.value;
   }, [language.value]);
-  useEffect(() => showAddress(run), [run]);
+  useEffect(() => updateUrl(run), [run]);
   return (
     <>
       <header class="bar">
@@ -50,22 +50,22 @@ export function BeNode({ first, play, showAddress }: NodeRuns) {
         />
         <span class="space" />
         <a class="button" href="?exercise">
-          {text.toExercises}
+          {text.toChallenges}
         </a>
         <div class="preferences">
           <LanguageAndTheme act={act} />
         </div>
       </header>
-      {trouble !== null && (
+      {error !== null && (
         <p class="trouble notice" role="alert">
-          {trouble}
+          {error}
         </p>
       )}
-      <Run
+      <QuizRunner
         key={`${protocol} ${seed}`}
         play={(show) => act(async () => show(await play(run)))}
         answers={given}
-        give={(answer) => setRun({ ...run, given: [...given, answer] })}
+        onAnswer={(answer) => setRun({ ...run, given: [...given, answer] })}
         playNext={() => setRun({ protocol, seed: seed + 1, given: [] })}
       />
     </>

@@ -1,22 +1,22 @@
-import type { RaftStop } from '../../be-node/index.js';
+import type { RaftQuestion } from '../../be-node/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../parts/Sentence.js';
-import { reignVar } from '../theme.js';
-import { nameOf } from './say.js';
+import { epochColourVar } from '../theme.js';
+import { quizNodeName } from './say.js';
 
-const columnsMax = 5;
+const maxColumns = 5;
 
 /**
  * A table that aligns the learner's log, index by index, with the part of the sender's log that the message
  * describes.
  */
-export function LogTable({ stop: { known, asked } }: { readonly stop: RaftStop }) {
-  const { you, raft: text } = runStrings.value.beNode;
+export function LogComparisonTable({ stop: { known, asked } }: { readonly stop: RaftQuestion }) {
+  const { you, raft: text } = runStrings.value.quiz;
   const { last, entries, wants } = asked;
   const end = Math.max(known.log.at(-1)?.index ?? 0, last.index + entries.length);
-  const columns = Array.from({ length: Math.min(columnsMax, end) }, (_, i) => end - i).reverse();
+  const columns = Array.from({ length: Math.min(maxColumns, end) }, (_, i) => end - i).reverse();
   const theirs = (index: number) => {
-    if (index === last.index) return <Cell term={last.term} word={wants === 'vote' ? text.end : '…'} />;
+    if (index === last.index) return <Cell term={last.term} value={wants === 'vote' ? text.end : '…'} />;
     const entry = entries.find((each) => each.index === index);
     if (entry !== undefined) return <Cell {...entry} isNew />;
     return index < last.index ? <span class="log-unseen">…</span> : null;
@@ -44,7 +44,7 @@ export function LogTable({ stop: { known, asked } }: { readonly stop: RaftStop }
         </tr>
         <tr>
           <th scope="row">
-            <Sentence text={nameOf(asked.from)} />
+            <Sentence text={quizNodeName(asked.from)} />
           </th>
           {columns.map((index) => (
             <td key={index}>{theirs(index)}</td>
@@ -57,13 +57,13 @@ export function LogTable({ stop: { known, asked } }: { readonly stop: RaftStop }
 
 function Cell({
   term,
-  word,
+  value,
   isNew = false,
-}: Pick<RaftStop['asked']['entries'][number], 'term' | 'word'> & { readonly isNew?: boolean }) {
-  const text = runStrings.value.beNode.raft;
+}: Pick<RaftQuestion['asked']['entries'][number], 'term' | 'value'> & { readonly isNew?: boolean }) {
+  const text = runStrings.value.quiz.raft;
   return (
-    <span class={isNew ? 'log-entry new' : 'log-entry'} style={{ '--reign': reignVar(term) }}>
-      {word ?? <i>{text.newLeader}</i>}
+    <span class={isNew ? 'log-entry new' : 'log-entry'} style={{ '--epoch': epochColourVar(term) }}>
+      {value ?? <i>{text.newLeader}</i>}
       <small>{text.term(term)}</small>
     </span>
   );

@@ -1,22 +1,22 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { Stop } from '../../be-node/index.js';
+import type { QuizQuestion } from '../../be-node/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { AtStop } from './AtStop.js';
-import { Result } from './Result.js';
+import { QuizStepView } from './AtStop.js';
+import { QuizResult } from './Result.js';
 
 type Props = {
-  readonly play: (show: (stops: readonly Stop[]) => void) => void;
+  readonly play: (show: (stops: readonly QuizQuestion[]) => void) => void;
   /** The answers given so far, one per step. */
-  readonly answers: readonly Stop['answer'][];
-  readonly give: (answer: Stop['answer']) => void;
+  readonly answers: readonly QuizQuestion['answer'][];
+  readonly onAnswer: (answer: QuizQuestion['answer']) => void;
   readonly playNext: () => void;
 };
 
 /** Leads the learner through the steps of a quiz and then shows the result. */
-export function Run({ play, answers, give, playNext }: Props) {
-  const text = runStrings.value.beNode;
-  const [stops, setStops] = useState<readonly Stop[]>([]);
+export function QuizRunner({ play, answers, onAnswer, playNext }: Props) {
+  const text = runStrings.value.quiz;
+  const [stops, setStops] = useState<readonly QuizQuestion[]>([]);
   const [at, setAt] = useState(answers.length);
   useEffect(() => play(setStops), []);
   const stop = stops[at];
@@ -24,13 +24,13 @@ export function Run({ play, answers, give, playNext }: Props) {
     return (
       <main class="be-node">
         <p class="soft" role="status">
-          {text.plays}
+          {text.loading}
         </p>
       </main>
     );
   return (
     <main class="be-node">
-      <ol class="be-node-way" aria-label={text.stop(Math.min(at + 1, stops.length), stops.length)}>
+      <ol class="be-node-way" aria-label={text.progress(Math.min(at + 1, stops.length), stops.length)}>
         {stops.map(({ answer }, i) => {
           const given = answers[i];
           const isRight = given === answer;
@@ -46,19 +46,19 @@ export function Run({ play, answers, give, playNext }: Props) {
         })}
       </ol>
       {stop === undefined ? (
-        <Result stops={stops} answers={answers}>
+        <QuizResult stops={stops} answers={answers}>
           <Button kind="main" onClick={playNext}>
             {text.again}
           </Button>
-        </Result>
+        </QuizResult>
       ) : (
-        <AtStop
+        <QuizStepView
           key={at}
           stop={stop}
           isFirst={at === 0}
           given={answers[at] ?? null}
-          give={give}
-          goOn={() => {
+          onAnswer={onAnswer}
+          onNext={() => {
             setAt(at + 1);
             scrollTo(0, 0);
           }}

@@ -1,52 +1,52 @@
-import { timeOf } from '../../story/index.js';
+import { timeAtPosition } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Tabs } from '../parts/Tabs.js';
 import { useScreen } from '../screen.js';
-import { OtherWays } from './OtherWays.js';
-import { nameOf } from './say-done.js';
-import type { Standing } from './standing.js';
+import { BranchButtons } from './OtherWays.js';
+import { branchLabel } from './say-done.js';
+import type { BranchComparison } from './standing.js';
 
 /**
  * The playground's branch controls: buttons that create a branch, a tab for each branch once there are two,
  * and a warning if the run no longer fits in the URL.
  */
-export function Branches({ standing }: { readonly standing: Standing | null }) {
+export function Branches({ comparison }: { readonly comparison: BranchComparison | null }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
-  const { lab } = screen.app;
-  if (lab === null || lab.exercise !== null) return null;
-  const branches = lab.branches.value;
+  const { playground } = screen.app;
+  if (playground === null || playground.challenge !== null) return null;
+  const branches = playground.branches.value;
   return (
     <div class="other-ways">
-      {!screen.isWall && <OtherWays lab={lab} />}
+      {!screen.isProjector && <BranchButtons playground={playground} />}
       {branches.length > 1 && (
         <Tabs
           label={text.title}
-          of={branches.map((branch) => [String(branch.id), nameOf(screen, branch)])}
+          of={branches.map((branch) => [String(branch.id), branchLabel(screen, branch)])}
           shown={String(branches.find(({ isShown }) => isShown)?.id)}
-          show={(id) => screen.act(() => lab.show(Number(id)))}
+          show={(id) => screen.act(() => playground.show(Number(id)))}
         />
       )}
-      {standing !== null && <Against {...standing} />}
-      {lab.isTooLong.value && <p role="status">{text.tooLong}</p>}
+      {comparison !== null && <ComparisonLine {...comparison} />}
+      {playground.isTooLong.value && <p role="status">{text.tooLong}</p>}
     </div>
   );
 }
 
-function Against({ said, place }: Standing) {
+function ComparisonLine({ description, position }: BranchComparison) {
   const screen = useScreen();
   const { store } = screen;
-  if (place === null) return <p role="status">{said}</p>;
+  if (position === null) return <p role="status">{description}</p>;
   return (
     <p role="status">
       <span class="branch-difference" aria-hidden="true">
         ≠
       </span>{' '}
-      {said}{' '}
+      {description}{' '}
       <Button
         kind="quiet"
-        onClick={() => screen.goBack(timeOf(store.now.value.story.moments, place, store.liveMs()))}
+        onClick={() => screen.showTime(timeAtPosition(store.now.value.narration.events, position, store.liveMs()))}
       >
         {runStrings.value.branches.see}
       </Button>

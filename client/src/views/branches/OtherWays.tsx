@@ -1,69 +1,69 @@
 import { runStrings } from '../../strings/index.js';
-import type { Done, FreeLab } from '../app.js';
+import type { PlaygroundAction, FreePlaygroundControls } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
-import { sayDone } from './say-done.js';
+import { describeAction } from './say-done.js';
 
 /** Number of recent actions that the user can choose to omit. */
-const doneMax = 12;
+const maxListedActions = 12;
 
 /**
  * The buttons that create a playground branch: undo, omit an action, or continue from the displayed time.
  * They are disabled rather than hidden, so that a double click cannot hit a button that has moved.
  */
-export function OtherWays({ lab }: { readonly lab: FreeLab }) {
+export function BranchButtons({ playground }: { readonly playground: FreePlaygroundControls }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
   const past = screen.store.past.shown.value;
   // Subscribe to `branches`, which changes with every action.
-  void lab.branches.value;
-  const done = lab.done();
-  const last = done.at(-1);
-  const isDone = last !== undefined;
+  void playground.branches.value;
+  const actions = playground.actions();
+  const last = actions.at(-1);
+  const hasActions = last !== undefined;
   return (
     <div class="buttons">
       <Button
-        off={isDone ? null : text.nothingDone}
-        title={isDone ? `${sayDone(screen, last)} (Z)` : ''}
-        onClick={() => screen.act(() => lab.undo())}
+        disabledReason={hasActions ? null : text.nothingDone}
+        title={hasActions ? `${describeAction(screen, last)} (Z)` : ''}
+        onClick={() => screen.act(() => playground.undo())}
       >
         {text.undo}
       </Button>
-      <LeaveOut lab={lab} done={done.filter(({ action }) => action !== 'start' && action !== 'stop')} />
+      <OmitActionSelect playground={playground} actions={actions.filter(({ action }) => action !== 'start' && action !== 'stop')} />
       <Button
-        off={past === null ? text.goBackFirst : null}
-        title={text.goOnTitle}
-        onClick={() => past !== null && screen.act(() => lab.goOnFrom(past.localMs))}
+        disabledReason={past === null ? text.goBackFirst : null}
+        title={text.branchHereTitle}
+        onClick={() => past !== null && screen.act(() => playground.branchAt(past.localMs))}
       >
-        {text.goOn}
+        {text.branchHere}
       </Button>
     </div>
   );
 }
 
-function LeaveOut({ lab, done }: { readonly lab: FreeLab; readonly done: readonly Done[] }) {
+function OmitActionSelect({ playground, actions }: { readonly playground: FreePlaygroundControls; readonly actions: readonly PlaygroundAction[] }) {
   const screen = useScreen();
   const text = runStrings.value.branches;
   return (
     <select
       class="button without"
       value=""
-      disabled={done.length === 0}
+      disabled={actions.length === 0}
       aria-label={text.withoutTitle}
-      title={done.length === 0 ? text.nothingDone : text.withoutTitle}
+      title={actions.length === 0 ? text.nothingDone : text.withoutTitle}
       onChange={({ currentTarget }) => {
-        const left = done[Number(currentTarget.value)];
-        if (left !== undefined) screen.act(() => lab.leaveOut(left));
+        const left = actions[Number(currentTarget.value)];
+        if (left !== undefined) screen.act(() => playground.branchWithout(left));
       }}
     >
       <option value="">{text.without}</option>
-      {done
+      {actions
         .map((each, i) => (
           <option key={i} value={i}>
-            {sayDone(screen, each)}
+            {describeAction(screen, each)}
           </option>
         ))
-        .slice(-doneMax)}
+        .slice(-maxListedActions)}
     </select>
   );
 }

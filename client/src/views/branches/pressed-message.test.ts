@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
-import type { Drawn } from '../draw/marks.js';
-import { messageAt } from './pressed-message.js';
+import type { DrawnMessage } from '../draw/marks.js';
+import { findMessageAt } from './pressed-message.js';
 
-function drawn(x: number, sentMs: number): Drawn {
-  const info = { kind: 'AppendEntries', reign: 1, entries: 0, summary: {} };
-  const way = { from: 'a', to: 'b', instance: 'server', sentMs, seenMs: 0, endMs: 9 };
+function drawn(x: number, sentMs: number): DrawnMessage {
+  const info = { kind: 'AppendEntries', epoch: 1, entries: 0, summary: {} };
+  const route = { from: 'a', to: 'b', instance: 'server', sentMs, seenMs: 0, endMs: 9 };
   return {
     at: { x, y: 0 },
-    flight: { ...way, id: `a:${sentMs}`, info, end: 'waiting', reason: null, touched: [] },
+    flight: { ...route, id: `a:${sentMs}`, info, end: 'waiting', reason: null, touched: [] },
   };
 }
 
 test('picks the nearest message, with a smaller radius on a node, and the older of two overlapping messages', () => {
   const all = [drawn(0, 2), drawn(0, 1), drawn(30, 3)];
-  const pressed = (x: number, isOnNode: boolean) => messageAt(all, { x, y: 0 }, isOnNode)?.flight.sentMs;
+  const pressed = (x: number, isOnNode: boolean) => findMessageAt(all, { x, y: 0 }, isOnNode)?.flight.sentMs;
   expect([-20, 20, 60].map((x) => pressed(x, false))).toEqual([1, 3, undefined]);
   expect([-20, 25].map((x) => pressed(x, true))).toEqual([undefined, 3]);
 });

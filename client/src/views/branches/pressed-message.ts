@@ -1,30 +1,30 @@
-import type { Drawn } from '../draw/marks.js';
+import type { DrawnMessage } from '../draw/marks.js';
 import type { Point } from '../model/geometry.js';
 import type { Screen } from '../screen.js';
 import { screenOf } from '../screens.js';
 
 /** The hit radius around a message, about half a fingertip. */
-const reachPx = 24;
+const hitRadiusPx = 24;
 /** The smaller hit radius for a message that overlaps a node, because the node is clickable too. */
-const markPx = 10;
+const markerRadiusPx = 10;
 
 /** Returns the nearest message within the hit radius of a point, or null if there is none. */
-export function messageAt(drawn: readonly Drawn[], point: Point, isOnNode: boolean): Drawn | null {
-  const away = ({ at }: Drawn): number => Math.hypot(at.x - point.x, at.y - point.y);
-  const near = drawn.filter((each) => away(each) <= (isOnNode ? markPx : reachPx));
+export function findMessageAt(drawn: readonly DrawnMessage[], point: Point, isOnNode: boolean): DrawnMessage | null {
+  const distanceTo = ({ at }: DrawnMessage): number => Math.hypot(at.x - point.x, at.y - point.y);
+  const near = drawn.filter((each) => distanceTo(each) <= (isOnNode ? markerRadiusPx : hitRadiusPx));
   // Among overlapping messages pick the oldest, because it must be delivered first.
-  return near.sort((a, b) => away(a) - away(b) || a.flight.sentMs - b.flight.sentMs)[0] ?? null;
+  return near.sort((a, b) => distanceTo(a) - distanceTo(b) || a.flight.sentMs - b.flight.sentMs)[0] ?? null;
 }
 
 /**
  * Drops or delivers an in-flight message. If an earlier time is displayed, it first creates a branch there.
  */
-export async function settle(screen: Screen, { flight }: Drawn, how: 'lose' | 'deliver'): Promise<void> {
-  const { lab } = screen.app;
-  if (lab?.exercise !== null) return;
+export async function dropOrDeliverMessage(screen: Screen, { flight }: DrawnMessage, how: 'lose' | 'deliver'): Promise<void> {
+  const { playground } = screen.app;
+  if (playground?.challenge !== null) return;
   const past = screen.store.past.shown.peek();
-  if (past !== null) await lab.goOnFrom(past.localMs);
-  const app = lab.branches.peek().find(({ isShown }) => isShown)?.app ?? screen.app;
+  if (past !== null) await playground.branchAt(past.localMs);
+  const app = playground.branches.peek().find(({ isShown }) => isShown)?.app ?? screen.app;
   const { id, to: node, info } = flight;
   const next = how === 'lose' ? { node, lose: id } : { node, deliver: id };
   screenOf(app).act(() => app.quorate.step({ ...next, kind: info.kind }));

@@ -1,24 +1,24 @@
 import { runStrings } from '../../strings/index.js';
-import type { Branch, Done } from '../app.js';
-import { written } from '../cover/written.js';
+import type { PlaygroundBranch, PlaygroundAction } from '../app.js';
+import { redact } from '../cover/written.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { wordsOf } from '../parts/protocol-words.js';
+import { protocolTermsOf } from '../parts/protocol-words.js';
 import type { Screen } from '../screen.js';
 
-const wordsMax = 24;
+const maxLabelLength = 24;
 
 /** Returns a branch's label, which describes the action that it added or omitted. */
-export function nameOf(screen: Screen, { change, from }: Branch): string {
+export function branchLabel(screen: Screen, { change, from }: PlaygroundBranch): string {
   const text = runStrings.value.branches;
   if (from === null) return text.first;
   if (change === null) return text.another;
-  const said = sayDone(screen, change);
-  return change.isLeftOut ? text.leftOut(said) : said;
+  const description = describeAction(screen, change);
+  return change.isLeftOut ? text.leftOut(description) : description;
 }
 
 /** Returns a short description of a user's action in the playground. */
-export function sayDone(screen: Screen, { action, given: [first, second] }: Done): string {
-  const text = runStrings.value.branches.done;
+export function describeAction(screen: Screen, { action, given: [first, second] }: PlaygroundAction): string {
+  const text = runStrings.value.branches.actions;
   const name = (id: unknown): string => screen.nameOf(typeof id === 'string' ? id : (screen.self?.id ?? ''));
   switch (action) {
     case 'crash':
@@ -28,31 +28,31 @@ export function sayDone(screen: Screen, { action, given: [first, second] }: Done
       return text.leads(name(first));
     case 'lies.add':
       // Do not name the node, because it may have been chosen secretly for the learner to find.
-      return text.lies;
+      return text.byzantine;
     case 'calm':
-      return text.calm;
+      return text.clearFaults;
     case 'faults.remove':
     case 'faults.clear':
       return text.noFault;
     case 'start':
       return text.starts(protocolName(String(fieldOf(first, 'protocol'))));
     case 'step':
-      return sayStep(screen, first) ?? text.other;
+      return describeStep(screen, first) ?? text.other;
     case 'faults.add':
     case 'faults.set':
-      return sayFault(screen, Array.isArray(first) ? first[0] : first) ?? text.other;
+      return describeFault(screen, Array.isArray(first) ? first[0] : first) ?? text.other;
     case 'broadcast':
     case 'propose':
     case 'submit':
     case 'submitAt':
-      return sayWords(action === 'submitAt' ? second : first) ?? text.other;
+      return describeValue(action === 'submitAt' ? second : first) ?? text.other;
     default:
       return text.other;
   }
 }
 
-function sayStep(screen: Screen, step: unknown): string | null {
-  const text = runStrings.value.branches.done;
+function describeStep(screen: Screen, step: unknown): string | null {
+  const text = runStrings.value.branches.actions;
   const node = screen.nameOf(String(fieldOf(step, 'node')));
   if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
   const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
@@ -62,12 +62,12 @@ function sayStep(screen: Screen, step: unknown): string | null {
   const kind = fieldOf(step, 'kind');
   const message =
     typeof kind === 'string'
-      ? (wordsOf(screen.profile).kinds?.[kind] ?? kind.slice(0, wordsMax))
+      ? (protocolTermsOf(screen.profile).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
       : text.message;
   return text[how](message, screen.nameOf(from), node);
 }
 
-function sayFault(screen: Screen, fault: unknown): string | null {
+function describeFault(screen: Screen, fault: unknown): string | null {
   const kind = fieldOf(fault, 'kind');
   const { marks } = runStrings.value.faults;
   if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
@@ -76,10 +76,10 @@ function sayFault(screen: Screen, fault: unknown): string | null {
   return names.length === 0 ? marks[kind] : `${marks[kind]}: ${names.join(', ')}`;
 }
 
-function sayWords(given: unknown): string | null {
+function describeValue(given: unknown): string | null {
   const value = typeof given === 'object' ? (fieldOf(given, 'value') ?? fieldOf(given, 'path')) : given;
   return typeof value === 'string' || typeof value === 'number'
-    ? `“${written(String(value)).slice(0, wordsMax)}”`
+    ? `“${redact(String(value)).slice(0, maxLabelLength)}”`
     : null;
 }
 

@@ -1,91 +1,91 @@
-import type { Moment, Story } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
+import type { TimelineEvent, Narration } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
 import type { BranchApp } from '../app.js';
-import { written } from '../cover/written.js';
+import { redact } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 import { screenOf } from '../screens.js';
-import { momentText } from '../stage/Moments.js';
-import { type Difference, firstDifference, type Step, type Way } from './difference.js';
-import { nameOf } from './say-done.js';
+import { timelineEventLabel } from '../stage/Moments.js';
+import { type BranchDifference, firstBranchDifference, type BranchEvent, type BranchHistory } from './difference.js';
+import { branchLabel } from './say-done.js';
 
 /**
  * How a branch differs from its parent. `position` is the timeline position of the first difference, or null
  * if there is none.
  */
-export type Standing = { readonly said: string; readonly place: number | null };
+export type BranchComparison = { readonly description: string; readonly position: number | null };
 
 /** Compares the displayed branch with its parent. Returns null if the branch has no changes yet. */
-export function standingOf(screen: Screen): Standing | null {
-  const { lab } = screen.app;
-  const branches = lab?.exercise === null ? lab.branches.value : [];
+export function compareWithParentBranch(screen: Screen): BranchComparison | null {
+  const { playground } = screen.app;
+  const branches = playground?.challenge === null ? playground.branches.value : [];
   const shown = branches.find(({ isShown }) => isShown);
-  const left = branches.find(({ id }) => id === shown?.from);
-  if (shown?.app == null || shown.change === null || left === undefined) return null;
-  const text = runStrings.value.branches.against;
-  const name = isolated(nameOf(screen, left));
-  if (left.app === null) return { said: text.notPlayed(name), place: null };
-  const [here, there] = [shown.app.status.value, left.app.status.value];
+  const parent = branches.find(({ id }) => id === shown?.from);
+  if (shown?.app == null || shown.change === null || parent === undefined) return null;
+  const text = runStrings.value.branches.comparison;
+  const name = markName(branchLabel(screen, parent));
+  if (parent.app === null) return { description: text.notPlayed(name), position: null };
+  const [here, there] = [shown.app.status.value, parent.app.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
-    return { said: text.otherRun(name), place: null };
+    return { description: text.otherRun(name), position: null };
   // The parent's view state needs one frame to catch up with its trace.
-  if (screenOf(left.app).store.now.value.run !== there.run) return null;
-  const difference = firstDifference(wayOf(shown.app), wayOf(left.app));
-  if (difference === null) return { said: text.same(name), place: null };
-  return { said: `${text.first(name)} ${say(difference)}`, place: difference.place };
+  if (screenOf(parent.app).store.now.value.run !== there.run) return null;
+  const difference = firstBranchDifference(historyOfBranch(shown.app), historyOfBranch(parent.app));
+  if (difference === null) return { description: text.same(name), position: null };
+  return { description: `${text.first(name)} ${describeDifference(difference)}`, position: difference.position };
 }
 
-function say(difference: Difference): string {
-  const text = runStrings.value.branches.against;
-  const said = (step: Step): string => isolated(step.said ?? text.aWord);
+function describeDifference(difference: BranchDifference): string {
+  const text = runStrings.value.branches.comparison;
+  const quoteEvent = (step: BranchEvent): string => markName(step.description ?? text.anotherCommand);
   switch (difference.kind) {
     case 'other':
-      return text.other(said(difference.here), said(difference.there));
+      return text.other(quoteEvent(difference.here), quoteEvent(difference.there));
     case 'only-here':
-      return text.onlyHere(said(difference.here));
+      return text.onlyHere(quoteEvent(difference.here));
     case 'beyond':
-      return text.beyond(said(difference.here));
+      return text.beyond(quoteEvent(difference.here));
     case 'only-there':
-      return text.onlyThere(said(difference.there));
+      return text.onlyThere(quoteEvent(difference.there));
   }
 }
 
-function wayOf(app: BranchApp): Way {
+function historyOfBranch(app: BranchApp): BranchHistory {
   const screen = screenOf(app);
-  const { story, clock } = screen.store.now.value;
+  const { narration, clock } = screen.store.now.value;
   // Compare branches in simulation time, because the page's clock keeps running while a slow machine or
   // hidden tab delays the simulation.
-  const paces = clock.segments.map(({ localMs, rate }) => ({ fromMs: app.momentAt(localMs), rate }));
-  const labMsAt = (wallMs: number): number => {
-    const untilMs = app.momentAt(wallMs);
-    const spans = paces.map(
+  const speeds = clock.segments.map(({ localMs, rate }) => ({ fromMs: app.simulationTimeAt(localMs), rate }));
+  const clusterMsAt = (wallMs: number): number => {
+    const untilMs = app.simulationTimeAt(wallMs);
+    const spans = speeds.map(
       ({ fromMs, rate }, i) =>
-        rate * Math.max(0, Math.min(untilMs, paces[i + 1]?.fromMs ?? untilMs) - fromMs),
+        rate * Math.max(0, Math.min(untilMs, speeds[i + 1]?.fromMs ?? untilMs) - fromMs),
     );
     return spans.reduce((sum, ms) => sum + ms, 0);
   };
-  const steps = story.moments.flatMap((moment, place) => {
-    const labMs = labMsAt(moment.seenMs);
-    return partsOf(screen, story, moment).map((said) => ({ said, place, labMs }));
+  const steps = narration.events.flatMap((timelineEvent, position) => {
+    const clusterMs = clusterMsAt(timelineEvent.seenMs);
+    return descriptionsOf(screen, narration, timelineEvent).map((description) => ({ description, position, clusterMs }));
   });
-  return { steps, nowMs: labMsAt(Number.POSITIVE_INFINITY) };
+  return { steps, nowMs: clusterMsAt(Number.POSITIVE_INFINITY) };
 }
 
 /**
  * Expands a merged timeline event into one description per command, because any of them may be the first
  * difference.
  */
-function partsOf(screen: Screen, story: Story, moment: Moment): readonly (string | null)[] {
-  const text = runStrings.value.branches.against;
+function descriptionsOf(screen: Screen, narration: Narration, timelineEvent: TimelineEvent): readonly (string | null)[] {
+  const text = runStrings.value.branches.comparison;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,
   ];
-  if (moment.kind === 'said') return row(moment.count, [text.said(written(moment.text))]);
-  if (moment.kind !== 'decided') return [momentText(screen, moment)];
-  const words = [...story.decided.values()];
-  const known = words.slice(0, words.indexOf(moment.word) + 1).slice(-moment.count);
+  if (timelineEvent.kind === 'said') return row(timelineEvent.count, [text.broadcast(redact(timelineEvent.text))]);
+  if (timelineEvent.kind !== 'decided') return [timelineEventLabel(screen, timelineEvent)];
+  const entries = [...narration.committed.values()];
+  const known = entries.slice(0, entries.indexOf(timelineEvent.entry) + 1).slice(-timelineEvent.count);
   return row(
-    moment.count,
-    known.map((word) => text.decided(written(word.text))),
+    timelineEvent.count,
+    known.map((entry) => text.committed(redact(entry.text))),
   );
 }

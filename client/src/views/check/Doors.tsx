@@ -1,9 +1,9 @@
-import { checkStrings, strings } from '../../strings/index.js';
+import { networkCheckStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
-export function Doors() {
-  const { title, what, doors } = checkStrings.value;
+export function CheckStartPage() {
+  const { title, what, entry } = networkCheckStrings.value;
   const { codeHint } = strings.value.front;
   return (
     <main class="front">
@@ -11,9 +11,9 @@ export function Doors() {
       <p class="what">{what}</p>
       <div class="doors">
         <form class="panel door">
-          <h2>{doors.phoneTitle}</h2>
-          <p class="soft">{doors.phoneText}</p>
-          <label for="check-code">{doors.code}</label>
+          <h2>{entry.phoneTitle}</h2>
+          <p class="soft">{entry.phoneText}</p>
+          <label for="check-code">{entry.code}</label>
           <input
             id="check-code"
             name="room"
@@ -24,13 +24,13 @@ export function Doors() {
             autocapitalize="off"
             spellcheck={false}
           />
-          <Button kind="main">{doors.phoneButton}</Button>
+          <Button kind="main">{entry.phoneButton}</Button>
         </form>
         <section class="panel door">
-          <h2>{doors.hostTitle}</h2>
-          <p class="soft">{doors.hostText}</p>
+          <h2>{entry.hostTitle}</h2>
+          <p class="soft">{entry.hostText}</p>
           <a class="button" href="?host=1">
-            {doors.hostButton}
+            {entry.hostButton}
           </a>
         </section>
       </div>

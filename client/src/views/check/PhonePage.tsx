@@ -1,42 +1,42 @@
-import { checks, isFault, markOf, type PhoneCheck, verdictOf } from '../../check/index.js';
-import { checkStrings } from '../../strings/index.js';
+import { checkNames, isBlockingFailure, checkStatus, type PhoneNetworkCheck, phoneVerdict } from '../../check/index.js';
+import { networkCheckStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { Answer, Glyph } from './parts.js';
-import { sayOutcome } from './say.js';
+import { CheckSummary, StatusIcon } from './parts.js';
+import { describeOutcome } from './say.js';
 
 /** Shows one phone's network check results, with advice. */
-export function PhonePage({ check }: { readonly check: PhoneCheck }) {
-  const { phone: text, names, troubles } = checkStrings.value;
+export function CheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {
+  const { phone: text, names, errors } = networkCheckStrings.value;
   const found = check.found.value;
-  const verdict = verdictOf(found);
+  const verdict = phoneVerdict(found);
   // A finished result stays valid after the teacher closes the check, so ignore later errors.
-  const trouble = verdict === null ? check.trouble.value : null;
+  const error = verdict === null ? check.error.value : null;
   const [headline, advice] =
     verdict !== null
-      ? [text.headlines[verdict.way], text.advice[verdict.advice]]
-      : trouble !== null
-        ? troubles[trouble]
+      ? [text.headlines[verdict.path], text.advice[verdict.advice]]
+      : error !== null
+        ? errors[error]
         : [text.checking, text.wait];
-  const isOut = verdict?.way === 'out';
+  const isOut = verdict?.path === 'out';
   return (
     <main class="check-phone">
-      <Answer headline={headline} advice={advice} isBad={isOut || trouble !== null} />
-      {trouble === null && (
+      <CheckSummary headline={headline} advice={advice} isBad={isOut || error !== null} />
+      {error === null && (
         <dl class="panel">
-          {checks.map((each) => (
+          {checkNames.map((each) => (
             <div key={each}>
               <dt>
-                <Glyph mark={markOf(each, found)} isFault={isFault(each, found)} />
+                <StatusIcon mark={checkStatus(each, found)} isFault={isBlockingFailure(each, found)} />
                 {names[each]}
               </dt>
-              <dd>{sayOutcome(each, found)[1]}</dd>
+              <dd>{describeOutcome(each, found)[1]}</dd>
             </div>
           ))}
         </dl>
       )}
       <div class="buttons">
         <Button onClick={() => location.reload()}>{text.again}</Button>
-        {trouble === 'no-check' && (
+        {error === 'no-check' && (
           <a class="button" href="?">
             {text.otherCode}
           </a>

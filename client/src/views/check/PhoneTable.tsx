@@ -1,16 +1,16 @@
-import { checks, isFault, markOf, type Phone, verdictOf } from '../../check/index.js';
-import { checkStrings } from '../../strings/index.js';
+import { checkNames, isBlockingFailure, checkStatus, type PhoneStatus, phoneVerdict } from '../../check/index.js';
+import { networkCheckStrings } from '../../strings/index.js';
 import { browserText } from '../parts/tab-words.js';
-import { Glyph } from './parts.js';
-import { sayOutcome } from './say.js';
+import { StatusIcon } from './parts.js';
+import { describeOutcome } from './say.js';
 
 /** The table's columns. The page check is omitted, because every listed phone has loaded the page. */
-const columns = checks.filter((check) => check !== 'page');
+const columns = checkNames.filter((check) => check !== 'page');
 
 /** A table of every phone's network check results, with the phones that cannot take part first. */
-export function PhoneTable({ phones }: { readonly phones: readonly Phone[] }) {
-  const { host: text, names } = checkStrings.value;
-  const isOut = (phone: Phone): number => Number(verdictOf(phone.found)?.way === 'out');
+export function PhoneResultsTable({ phones }: { readonly phones: readonly PhoneStatus[] }) {
+  const { host: text, names } = networkCheckStrings.value;
+  const isOut = (phone: PhoneStatus): number => Number(phoneVerdict(phone.found)?.path === 'out');
   return (
     <div class="panel">
       <table class="check-table" aria-label={text.list}>
@@ -36,23 +36,23 @@ export function PhoneTable({ phones }: { readonly phones: readonly Phone[] }) {
   );
 }
 
-function Row({ phone }: { readonly phone: Phone }) {
-  const { host: text, names, trying } = checkStrings.value;
+function Row({ phone }: { readonly phone: PhoneStatus }) {
+  const { host: text, names, trying } = networkCheckStrings.value;
   const { found, isHere } = phone;
-  const verdict = verdictOf(found);
+  const verdict = phoneVerdict(found);
   return (
-    <tr class={verdict?.way === 'out' ? 'out' : ''}>
+    <tr class={verdict?.path === 'out' ? 'out' : ''}>
       <th scope="row">
         {phone.number}. {browserText(phone)}
-        <small>{verdict !== null ? text.ways[verdict.way] : isHere ? trying : text.left}</small>
+        <small>{verdict !== null ? text.ways[verdict.path] : isHere ? trying : text.left}</small>
       </th>
       {columns.map((check) => {
-        const mark = markOf(check, found);
+        const mark = checkStatus(check, found);
         const isLeft = mark === 'trying' && !isHere;
         return (
           <td key={check} data-name={names[check]}>
-            <Glyph mark={isLeft ? 'none' : mark} isFault={isFault(check, found)} />
-            {!isLeft && sayOutcome(check, found)[0]}
+            <StatusIcon mark={isLeft ? 'none' : mark} isFault={isBlockingFailure(check, found)} />
+            {!isLeft && describeOutcome(check, found)[0]}
           </td>
         );
       })}

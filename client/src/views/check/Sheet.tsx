@@ -1,40 +1,40 @@
-import { markOf, type Opened, rulesOf, type SoFar, verdictOf } from '../../check/index.js';
-import { checkStrings, when } from '../../strings/index.js';
+import { checkStatus, type OpenCheckSession, requiredFirewallRules, type PartialCheckResults, phoneVerdict } from '../../check/index.js';
+import { networkCheckStrings, formatDateTime } from '../../strings/index.js';
 
-type Props = { readonly opened: Opened; readonly all: readonly SoFar[] };
+type Props = { readonly opened: OpenCheckSession; readonly all: readonly PartialCheckResults[] };
 
 /**
  * A one-page report for the school's network administrators, visible only in print. It shows counts instead
  * of listing phones, so its length is constant.
  */
-export function Sheet({ opened, all }: Props) {
-  const text = checkStrings.value.sheet;
-  const checked = all.filter((found) => verdictOf(found) !== null);
+export function PrintableReport({ opened, all }: Props) {
+  const text = networkCheckStrings.value.sheet;
+  const checked = all.filter((found) => phoneVerdict(found) !== null);
   return (
     <article class="check-sheet">
       <h1>{text.title}</h1>
       <p>{text.what}</p>
       <h2>
-        {text.found} <small>{when(Date.now())}</small>
+        {text.found} <small>{formatDateTime(Date.now())}</small>
       </h2>
       <p>
-        {checked.length === 0 ? text.nobody : text.checked(checked.length)}{' '}
-        {checked.some((found) => markOf('direct', found) === 'failed') && <strong>{text.apart}</strong>}
+        {checked.length === 0 ? text.noDevices : text.checked(checked.length)}{' '}
+        {checked.some((found) => checkStatus('direct', found) === 'failed') && <strong>{text.someIsolated}</strong>}
       </p>
       {checked.length > 0 && <Counts all={checked} />}
       <p>
         {text.unseen} <span class="blank" />
       </p>
       <h2>{text.allow}</h2>
-      <Rules opened={opened} />
-      {opened.places.isLaptop && <p>{text.ownMachine}</p>}
-      <p>{text.again(opened.places.page.href)}</p>
+      <FirewallRules opened={opened} />
+      {opened.addresses.isLaptop && <p>{text.ownMachine}</p>}
+      <p>{text.again(opened.addresses.page.href)}</p>
     </article>
   );
 }
 
 function Counts({ all }: Pick<Props, 'all'>) {
-  const text = checkStrings.value.sheet;
+  const text = networkCheckStrings.value.sheet;
   const paths = ['server', 'direct', 'neighbour', 'turn', 'relay'] as const;
   const count = (path: (typeof paths)[number], ...outcomes: readonly unknown[]): number =>
     all.filter((found) => outcomes.includes(found[path])).length;
@@ -65,9 +65,9 @@ function Counts({ all }: Pick<Props, 'all'>) {
   );
 }
 
-function Rules({ opened }: Pick<Props, 'opened'>) {
-  const text = checkStrings.value.sheet;
-  const rules = rulesOf(opened.places, opened.iceServers);
+function FirewallRules({ opened }: Pick<Props, 'opened'>) {
+  const text = networkCheckStrings.value.sheet;
+  const rules = requiredFirewallRules(opened.addresses, opened.iceServers);
   const needed = rules.flatMap(({ purpose }, at) =>
     purpose === 'server' || purpose === 'page' ? at + 1 : [],
   );

@@ -2,21 +2,21 @@ import '../styles/index.css';
 import '../styles/check.css';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { HostCheck, PhoneCheck } from '../../check/index.js';
-import { checkStrings, language, restoreLanguage } from '../../strings/index.js';
+import type { HostNetworkCheck, PhoneNetworkCheck } from '../../check/index.js';
+import { networkCheckStrings, language, restoreLanguage } from '../../strings/index.js';
 import { LanguageAndTheme } from '../parts/TopBar.js';
 import { applyTheme, theme } from '../theme.js';
-import { Doors } from './Doors.js';
-import { HostPage } from './HostPage.js';
-import { PhonePage } from './PhonePage.js';
+import { CheckStartPage } from './Doors.js';
+import { CheckHostPage } from './HostPage.js';
+import { CheckPhonePage } from './PhonePage.js';
 
-export type CheckPage =
+export type NetworkCheckPage =
   | { readonly page: 'doors' }
-  | { readonly page: 'host'; readonly check: HostCheck }
-  | { readonly page: 'phone'; readonly check: PhoneCheck };
+  | { readonly page: 'host'; readonly check: HostNetworkCheck }
+  | { readonly page: 'phone'; readonly check: PhoneNetworkCheck };
 
 /** Renders the network check into an element. */
-export function mountCheck(shown: CheckPage, element: Element): void {
+export function mountNetworkCheck(shown: NetworkCheckPage, element: Element): void {
   applyTheme(theme.peek());
   import('../fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
   const show = (): void => render(<Frame shown={shown} />, element);
@@ -26,9 +26,9 @@ export function mountCheck(shown: CheckPage, element: Element): void {
   });
 }
 
-function Frame({ shown }: { readonly shown: CheckPage }) {
-  const { title } = checkStrings.value;
-  const [trouble, setTrouble] = useState<string | null>(null);
+function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
+  const { title } = networkCheckStrings.value;
+  const [error, setError] = useState<string | null>(null);
   useEffect(() => {
     document.documentElement.lang = language.value;
     document.title = `Quorate: ${title}`;
@@ -37,7 +37,7 @@ function Frame({ shown }: { readonly shown: CheckPage }) {
     try {
       await action();
     } catch (cause) {
-      setTrouble(cause instanceof Error ? cause.message : String(cause));
+      setError(cause instanceof Error ? cause.message : String(cause));
     }
   };
   return (
@@ -52,14 +52,14 @@ function Frame({ shown }: { readonly shown: CheckPage }) {
           <LanguageAndTheme act={act} />
         </div>
       </header>
-      {trouble !== null && (
+      {error !== null && (
         <p class="trouble notice" role="alert">
-          {trouble}
+          {error}
         </p>
       )}
-      {shown.page === 'doors' && <Doors />}
-      {shown.page === 'host' && <HostPage check={shown.check} />}
-      {shown.page === 'phone' && <PhonePage check={shown.check} />}
+      {shown.page === 'doors' && <CheckStartPage />}
+      {shown.page === 'host' && <CheckHostPage check={shown.check} />}
+      {shown.page === 'phone' && <CheckPhonePage check={shown.check} />}
     </>
   );
 }

@@ -1,6 +1,6 @@
-import type { Mark } from '../../check/index.js';
+import type { CheckStatus } from '../../check/index.js';
 
-const glyphs: { readonly [mark in Mark]: string } = {
+const glyphs: { readonly [mark in CheckStatus]: string } = {
   ok: 'M3 8.5l3.5 3.5 6.5-8',
   failed: 'M4 4l8 8M12 4l-8 8',
   mind: 'M8 3v6M8 12.9v.1',
@@ -9,7 +9,7 @@ const glyphs: { readonly [mark in Mark]: string } = {
 };
 
 /** The icon for a check's outcome. It is decorative, because a text label accompanies it. */
-export function Glyph({ mark, isFault }: { readonly mark: Mark; readonly isFault: boolean }) {
+export function StatusIcon({ mark, isFault }: { readonly mark: CheckStatus; readonly isFault: boolean }) {
   return (
     <svg class={`check-glyph ${isFault ? 'fault' : mark}`} viewBox="0 0 16 16" aria-hidden="true">
       <path d={glyphs[mark]} />
@@ -18,12 +18,12 @@ export function Glyph({ mark, isFault }: { readonly mark: Mark; readonly isFault
 }
 
 /** Renders a text, formatting the parts between backticks as code. */
-export function WithCode({ text }: { readonly text: string }) {
+export function TextWithCode({ text }: { readonly text: string }) {
   return <>{text.split('`').map((part, at) => (at % 2 === 0 ? part : <code key={at}>{part}</code>))}</>;
 }
 
 /** The headline of a network check result, followed by advice. */
-export function Answer(props: {
+export function CheckSummary(props: {
   readonly headline: string;
   readonly advice: string;
   readonly isBad: boolean;
@@ -32,7 +32,7 @@ export function Answer(props: {
     <div class={props.isBad ? 'check-answer bad' : 'check-answer'} role="status">
       <h1>{props.headline}</h1>
       <p>
-        <WithCode text={props.advice} />
+        <TextWithCode text={props.advice} />
       </p>
     </div>
   );

@@ -1,5 +1,5 @@
-import { type Check, markOf, type SoFar } from '../../check/index.js';
-import { checkStrings, language } from '../../strings/index.js';
+import { type CheckName, checkStatus, type PartialCheckResults } from '../../check/index.js';
+import { networkCheckStrings, language } from '../../strings/index.js';
 
 const units = [
   ['day', 86_400_000],
@@ -11,16 +11,16 @@ const units = [
  * Formats a duration in its largest unit, such as `7 min`. A value just below a unit rounds up to it, because
  * the measured clock offset is a lower bound.
  */
-function span(ms: number): string {
+function formatDuration(ms: number): string {
   const [unit, unitMs] = units.find(([, each]) => ms >= 0.95 * each) ?? ['second', 1_000];
   return new Intl.NumberFormat(language.value, { style: 'unit', unit }).format(Math.round(ms / unitMs));
 }
 
 /** Returns the outcome of one check as a short label and a full sentence. */
-export function sayOutcome(check: Check, found: SoFar): readonly [word: string, line: string] {
-  const text = checkStrings.value;
+export function describeOutcome(check: CheckName, found: PartialCheckResults): readonly [label: string, line: string] {
+  const text = networkCheckStrings.value;
   const { outcomes } = text;
-  const mark = markOf(check, found);
+  const mark = checkStatus(check, found);
   const trying = [text.trying, text.trying] as const;
   if (mark === 'trying') return trying;
   switch (check) {
@@ -28,19 +28,19 @@ export function sayOutcome(check: Check, found: SoFar): readonly [word: string, 
       return text.loaded;
     case 'clock': {
       const aheadMs = found.clockAheadMs ?? 0;
-      return mark === 'ok' ? text.clockRight : text.clockOff(span(Math.abs(aheadMs)), aheadMs > 0);
+      return mark === 'ok' ? text.clockRight : text.clockOff(formatDuration(Math.abs(aheadMs)), aheadMs > 0);
     }
     case 'direct':
       if (found.neighbour !== 'untried') return outcomes.direct[mark === 'ok' ? 'all' : 'host-only'];
       return found.direct ? outcomes.direct[found.direct] : trying;
     default: {
-      const said: Readonly<Record<string, readonly [string, string]>> = outcomes[check];
-      return said[found[check] ?? ''] ?? trying;
+      const texts: Readonly<Record<string, readonly [string, string]>> = outcomes[check];
+      return texts[found[check] ?? ''] ?? trying;
     }
   }
 }
 
 /** Formats a URL for typing by hand. It omits `http://`, the only scheme that browsers add automatically. */
-export function typed({ href }: URL): string {
+export function formatAddress({ href }: URL): string {
   return href.replace(/^http:\/\//, '').replace(/\/$/, '');
 }

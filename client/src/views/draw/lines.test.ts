@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Flight } from '../model/state.js';
+import type { TrackedMessage } from '../model/state.js';
 import { profileOf } from '../protocols.js';
-import { isSampled, LandedLines, thinningOf } from './lines.js';
-import type { Axes, TimelineScene } from './timeline.js';
+import { isSampled, CompletedLinesCache, lineThinningFor } from './lines.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './timeline.js';
 
 /** The number of calls to each canvas method, across all contexts. */
 let calls: { [method: string]: number } = {};
@@ -29,40 +29,40 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-const info = { kind: 'AppendEntries', reign: 1, entries: 0, summary: {} };
-const flight = (id: number, endMs: number): Flight => ({
+const info = { kind: 'AppendEntries', epoch: 1, entries: 0, summary: {} };
+const flight = (id: number, endMs: number): TrackedMessage => ({
   ...{ id: `a:1:${id}`, from: 'a', to: 'b', instance: 'server', info, sentMs: endMs - 10, endMs },
   ...{ end: 'delivered', reason: null, touched: [], seenMs: 0 },
 });
 
 /** Returns the axes of a 100 px diagram that shows the second before `toMs`. */
-function axesAt(toMs: number): Axes {
+function axesAt(toMs: number): SpaceTimeAxes {
   const fromMs = toMs - 1_000;
   const x = new Map([
     ['a', 0],
     ['b', 50],
   ]);
-  return { top: 0, bottom: 100, x, y: (labMs) => (labMs - fromMs) / 10, fromMs, toMs };
+  return { top: 0, bottom: 100, x, y: (clusterMs) => (clusterMs - fromMs) / 10, fromMs, toMs };
 }
 
 test('draws a completed message’s line once while scrolling, and redraws all lines when the layout changes', () => {
-  const lines = new LandedLines();
+  const lines = new CompletedLinesCache();
   const context = countingContext();
-  const colours = { reigns: [], faint: '' };
+  const colours = { epochs: [], faint: '' };
   const scene = {
     width: 50,
     nodes: ['a', 'b'],
     profile: profileOf('raft'),
     colours,
-  } as unknown as TimelineScene;
-  let landed = [flight(1, 900), flight(2, 950)];
+  } as unknown as SpaceTimeScene;
+  let completed = [flight(1, 900), flight(2, 950)];
   const paint = (toMs: number, look = scene): number => {
     const before = calls['stroke'] ?? 0;
-    lines.paint(context, landed, axesAt(toMs), look, thinningOf(landed.length));
+    lines.paint(context, completed, axesAt(toMs), look, lineThinningFor(completed.length));
     return (calls['stroke'] ?? 0) - before;
   };
   expect([1_000, 1_016, 1_033].map((toMs) => paint(toMs))).toEqual([2, 0, 0]);
-  landed = [...landed, flight(3, 1_040)];
+  completed = [...completed, flight(3, 1_040)];
   expect([1_050, 1_066].map((toMs) => paint(toMs))).toEqual([1, 0]);
   expect(paint(1_083, { ...scene, nodes: ['b', 'a'] })).toBe(3);
   // Each frame still copies the cached lines.
@@ -72,9 +72,9 @@ test('draws a completed message’s line once while scrolling, and redraws all l
 });
 
 test('draws a stable sample of the lines when there are too many', () => {
-  expect(thinningOf(400).step).toBe(1);
-  const { step } = thinningOf(1_900);
-  expect(thinningOf(1_800)).toEqual({ step, clearness: thinningOf(1_900).clearness });
+  expect(lineThinningFor(400).step).toBe(1);
+  const { step } = lineThinningFor(1_900);
+  expect(lineThinningFor(1_800)).toEqual({ step, opacity: lineThinningFor(1_900).opacity });
   const drawn = Array.from({ length: 1_900 }, (_, id) => flight(id, 0)).filter((each) =>
     isSampled(each, step),
   );

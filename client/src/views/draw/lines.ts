@@ -1,15 +1,15 @@
-import type { Flight } from '../model/state.js';
-import { messageTint, shapeOf } from '../protocols.js';
-import { reignColour } from '../theme.js';
-import type { Axes, TimelineScene } from './timeline.js';
+import type { TrackedMessage } from '../model/state.js';
+import { messageColourIndex, messageShapeOf } from '../protocols.js';
+import { epochColour } from '../theme.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './timeline.js';
 
 /** Above this number of message lines, the lines fade, down to `minOpacity`. */
-const linesClear = 60;
-const leastClearness = 0.35;
+const maxOpaqueLines = 60;
+const minOpacity = 0.35;
 /** Above this number of message lines, only every second one is drawn, then every fourth, and so on. */
-const linesMax = 480;
+const maxLines = 480;
 /** Maximum distance between the pointer and a line that counts as hovering over it, in px. */
-const reachPx = 9;
+const hitRadiusPx = 9;
 /** How far an arrowhead extends beyond the end of its line, in px. */
 const headPx = 8;
 /** The height of the off-screen canvas, in diagram heights. It is cleared and reused when full. */
@@ -19,13 +19,13 @@ const diagramsOnStrip = 3;
  * The sampling interval and opacity for message lines. Both change in discrete steps, so that cached lines
  * usually stay valid.
  */
-export type Thinning = { readonly step: number; readonly clearness: number };
+export type LineThinning = { readonly step: number; readonly opacity: number };
 
-export function thinningOf(lines: number): Thinning {
-  const many = linesClear * 2 ** Math.max(0, Math.ceil(Math.log2(lines / linesClear)));
+export function lineThinningFor(lines: number): LineThinning {
+  const many = maxOpaqueLines * 2 ** Math.max(0, Math.ceil(Math.log2(lines / maxOpaqueLines)));
   return {
-    step: Math.max(1, many / linesMax),
-    clearness: Math.max(leastClearness, Math.sqrt(linesClear / many)),
+    step: Math.max(1, many / maxLines),
+    opacity: Math.max(minOpacity, Math.sqrt(maxOpaqueLines / many)),
   };
 }
 
@@ -33,7 +33,7 @@ export function thinningOf(lines: number): Thinning {
  * Returns whether a message is in the sample of one in `step` messages, where `step` is a power of two. The
  * result is the same in every frame.
  */
-export function isSampled({ id }: Flight, step: number): boolean {
+export function isSampled({ id }: TrackedMessage, step: number): boolean {
   let hash = 0;
   for (let i = 0; i < id.length; i++) hash = (hash * 31 + id.charCodeAt(i)) | 0;
   return (hash & (step - 1)) === 0;
@@ -43,23 +43,23 @@ export function isSampled({ id }: Flight, step: number): boolean {
  * Caches the lines of completed messages in the space-time diagram. These lines only scroll upwards, so each
  * is drawn once on an off-screen canvas that every frame copies from.
  */
-export class LandedLines {
+export class CompletedLinesCache {
   readonly #strip = document.createElement('canvas');
   #drawnFor: readonly unknown[] = [];
   /** The cluster time at the top edge of the off-screen canvas. */
   #fromMs = 0;
-  #last: Flight | undefined;
+  #last: TrackedMessage | undefined;
 
   paint(
     context: CanvasRenderingContext2D,
-    landed: readonly Flight[],
-    axes: Axes,
-    scene: TimelineScene,
-    thinning: Thinning,
+    completed: readonly TrackedMessage[],
+    axes: SpaceTimeAxes,
+    scene: SpaceTimeScene,
+    thinning: LineThinning,
   ): void {
     const strip = this.#strip.getContext('2d');
     const height = axes.bottom - axes.top;
-    if (strip === null || height <= 0 || landed.length === 0) return;
+    if (strip === null || height <= 0 || completed.length === 0) return;
     const scale = context.getTransform().a;
     const pxPerMs = height / (axes.toMs - axes.fromMs);
     const { width, colours, profile, nodes } = scene;
@@ -72,12 +72,12 @@ export class LandedLines {
       profile,
       nodes.join(),
       thinning.step,
-      thinning.clearness,
+      thinning.opacity,
     ];
     const isSame = looks.every((look, i) => look === this.#drawnFor[i]);
     const fullMs = this.#fromMs + ((diagramsOnStrip - 1) * height - headPx) / pxPerMs;
     const isWithin = axes.fromMs >= this.#fromMs && axes.fromMs <= fullMs;
-    let drawn = this.#last === undefined ? -1 : landed.lastIndexOf(this.#last);
+    let drawn = this.#last === undefined ? -1 : completed.lastIndexOf(this.#last);
     if (!isSame || !isWithin || drawn < 0) {
       drawn = -1;
       this.#drawnFor = looks;
@@ -87,13 +87,13 @@ export class LandedLines {
       this.#strip.height = Math.round(diagramsOnStrip * height * scale);
     }
     strip.setTransform(scale, 0, 0, scale, 0, 0);
-    const y = (labMs: number): number => (labMs - this.#fromMs) * pxPerMs;
+    const y = (clusterMs: number): number => (clusterMs - this.#fromMs) * pxPerMs;
     const stripAxes = { ...axes, y, toMs: Number.POSITIVE_INFINITY };
-    for (const flight of landed.slice(drawn + 1)) {
+    for (const flight of completed.slice(drawn + 1)) {
       if ((flight.endMs ?? 0) >= axes.fromMs && isSampled(flight, thinning.step))
-        paintLine(strip, flight, stripAxes, scene, thinning.clearness);
+        paintMessageLine(strip, flight, stripAxes, scene, thinning.opacity);
     }
-    this.#last = landed.at(-1);
+    this.#last = completed.at(-1);
     // Round to whole pixels, because fractional offsets would blur the lines.
     const [from, to] = [y(axes.fromMs), axes.top].map((at) => Math.round(at * scale)) as [number, number];
     const [across, rows] = [this.#strip.width, Math.round((height + headPx) * scale)];
@@ -107,21 +107,21 @@ type Line = { readonly x0: number; readonly y0: number; readonly x1: number; rea
  * Returns the part of a message's line up to the displayed time, or null if its end time is unknown. A
  * dropped message's line stops part of the way.
  */
-function lineOf({ from, to, sentMs, endMs, end }: Flight, axes: Axes): (Line & { isWhole: boolean }) | null {
+function lineOf({ from, to, sentMs, endMs, end }: TrackedMessage, axes: SpaceTimeAxes): (Line & { isWhole: boolean }) | null {
   const [x0, x1] = [axes.x.get(from), axes.x.get(to)];
   if (x0 === undefined || x1 === undefined || endMs === null) return null;
-  const come = Math.min(1, Math.max(0, (axes.toMs - sentMs) / Math.max(endMs - sentMs, 0.001)));
-  const share = come * (end === 'lost' ? 0.55 : 1);
+  const progress = Math.min(1, Math.max(0, (axes.toMs - sentMs) / Math.max(endMs - sentMs, 0.001)));
+  const share = progress * (end === 'lost' ? 0.55 : 1);
   const y1 = axes.y(Math.min(axes.toMs, endMs));
   return { x0, y0: axes.y(sentMs), x1: x0 + (x1 - x0) * share, y1, isWhole: share === 1 };
 }
 
-export function paintLine(
+export function paintMessageLine(
   context: CanvasRenderingContext2D,
-  flight: Flight,
-  axes: Axes,
-  scene: TimelineScene,
-  clearness: number,
+  flight: TrackedMessage,
+  axes: SpaceTimeAxes,
+  scene: SpaceTimeScene,
+  opacity: number,
 ): void {
   const found = lineOf(flight, axes);
   if (found === null) return;
@@ -130,11 +130,11 @@ export function paintLine(
   // lines.
   const { profile } = scene;
   const { kind, entries } = flight.info;
-  const isQuiet = entries === 0 && shapeOf(profile, kind) === 'entries';
-  context.strokeStyle = reignColour(scene.colours, messageTint(profile, flight.info));
-  context.globalAlpha = (isQuiet ? 0.42 : 0.95) * clearness;
+  const isQuiet = entries === 0 && messageShapeOf(profile, kind) === 'entries';
+  context.strokeStyle = epochColour(scene.colours, messageColourIndex(profile, flight.info));
+  context.globalAlpha = (isQuiet ? 0.42 : 0.95) * opacity;
   context.lineWidth = entries > 0 ? 2 : 1.2;
-  line(context, x0, y0, x1, y1);
+  strokeLine(context, x0, y0, x1, y1);
   if (flight.end === 'lost') paintCross(context, x1, y1, 4.5, scene.colours.fault);
   else if (found.isWhole) paintHead(context, x0, y0, x1, y1);
   context.globalAlpha = 1;
@@ -161,11 +161,11 @@ export function paintCross(
   context.globalAlpha = 1;
   context.strokeStyle = colour;
   context.lineWidth = 2;
-  line(context, x - size, y - size, x + size, y + size);
-  line(context, x + size, y - size, x - size, y + size);
+  strokeLine(context, x - size, y - size, x + size, y + size);
+  strokeLine(context, x + size, y - size, x - size, y + size);
 }
 
-export function line(
+export function strokeLine(
   context: CanvasRenderingContext2D,
   x0: number,
   y0: number,
@@ -179,16 +179,16 @@ export function line(
 }
 
 /** Returns the message whose line is nearest to the pointer, or null if none is within the hit radius. */
-export function nearest(
-  flights: readonly Flight[],
-  axes: Axes,
+export function findNearestMessage(
+  flights: readonly TrackedMessage[],
+  axes: SpaceTimeAxes,
   pointer: { readonly x: number; readonly y: number },
-): Flight | null {
-  let near: Flight | null = null;
-  let nearPx = reachPx;
+): TrackedMessage | null {
+  let near: TrackedMessage | null = null;
+  let nearPx = hitRadiusPx;
   for (const flight of flights) {
     const found = lineOf(flight, axes);
-    const px = found === null ? reachPx : distanceTo(pointer, found);
+    const px = found === null ? hitRadiusPx : distanceTo(pointer, found);
     if (px >= nearPx) continue;
     near = flight;
     nearPx = px;

@@ -1,99 +1,99 @@
-import { isAside } from '../model/aside.js';
-import type { Ring } from '../model/geometry.js';
-import { along, type Box, type Point } from '../model/geometry.js';
-import { hasLedTo } from '../model/led-to.js';
+import { isAuxiliaryInstance } from '../model/aside.js';
+import type { RingLayout } from '../model/geometry.js';
+import { pointAlongLink, type Box, type Point } from '../model/geometry.js';
+import { contributedToEvent } from '../model/led-to.js';
 import { nextTimer } from '../model/looks.js';
-import type { Flight, ViewState } from '../model/state.js';
-import { messageTint, type Profile, type Shape, shapeOf } from '../protocols.js';
-import type { Frame } from '../store.js';
-import { type Palette, reignColour } from '../theme.js';
+import type { TrackedMessage, ViewState } from '../model/state.js';
+import { messageColourIndex, type ProtocolProfile, type MessageShape, messageShapeOf } from '../protocols.js';
+import type { RenderFrame } from '../store.js';
+import { type Palette, epochColour } from '../theme.js';
 import { isSampled } from './lines.js';
-import { paintTag } from './tags.js';
+import { paintDropLabel } from './tags.js';
 
 /** Minimum time for which a message is animated, in ms, so that fast messages are still visible. */
-const visibleMs = 260;
+const minVisibleMs = 260;
 /** How long the cross that marks a dropped message stays visible, in ms. */
-const lostMs = 1100;
-const marksMax = 140;
+const lostFadeMs = 1100;
+const maxMarkers = 140;
 /**
  * The marker limit and opacity for messages of auxiliary layers, such as the failure detector under a
  * protocol.
  */
-const asideMarksMax = 60;
-const asideClearness = 0.4;
+const maxAuxiliaryMarkers = 60;
+const auxiliaryOpacity = 0.4;
 /** The opacity during a replay of messages that did not lead to the replayed event. */
-const besideClearness = 0.2;
+const unrelatedOpacity = 0.2;
 /** A message whose next trace event is overdue is no longer drawn after this many ms. */
-const unheardMs = 2000;
+const staleAfterMs = 2000;
 /**
  * Above this many messages per second, the ring draws only a sample of the messages and shows the rate as a
  * number.
  */
-export const summariseAbove = 400;
+export const denseTrafficThreshold = 400;
 /** In dense traffic, one in this many messages is drawn. */
-const thinnedTo = 8;
+const denseSampleStep = 8;
 
-export type Scene = {
-  readonly ring: Ring;
+export type RingScene = {
+  readonly ring: RingLayout;
   readonly places: ReadonlyMap<string, Point>;
   readonly colours: Palette;
-  readonly isStill: boolean;
-  readonly lostText: (reason: NonNullable<Flight['reason']>) => string;
+  readonly isReducedMotion: boolean;
+  readonly lostText: (reason: NonNullable<TrackedMessage['reason']>) => string;
   readonly fontPx: number;
-  readonly profile: Profile;
+  readonly profile: ProtocolProfile;
 };
 
 /** A message and the position at which it was drawn. */
-export type Drawn = { readonly flight: Flight; readonly at: Point };
+export type DrawnMessage = { readonly flight: TrackedMessage; readonly at: Point };
 
 /**
  * Draws the animated parts of the cluster ring: timer arcs and in-flight messages. Returns the messages that
  * it drew.
  */
-export function paintMarks(context: CanvasRenderingContext2D, frame: Frame, scene: Scene): readonly Drawn[] {
+export function paintRingAnimations(context: CanvasRenderingContext2D, frame: RenderFrame, scene: RingScene): readonly DrawnMessage[] {
   paintTimers(context, frame, scene);
-  const thinned = frame.view.traffic.perSecond > summariseAbove;
+  const thinned = frame.view.traffic.perSecond > denseTrafficThreshold;
   // At real-time speed, one marker per link and direction is enough for messages without entries.
-  const ways = new Set<string>();
+  const directions = new Set<string>();
   const tags: Box[] = [];
-  const drawn: Drawn[] = [];
-  const left = { own: marksMax, aside: asideMarksMax };
+  const drawn: DrawnMessage[] = [];
+  const left = { own: maxMarkers, aside: maxAuxiliaryMarkers };
   for (const flight of recent(frame)) {
-    const whose = isAside(flight.instance) ? 'aside' : 'own';
+    const whose = isAuxiliaryInstance(flight.instance) ? 'aside' : 'own';
     if (left[whose] === 0) continue;
-    const share = shareOf(flight, frame);
+    const share = progressOf(flight, frame);
     if (share === null) continue;
     if (share < 1 && isQuick(flight, frame)) {
       const way = `${flight.from} ${flight.to} ${flight.info.answer} ${whose}`;
-      if (ways.has(way) && flight.info.entries === 0) continue;
-      ways.add(way);
+      if (directions.has(way) && flight.info.entries === 0) continue;
+      directions.add(way);
     }
-    if (thinned && flight.reason === null && !isSampled(flight, thinnedTo)) continue;
+    if (thinned && flight.reason === null && !isSampled(flight, denseSampleStep)) continue;
     left[whose] -= 1;
     paintFlight(context, flight, share, {
       ...scene,
       tags,
       drawn,
-      clearness: clearnessOf(flight, frame, scene),
+      opacity: opacityOf(flight, frame, scene),
     });
   }
   return drawn;
 }
 
-function clearnessOf(flight: Flight, { view, outcome }: Frame, { profile }: Scene): number {
-  if (outcome !== null && !hasLedTo(outcome, flight, view.landed, profile)) return besideClearness;
-  return isAside(flight.instance) ? asideClearness : 1;
+function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { profile }: RingScene): number {
+  if (outcome !== null && !contributedToEvent(outcome, flight, view.completed, profile)) return unrelatedOpacity;
+  return isAuxiliaryInstance(flight.instance) ? auxiliaryOpacity : 1;
 }
 
 /** Yields the messages that may be visible in this frame, newest first. */
-function* recent(frame: Frame): Generator<Flight> {
-  const { landed, flights, clock } = frame.view;
-  const since = frame.nowMs - Math.max(visibleMs, lostMs) - 200;
-  for (let i = landed.length - 1; i >= 0 && i >= landed.length - 600; i--) {
-    const flight = landed[i];
+function* recent(frame: RenderFrame): Generator<TrackedMessage> {
+  const { completed, flights, clock } = frame.view;
+  const since = frame.nowMs - Math.max(minVisibleMs, lostFadeMs) - 200;
+  for (let i = completed.length - 1; i >= 0 && i >= completed.length - 600; i--) {
+    const flight = completed[i];
     if (flight === undefined) break;
     const isFresh =
-      flight.seenMs > since || (flight.endMs ?? 0) > frame.labMs - lostMs * (clock.paused ? 1 : clock.pace);
+      flight.seenMs > since || (flight.endMs ?? 0) > frame.clusterMs - lostFadeMs * (clock.paused ? 1 : clock.timeScale);
     if (isFresh) yield flight;
   }
   yield* [...flights.values()].reverse();
@@ -103,46 +103,46 @@ function* recent(frame: Frame): Generator<Flight> {
  * Returns a message's progress along its link from 0 to 1, or null if it is invisible. Values above 1 mean
  * that a dropped message is fading out.
  */
-function shareOf(flight: Flight, frame: Frame): number | null {
+function progressOf(flight: TrackedMessage, frame: RenderFrame): number | null {
   const { clock } = frame.view;
   const seenForMs = frame.nowMs - flight.seenMs;
   if (flight.endMs === null) {
-    return seenForMs > unheardMs && !clock.paused ? null : 0.12 * (1 - Math.exp(-seenForMs / 400));
+    return seenForMs > staleAfterMs && !clock.paused ? null : 0.12 * (1 - Math.exp(-seenForMs / 400));
   }
   const quick = isQuick(flight, frame);
   const share = quick
-    ? seenForMs / visibleMs
-    : (frame.labMs - flight.sentMs) / (flight.endMs - flight.sentMs);
+    ? seenForMs / minVisibleMs
+    : (frame.clusterMs - flight.sentMs) / (flight.endMs - flight.sentMs);
   if (flight.end !== 'lost') {
     if (share < 1) return Math.max(0, share);
-    const isLate = flight.end === 'waiting' && (seenForMs < unheardMs || clock.paused);
+    const isLate = flight.end === 'waiting' && (seenForMs < staleAfterMs || clock.paused);
     return isLate ? 1 : null;
   }
-  const sinceMs = quick ? seenForMs - visibleMs : (frame.labMs - flight.endMs) / clock.pace;
-  return sinceMs > lostMs ? null : 1 + Math.max(0, sinceMs) / lostMs;
+  const sinceMs = quick ? seenForMs - minVisibleMs : (frame.clusterMs - flight.endMs) / clock.timeScale;
+  return sinceMs > lostFadeMs ? null : 1 + Math.max(0, sinceMs) / lostFadeMs;
 }
 
 /** Returns whether a message travels too fast to be seen at the current speed. */
-function isQuick(flight: Flight, frame: Frame): boolean {
-  return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.pace < visibleMs;
+function isQuick(flight: TrackedMessage, frame: RenderFrame): boolean {
+  return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.timeScale < minVisibleMs;
 }
 
-function paintTimers(context: CanvasRenderingContext2D, frame: Frame, scene: Scene): void {
+function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scene: RingScene): void {
   const { ring, colours } = scene;
   const radius = ring.disc + Math.max(4, ring.disc * 0.17);
   context.lineWidth = Math.max(2, ring.disc * 0.085);
   context.lineCap = 'round';
   const timers = [...scene.places].flatMap(([id, at]) => {
     const node = frame.view.nodes.get(id);
-    const isShown = node?.lab === 'running' && node.observation?.leader !== node.id;
+    const isShown = node?.nodeState === 'running' && node.observation?.leader !== node.id;
     const timer = isShown ? nextTimer(node, scene.profile.arcTimer) : null;
     return timer === null ? [] : [{ ...timer, at }];
   });
   // All arcs share one scale, so that the node with the shortest arc times out first.
   const longestMs = Math.max(1, ...timers.map(({ dueMs, setMs }) => dueMs - setMs));
   for (const { at, dueMs } of timers) {
-    const share = (dueMs - frame.labMs) / longestMs;
-    const shown = Math.min(1, Math.max(0, scene.isStill ? Math.ceil(share * 8) / 8 : share));
+    const share = (dueMs - frame.clusterMs) / longestMs;
+    const shown = Math.min(1, Math.max(0, scene.isReducedMotion ? Math.ceil(share * 8) / 8 : share));
     context.strokeStyle = colours.line;
     context.beginPath();
     context.arc(at.x, at.y, radius, 0, 2 * Math.PI);
@@ -159,41 +159,41 @@ function paintTimers(context: CanvasRenderingContext2D, frame: Frame, scene: Sce
  * The scene plus per-frame state. `tags` holds the boxes of the labels drawn so far, which later labels must
  * not overlap.
  */
-type Drawing = Scene & { readonly tags: Box[]; readonly drawn: Drawn[]; readonly clearness: number };
+type Drawing = RingScene & { readonly tags: Box[]; readonly drawn: DrawnMessage[]; readonly opacity: number };
 
-function paintFlight(context: CanvasRenderingContext2D, flight: Flight, share: number, scene: Drawing): void {
+function paintFlight(context: CanvasRenderingContext2D, flight: TrackedMessage, share: number, scene: Drawing): void {
   const from = scene.places.get(flight.from);
   const to = scene.places.get(flight.to);
   if (from === undefined || to === undefined) return;
   const isLost = flight.end === 'lost';
   const rim = scene.ring.disc * 1.3;
-  const way = isLost ? Math.min(1, share) * 0.55 : scene.isStill ? 0.5 : share;
-  const at = along(from, to, rim, way);
-  const colour = reignColour(scene.colours, messageTint(scene.profile, flight.info));
+  const way = isLost ? Math.min(1, share) * 0.55 : scene.isReducedMotion ? 0.5 : share;
+  const at = pointAlongLink(from, to, rim, way);
+  const colour = epochColour(scene.colours, messageColourIndex(scene.profile, flight.info));
   if (isLost && share >= 1) {
     paintLost(context, flight, at, 2 - share, scene);
     return;
   }
   scene.drawn.push({ flight, at });
   const size = Math.max(4, Math.min(10, scene.ring.disc * 0.24));
-  const tail = along(from, to, rim, Math.max(0, way - 0.16));
+  const tail = pointAlongLink(from, to, rim, Math.max(0, way - 0.16));
   context.strokeStyle = colour;
-  context.globalAlpha = 0.55 * scene.clearness;
+  context.globalAlpha = 0.55 * scene.opacity;
   context.lineWidth = 1.5;
   context.beginPath();
   context.moveTo(tail.x, tail.y);
   context.lineTo(at.x, at.y);
   context.stroke();
-  context.globalAlpha = scene.clearness;
-  paintMark(
+  context.globalAlpha = scene.opacity;
+  paintMessageMarker(
     context,
     flight.info,
-    shapeOf(scene.profile, flight.info.kind),
+    messageShapeOf(scene.profile, flight.info.kind),
     { at, angle: Math.atan2(to.y - from.y, to.x - from.x), size },
     {
       colour,
       back: scene.colours.panel,
-      on: scene.colours.onReign,
+      on: scene.colours.onEpoch,
     },
   );
   context.globalAlpha = 1;
@@ -201,13 +201,13 @@ function paintFlight(context: CanvasRenderingContext2D, flight: Flight, share: n
 
 function paintLost(
   context: CanvasRenderingContext2D,
-  flight: Flight,
+  flight: TrackedMessage,
   at: Point,
   alpha: number,
   scene: Drawing,
 ): void {
   const size = Math.max(4, scene.ring.disc * 0.16);
-  context.globalAlpha = Math.min(1, alpha * 1.5) * scene.clearness;
+  context.globalAlpha = Math.min(1, alpha * 1.5) * scene.opacity;
   context.strokeStyle = scene.colours.fault;
   context.lineWidth = 2;
   context.beginPath();
@@ -217,7 +217,7 @@ function paintLost(
   context.lineTo(at.x - size, at.y + size);
   context.stroke();
   const why = flight.reason === null || scene.ring.isCrowded ? '' : scene.lostText(flight.reason);
-  if (why !== '') paintTag(context, why, { at, beside: size + 4 }, scene);
+  if (why !== '') paintDropLabel(context, why, { at, beside: size + 4 }, scene);
   context.globalAlpha = 1;
 }
 
@@ -225,10 +225,10 @@ type Place = { readonly at: Point; readonly angle: number; readonly size: number
 type Ink = { readonly colour: string; readonly back: string; readonly on: string };
 
 /** Draws the marker of one message. The legend and the lists of queued messages use it too. */
-export function paintMark(
+export function paintMessageMarker(
   context: CanvasRenderingContext2D,
-  info: Flight['info'],
-  shape: Shape,
+  info: TrackedMessage['info'],
+  shape: MessageShape,
   place: Place,
   ink: Ink,
 ): void {
@@ -266,9 +266,9 @@ export function paintMark(
   context.restore();
 }
 
-type Solid = Exclude<Shape, 'entries' | 'ask' | 'snapshot' | 'request'>;
+type Solid = Exclude<MessageShape, 'entries' | 'ask' | 'snapshot' | 'request'>;
 
-function isSolid(shape: Shape): shape is Solid {
+function isSolid(shape: MessageShape): shape is Solid {
   return Object.hasOwn(corners, shape) || shape === 'circle';
 }
 
@@ -390,6 +390,6 @@ function paintAnswer(
 }
 
 /** Returns whether there are too many messages per second to draw each one. */
-export function isDense(view: ViewState): boolean {
-  return view.traffic.perSecond > summariseAbove;
+export function isTrafficDense(view: ViewState): boolean {
+  return view.traffic.perSecond > denseTrafficThreshold;
 }

@@ -1,14 +1,14 @@
-import { type Box, isFreeOf, type Point, type Ring, touch } from '../model/geometry.js';
+import { type Box, isClearOfNodes, type Point, type RingLayout, boxesOverlap } from '../model/geometry.js';
 import { fontFamily } from '../parts/font.js';
 import type { Palette } from '../theme.js';
 
 /**
  * Maximum number of labels per frame that explain why a message was dropped. Further drops show only a cross.
  */
-const tagsMax = 4;
+const maxLabels = 4;
 
 type Drawing = {
-  readonly ring: Ring;
+  readonly ring: RingLayout;
   readonly colours: Palette;
   readonly fontPx: number;
   /** The boxes of the labels drawn so far in this frame. */
@@ -19,7 +19,7 @@ type Drawing = {
  * Draws a short label beside `at`. Draws nothing if the label would overlap a node or another label on both
  * sides.
  */
-export function paintTag(
+export function paintDropLabel(
   context: CanvasRenderingContext2D,
   text: string,
   { at, beside }: { readonly at: Point; readonly beside: number },
@@ -32,7 +32,7 @@ export function paintTag(
   const tag = [at.x + beside, at.x - beside - width]
     .map((left): Box => ({ left, right: left + width, top, bottom: top + height }))
     .find((each) => isFree(each, scene));
-  if (tag === undefined || scene.tags.length >= tagsMax) return;
+  if (tag === undefined || scene.tags.length >= maxLabels) return;
   scene.tags.push(tag);
   context.textAlign = 'left';
   context.textBaseline = 'middle';
@@ -49,5 +49,5 @@ export function paintTag(
 
 function isFree(tag: Box, { ring, tags }: Drawing): boolean {
   if (tag.left < 0 || tag.right > ring.width) return false;
-  return tags.every((other) => !touch(tag, other)) && isFreeOf(ring, tag);
+  return tags.every((other) => !boxesOverlap(tag, other)) && isClearOfNodes(ring, tag);
 }

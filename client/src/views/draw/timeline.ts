@@ -1,10 +1,10 @@
-import { type Phase, phasesOf } from '../model/phases.js';
-import type { Flight, ViewState } from '../model/state.js';
+import { type ProtocolPhase, phasesOf } from '../model/phases.js';
+import type { TrackedMessage, ViewState } from '../model/state.js';
 import { fontFamily } from '../parts/font.js';
-import { messageTint, type Profile, tintOf } from '../protocols.js';
-import type { Frame } from '../store.js';
-import { type Palette, reignColour } from '../theme.js';
-import { isSampled, type LandedLines, line, nearest, paintCross, paintLine, thinningOf } from './lines.js';
+import { messageColourIndex, type ProtocolProfile, epochColourIndex } from '../protocols.js';
+import type { RenderFrame } from '../store.js';
+import { type Palette, epochColour } from '../theme.js';
+import { isSampled, type CompletedLinesCache, strokeLine, findNearestMessage, paintCross, paintMessageLine, lineThinningFor } from './lines.js';
 
 /**
  * How long a message stays in the diagram, in real-time ms. At high speeds `maxWindowMs` shortens this, to
@@ -15,70 +15,70 @@ const windowRealMs = 9000;
  * The height at which the diagram shows the full time window. A shorter diagram shows less time instead of
  * compressing the lines.
  */
-const wholeHeightEm = 26;
-const windowMostMs = 1000;
+const fullHeightEm = 26;
+const maxWindowMs = 1000;
 
-export type TimelineScene = {
+export type SpaceTimeScene = {
   readonly width: number;
   readonly height: number;
   readonly nodes: readonly string[];
   /** The cache of lines for completed messages. */
-  readonly landed: LandedLines;
+  readonly completedLines: CompletedLinesCache;
   readonly nameOf: (node: string) => string;
   readonly colours: Palette;
   readonly fontPx: number;
   readonly nowText: string;
   /** The pointer's position, or null if it is outside the diagram. */
   readonly pointer: { readonly x: number; readonly y: number } | null;
-  readonly said: (flight: Flight) => string;
+  readonly describeMessage: (flight: TrackedMessage) => string;
   readonly crashText: string;
-  readonly profile: Profile;
+  readonly profile: ProtocolProfile;
   readonly phaseText: (kind: string) => string;
   /** An event to highlight, given by its node and cluster time. */
   readonly mark?: { readonly node: string; readonly atMs: number } | null;
 };
 
-export type Axes = {
+export type SpaceTimeAxes = {
   readonly top: number;
   readonly bottom: number;
   readonly x: ReadonlyMap<string, number>;
-  readonly y: (labMs: number) => number;
+  readonly y: (clusterMs: number) => number;
   readonly fromMs: number;
   readonly toMs: number;
 };
 
 /** Returns the span of cluster time that the diagram shows at the given speed and height in em. */
-export function windowMs(pace: number, heightEm: number): number {
-  const share = Math.min(1, Math.max(0.3, heightEm / wholeHeightEm));
-  return Math.max(20, Math.min(windowMostMs, windowRealMs * pace) * share);
+export function visibleWindowMs(timeScale: number, heightEm: number): number {
+  const share = Math.min(1, Math.max(0.3, heightEm / fullHeightEm));
+  return Math.max(20, Math.min(maxWindowMs, windowRealMs * timeScale) * share);
 }
 
 /**
  * Draws the space-time diagram, with one column per node, time running downwards and messages as slanted
  * lines. Returns the number of messages in the window.
  */
-export function paintTimeline(context: CanvasRenderingContext2D, frame: Frame, scene: TimelineScene): number {
+export function paintSpaceTimeDiagram(context: CanvasRenderingContext2D, frame: RenderFrame, scene: SpaceTimeScene): number {
   const axes = axesOf(frame, scene);
   paintGrid(context, axes, scene);
   paintPhases(context, phasesIn(frame.view, scene.profile, axes), axes, scene);
   paintColumns(context, frame.view, axes, scene);
   const flights = inWindow(frame.view, axes);
-  const thinning = thinningOf(flights.length);
+  const thinning = lineThinningFor(flights.length);
   context.save();
   context.beginPath();
   context.rect(0, axes.top - 4, scene.width, axes.bottom - axes.top + 8);
   context.clip();
-  scene.landed.paint(context, frame.view.landed, axes, scene, thinning);
+  scene.completedLines.paint(context, frame.view.completed, axes, scene, thinning);
   for (const flight of frame.view.flights.values())
-    if (isSampled(flight, thinning.step)) paintLine(context, flight, axes, scene, thinning.clearness);
+    if (isSampled(flight, thinning.step)) paintMessageLine(context, flight, axes, scene, thinning.opacity);
   context.restore();
   paintEvents(context, frame.view, axes, scene);
-  paintMark(context, axes, scene);
+  paintHighlight(context, axes, scene);
   const { pointer } = scene;
   const near =
     pointer === null
       ? null
-      : nearest(
+      : findNearestMessage(
           flights.filter((flight) => isSampled(flight, thinning.step)),
           axes,
           pointer,
@@ -88,7 +88,7 @@ export function paintTimeline(context: CanvasRenderingContext2D, frame: Frame, s
 }
 
 /** Draws a ring in the fault colour around the highlighted event, which is part of an invariant violation. */
-function paintMark(context: CanvasRenderingContext2D, axes: Axes, scene: TimelineScene): void {
+function paintHighlight(context: CanvasRenderingContext2D, axes: SpaceTimeAxes, scene: SpaceTimeScene): void {
   const x = scene.mark ? axes.x.get(scene.mark.node) : undefined;
   if (!scene.mark || x === undefined) return;
   const y = axes.y(scene.mark.atMs);
@@ -100,15 +100,15 @@ function paintMark(context: CanvasRenderingContext2D, axes: Axes, scene: Timelin
   context.stroke();
 }
 
-function axesOf(frame: Frame, scene: TimelineScene): Axes {
+function axesOf(frame: RenderFrame, scene: SpaceTimeScene): SpaceTimeAxes {
   const { width, height, nodes, fontPx } = scene;
   const left = fontPx * 5.2;
   // Leave room on the right for phase labels.
   const right = fontPx * (hasPhases(scene.profile) ? 7 : 3.4);
   const top = fontPx * 2;
   const bottom = height - fontPx * 1.5;
-  const toMs = frame.labMs;
-  const fromMs = toMs - windowMs(frame.view.clock.pace, (bottom - top) / fontPx);
+  const toMs = frame.clusterMs;
+  const fromMs = toMs - visibleWindowMs(frame.view.clock.timeScale, (bottom - top) / fontPx);
   const gap = nodes.length > 1 ? (width - left - right - fontPx * 4) / (nodes.length - 1) : 0;
   const x = new Map(
     nodes.map((node, i) => [
@@ -116,11 +116,11 @@ function axesOf(frame: Frame, scene: TimelineScene): Axes {
       left + fontPx * 2 + (nodes.length > 1 ? i * gap : (width - left) / 2 - right),
     ]),
   );
-  const y = (labMs: number): number => top + ((labMs - fromMs) / (toMs - fromMs)) * (bottom - top);
+  const y = (clusterMs: number): number => top + ((clusterMs - fromMs) / (toMs - fromMs)) * (bottom - top);
   return { top, bottom, x, y, fromMs, toMs };
 }
 
-function paintGrid(context: CanvasRenderingContext2D, axes: Axes, scene: TimelineScene): void {
+function paintGrid(context: CanvasRenderingContext2D, axes: SpaceTimeAxes, scene: SpaceTimeScene): void {
   const { colours, fontPx, width } = scene;
   const stepMs = roundStep((axes.toMs - axes.fromMs) / 5);
   context.font = `${fontPx * 0.87}px ${fontFamily}`;
@@ -132,14 +132,14 @@ function paintGrid(context: CanvasRenderingContext2D, axes: Axes, scene: Timelin
     if (y > axes.bottom - fontPx) break;
     context.strokeStyle = colours.line;
     context.globalAlpha = 0.5;
-    line(context, fontPx * 5, y, width - fontPx, y);
+    strokeLine(context, fontPx * 5, y, width - fontPx, y);
     context.globalAlpha = 1;
     context.fillStyle = colours.faint;
     context.fillText(timeText(at, stepMs), fontPx * 4.4, y);
   }
   const y = Math.round(axes.bottom) + 0.5;
   context.strokeStyle = colours.muted;
-  line(context, fontPx * 5, y, width - fontPx, y);
+  strokeLine(context, fontPx * 5, y, width - fontPx, y);
   context.fillStyle = colours.ink;
   context.fillText(scene.nowText, fontPx * 4.4, y);
 }
@@ -158,11 +158,11 @@ function roundStep(ms: number): number {
   return power * (digit >= 7 ? 10 : digit >= 3.5 ? 5 : digit >= 1.5 ? 2 : 1);
 }
 
-function hasPhases({ phases }: Profile): boolean {
+function hasPhases({ phases }: ProtocolProfile): boolean {
   return Object.keys(phases).length > 0;
 }
 
-function phasesIn(view: ViewState, profile: Profile, axes: Axes): readonly Phase[] {
+function phasesIn(view: ViewState, profile: ProtocolProfile, axes: SpaceTimeAxes): readonly ProtocolPhase[] {
   return hasPhases(profile) ? phasesOf(inWindow(view, axes), profile.phases, axes) : [];
 }
 
@@ -172,9 +172,9 @@ function phasesIn(view: ViewState, profile: Profile, axes: Axes): readonly Phase
  */
 function paintPhases(
   context: CanvasRenderingContext2D,
-  phases: readonly Phase[],
-  axes: Axes,
-  scene: TimelineScene,
+  phases: readonly ProtocolPhase[],
+  axes: SpaceTimeAxes,
+  scene: SpaceTimeScene,
 ): void {
   const { colours, fontPx, width } = scene;
   context.font = `${fontPx * 0.87}px ${fontFamily}`;
@@ -204,8 +204,8 @@ function paintPhases(
 function paintColumns(
   context: CanvasRenderingContext2D,
   view: ViewState,
-  axes: Axes,
-  scene: TimelineScene,
+  axes: SpaceTimeAxes,
+  scene: SpaceTimeScene,
 ): void {
   const { colours, fontPx } = scene;
   const nameLetters = Math.max(
@@ -218,25 +218,25 @@ function paintColumns(
     context.fillStyle = colours.ink;
     context.font = `600 ${fontPx * 0.9}px ${fontFamily}`;
     context.fillText(clip(scene.nameOf(id), nameLetters), x, axes.top - fontPx);
-    const spans = view.nodes.get(id)?.reigns ?? [];
+    const spans = view.nodes.get(id)?.epochs ?? [];
     for (const [i, span] of spans.entries()) {
       const until = spans[i + 1]?.atMs ?? axes.toMs;
       if (until < axes.fromMs) continue;
       const y0 = axes.y(Math.max(span.atMs, axes.fromMs));
       context.strokeStyle =
-        span.reign === null ? colours.faint : reignColour(colours, tintOf(scene.profile, span.reign));
-      context.lineWidth = span.reign === null ? 1.5 : 4;
-      context.setLineDash(span.reign === null ? [2, 5] : []);
-      line(context, x, y0, x, axes.y(until));
+        span.epoch === null ? colours.faint : epochColour(colours, epochColourIndex(scene.profile, span.epoch));
+      context.lineWidth = span.epoch === null ? 1.5 : 4;
+      context.setLineDash(span.epoch === null ? [2, 5] : []);
+      strokeLine(context, x, y0, x, axes.y(until));
     }
     context.setLineDash([]);
   }
 }
 
-function inWindow(view: ViewState, axes: Axes): readonly Flight[] {
-  const found: Flight[] = [];
-  for (let i = view.landed.length - 1; i >= 0; i--) {
-    const flight = view.landed[i];
+function inWindow(view: ViewState, axes: SpaceTimeAxes): readonly TrackedMessage[] {
+  const found: TrackedMessage[] = [];
+  for (let i = view.completed.length - 1; i >= 0; i--) {
+    const flight = view.completed[i];
     if (flight === undefined || (flight.endMs ?? 0) < axes.fromMs - (axes.toMs - axes.fromMs)) break;
     if ((flight.endMs ?? 0) >= axes.fromMs) found.push(flight);
   }
@@ -251,12 +251,12 @@ function inWindow(view: ViewState, axes: Axes): readonly Flight[] {
 function paintEvents(
   context: CanvasRenderingContext2D,
   view: ViewState,
-  axes: Axes,
-  scene: TimelineScene,
+  axes: SpaceTimeAxes,
+  scene: SpaceTimeScene,
 ): void {
   const { colours, fontPx } = scene;
   const counts = new Map<string, { x: number; y: number; count: number }>();
-  for (const item of view.happened) {
+  for (const item of view.eventLog) {
     const x = axes.x.get(item.node);
     if (x === undefined || item.atMs < axes.fromMs || item.atMs > axes.toMs) continue;
     const y = axes.y(item.atMs);
@@ -280,7 +280,7 @@ function paintCount(
   x: number,
   y: number,
   count: number,
-  scene: TimelineScene,
+  scene: SpaceTimeScene,
 ): void {
   const { colours, fontPx } = scene;
   context.fillStyle = colours.ground;
@@ -299,19 +299,19 @@ function paintCount(
 
 function paintLabel(
   context: CanvasRenderingContext2D,
-  flight: Flight,
-  axes: Axes,
-  scene: TimelineScene,
+  flight: TrackedMessage,
+  axes: SpaceTimeAxes,
+  scene: SpaceTimeScene,
 ): void {
   const { pointer, colours, fontPx } = scene;
   if (pointer === null) return;
-  const text = scene.said(flight);
+  const text = scene.describeMessage(flight);
   context.font = `${fontPx * 0.87}px ${fontFamily}`;
   const half = context.measureText(text).width / 2 + 9;
   const x = Math.min(scene.width - half - 4, Math.max(half + 4, pointer.x));
   const y = Math.max(axes.top + 8, pointer.y - fontPx * 1.4);
   context.fillStyle = colours.ground;
-  context.strokeStyle = reignColour(colours, messageTint(scene.profile, flight.info));
+  context.strokeStyle = epochColour(colours, messageColourIndex(scene.profile, flight.info));
   context.lineWidth = 1;
   context.beginPath();
   context.roundRect(x - half, y - fontPx * 0.8, half * 2, fontPx * 1.6, fontPx * 0.8);

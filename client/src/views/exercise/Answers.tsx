@@ -4,8 +4,8 @@ import type { AnswerRow, AnswerTable } from '../app.js';
 type Props = { readonly table: AnswerTable; readonly onPaste: (text: string) => void };
 
 /** The teacher's table of pasted challenge solutions, each with its grade and a link to its replay. */
-export function Answers({ table: { rows, omitted }, onPaste }: Props) {
-  const text = runStrings.value.exercises;
+export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
+  const text = runStrings.value.challenges;
   return (
     <main class="front answers">
       <h1>{text.answers}</h1>
@@ -41,7 +41,7 @@ export function Answers({ table: { rows, omitted }, onPaste }: Props) {
 }
 
 function Row({ row }: { readonly row: AnswerRow }) {
-  const text = runStrings.value.exercises;
+  const text = runStrings.value.challenges;
   if ('problem' in row)
     return (
       <tr>
@@ -52,13 +52,13 @@ function Row({ row }: { readonly row: AnswerRow }) {
         </td>
       </tr>
     );
-  const { name, exercise, link, grade, why } = row;
+  const { name, challenge, link, grade, why } = row;
   return (
     <tr>
       <td class="typed">{name}</td>
       <td>
         <a href={link} target="_blank" rel="noreferrer">
-          {text.titles[exercise]}
+          {text.titles[challenge]}
         </a>
       </td>
       <td>

@@ -3,29 +3,29 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
-const tabsMax = 40;
+const maxTabs = 40;
 
 /**
  * The playground's replacement for the lobby's invitation panel. It sets the number of simulated tabs and
  * links to the challenges and the quiz.
  */
-export function ClassSize() {
+export function PlaygroundSetup() {
   const screen = useScreen();
-  const { lab } = screen.app;
-  const text = runStrings.value.exercises;
-  const [typed, setTyped] = useState(String(lab?.exercise === null ? lab.tabs : 1));
+  const { playground } = screen.app;
+  const text = runStrings.value.challenges;
+  const [typed, setTyped] = useState(String(playground?.challenge === null ? playground.tabs : 1));
   const tabs = Number(typed);
-  const off = Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= tabsMax ? null : text.tabsRange(tabsMax);
-  if (lab === null) return null;
+  const disabledReason = Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabs ? null : text.tabsRange(maxTabs);
+  if (playground === null) return null;
   return (
-    <section class="invite" aria-label={text.ownClass}>
-      <h1>{text.ownClass}</h1>
-      <p>{text.ownClassText}</p>
+    <section class="invite" aria-label={text.simulatedRoom}>
+      <h1>{text.simulatedRoom}</h1>
+      <p>{text.simulatedRoomText}</p>
       <form
         class="buttons"
         onSubmit={(event) => {
           event.preventDefault();
-          if (off === null) screen.act(() => lab.playFreely(tabs));
+          if (disabledReason === null) screen.act(() => playground.openPlayground(tabs));
         }}
       >
         <label>
@@ -33,20 +33,20 @@ export function ClassSize() {
           <input
             type="number"
             min={1}
-            max={tabsMax}
+            max={maxTabs}
             value={typed}
             onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           />
         </label>
-        <Button off={off}>{text.again}</Button>
+        <Button disabledReason={disabledReason}>{text.again}</Button>
       </form>
-      {off !== null && <p class="why">{off}</p>}
+      {disabledReason !== null && <p class="why">{disabledReason}</p>}
       <div class="buttons">
-        <Button onClick={() => screen.act(() => lab.open(''))}>{text.toExercises}</Button>
-        <Button title={runStrings.value.beNode.buttonTitle} onClick={() => screen.act(() => lab.beNode())}>
-          {runStrings.value.beNode.title}
+        <Button onClick={() => screen.act(() => playground.open(''))}>{text.toChallenges}</Button>
+        <Button title={runStrings.value.quiz.buttonTitle} onClick={() => screen.act(() => playground.openQuiz())}>
+          {runStrings.value.quiz.title}
         </Button>
-        <Button title={text.answersTitle} onClick={() => screen.act(() => lab.openAnswers())}>
+        <Button title={text.answersTitle} onClick={() => screen.act(() => playground.openAnswers())}>
           {text.answers}
         </Button>
         <a class="button" href="?recorded">

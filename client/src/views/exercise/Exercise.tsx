@@ -1,58 +1,58 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
-import { isolated, runStrings } from '../../strings/index.js';
-import type { ExerciseLab, Exercising } from '../app.js';
-import { labAt } from '../model/clock.js';
+import { markName, runStrings } from '../../strings/index.js';
+import type { ChallengeControls, ChallengeState } from '../app.js';
+import { clusterTimeAt } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { Tabs } from '../parts/Tabs.js';
 import { Preferences } from '../parts/TopBar.js';
 import { useScreen } from '../screen.js';
-import { Cluster } from '../stage/Cluster.js';
-import { Leases } from '../stage/Leases.js';
-import { Shown as Record } from '../stage/Record.js';
-import { Answers } from './Answers.js';
-import { HandIn } from './HandIn.js';
-import { Heard } from './Heard.js';
-import { Hint } from './Hint.js';
-import { Player } from './Player.js';
+import { ClusterPanel } from '../stage/Cluster.js';
+import { LeasesPanel } from '../stage/Leases.js';
+import { ProtocolResults as Record } from '../stage/Record.js';
+import { SubmissionsTable } from './Answers.js';
+import { SubmitSolution } from './HandIn.js';
+import { DeliveredCommands } from './Heard.js';
+import { ChallengeHint } from './Hint.js';
+import { StudentNameForm } from './Player.js';
 
 /**
  * The time span of the lease chart in cluster ms, enough for a few moves. Longer leases extend beyond the
  * chart.
  */
-const leasesMs = 4_800;
+const leaseChartSpanMs = 4_800;
 
 /** The page of a challenge: its goal, the cluster diagram and up to four moves. */
-export function Exercise() {
-  const { lab } = useScreen().app;
-  if (lab === null || lab.exercise === null) return null;
-  const exercise = lab.exercise.value;
-  return exercise === null ? null : <Shown lab={lab} exercise={exercise} />;
+export function ChallengePage() {
+  const { playground } = useScreen().app;
+  if (playground === null || playground.challenge === null) return null;
+  const challenge = playground.challenge.value;
+  return challenge === null ? null : <ChallengeLayout playground={playground} challenge={challenge} />;
 }
 
-type Props = { readonly lab: ExerciseLab; readonly exercise: Exercising };
+type Props = { readonly playground: ChallengeControls; readonly challenge: ChallengeState };
 
-function Shown({ lab, exercise }: Props) {
+function ChallengeLayout({ playground, challenge }: Props) {
   const screen = useScreen();
-  const text = runStrings.value.exercises;
-  const words = text.all[exercise.name];
-  const cast = exercise.cast.map((id) => isolated(screen.nameOf(id)));
+  const text = runStrings.value.challenges;
+  const texts = text.all[challenge.name];
+  const actors = challenge.actors.map((id) => markName(screen.nameOf(id)));
   useEffect(() => {
-    if (exercise.isPlaying) screen.goToNow();
-  }, [exercise.isPlaying]);
-  if (words === undefined) return null;
-  const off = exercise.isPlaying ? text.plays : null;
-  const answers = lab.answers?.value ?? null;
+    if (challenge.isPlaying) screen.goToNow();
+  }, [challenge.isPlaying]);
+  if (texts === undefined) return null;
+  const disabledReason = challenge.isPlaying ? text.watch : null;
+  const answers = playground.answers?.value ?? null;
   return (
     <>
       <header class="bar">
         <span class="brand">Quorate</span>
         <Tabs
           label={text.title}
-          of={exercise.all.map((name, i) => [name, String(i + 1)])}
-          shown={answers === null ? exercise.name : ''}
-          show={(name) => screen.act(() => lab.open(name))}
+          of={challenge.all.map((name, i) => [name, String(i + 1)])}
+          shown={answers === null ? challenge.name : ''}
+          show={(name) => screen.act(() => playground.open(name))}
           arePages
         />
         <span class="space" />
@@ -66,11 +66,11 @@ function Shown({ lab, exercise }: Props) {
             {text.save}
           </a>
         )}
-        <Button title={runStrings.value.beNode.buttonTitle} onClick={() => screen.act(() => lab.beNode())}>
-          {runStrings.value.beNode.title}
+        <Button title={runStrings.value.quiz.buttonTitle} onClick={() => screen.act(() => playground.openQuiz())}>
+          {runStrings.value.quiz.title}
         </Button>
-        <Button title={text.freePlayTitle} onClick={() => screen.act(() => lab.playFreely())}>
-          {text.freePlay}
+        <Button title={text.playgroundTitle} onClick={() => screen.act(() => playground.openPlayground())}>
+          {text.playground}
         </Button>
         <Preferences />
       </header>
@@ -78,27 +78,27 @@ function Shown({ lab, exercise }: Props) {
         <main class="exercise">
           <section class="exercise-goal" aria-label={text.goal}>
             <h1>
-              <Sentence text={words.goal(cast)} />
+              <Sentence text={texts.goal(actors)} />
             </h1>
             <p>
-              <Sentence text={words.now(cast)} />
+              <Sentence text={texts.now(actors)} />
             </p>
-            <Player lab={lab} />
+            <StudentNameForm submissions={playground} />
           </section>
-          <Cluster />
+          <ClusterPanel />
           <section class="panel exercise-moves" aria-label={text.moves}>
-            {exercise.moves.map((move, i) => (
-              <Button key={move} off={off} onClick={() => screen.act(() => lab.press(i))}>
+            {challenge.moves.map((move, i) => (
+              <Button key={move} disabledReason={disabledReason} onClick={() => screen.act(() => playground.playMove(i))}>
                 <span>
-                  <Sentence text={words.moves[move]?.(cast) ?? move} />
+                  <Sentence text={texts.moves[move]?.(actors) ?? move} />
                 </span>
                 <kbd>{i + 1}</kbd>
               </Button>
             ))}
-            <Outcome {...{ lab, exercise, cast }} />
-            <div class="exercise-record">{exercise.shows !== 'heard' && <Record />}</div>
+            <Outcome {...{ playground, challenge, actors }} />
+            <div class="exercise-record">{challenge.shows !== 'heard' && <Record />}</div>
             <ol class="exercise-done" aria-label={text.done}>
-              {exercise.done.map((move, i) => (
+              {challenge.done.map((move, i) => (
                 <li key={i}>
                   <kbd>{move + 1}</kbd>
                 </li>
@@ -106,93 +106,93 @@ function Shown({ lab, exercise }: Props) {
             </ol>
             <div class="buttons">
               <Button
-                off={exercise.done.length === 0 ? text.nothingDone : off}
-                onClick={() => screen.act(() => lab.undo())}
+                disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
+                onClick={() => screen.act(() => playground.undo())}
               >
                 {text.undo} <kbd>Z</kbd>
               </Button>
               <Button
-                off={exercise.done.length === 0 ? text.nothingDone : off}
-                onClick={() => screen.act(() => lab.again())}
+                disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
+                onClick={() => screen.act(() => playground.restart())}
               >
                 {text.again}
               </Button>
             </div>
           </section>
-          {exercise.shows === 'leases' && <Leases spanMaxMs={leasesMs} />}
-          {exercise.shows === 'heard' && <Heard />}
+          {challenge.shows === 'leases' && <LeasesPanel maxSpanMs={leaseChartSpanMs} />}
+          {challenge.shows === 'heard' && <DeliveredCommands />}
         </main>
       ) : (
-        <Answers table={answers} onPaste={(pasted) => screen.act(() => lab.readAnswers(pasted))} />
+        <SubmissionsTable table={answers} onPaste={(pasted) => screen.act(() => playground.readAnswers(pasted))} />
       )}
     </>
   );
 }
 
 /** Shows whether the challenge is solved or failed, and why. */
-function Outcome({ lab, exercise, cast }: Props & { readonly cast: readonly string[] }) {
+function Outcome({ playground, challenge, actors }: Props & { readonly actors: readonly string[] }) {
   const screen = useScreen();
-  const text = runStrings.value.exercises;
-  const words = text.all[exercise.name];
-  const { is, because, turn } = exercise.verdict;
-  const others = turn?.nodes.map((id) => isolated(screen.nameOf(id))) ?? [];
-  const why = because === null ? '' : (words?.because[because]?.(cast, others) ?? '');
-  const next = exercise.all[exercise.all.indexOf(exercise.name) + 1];
-  const failures = exercise.tries - (is === 'lost' ? 0 : 1);
+  const text = runStrings.value.challenges;
+  const texts = text.all[challenge.name];
+  const { is, because, turn } = challenge.verdict;
+  const others = turn?.nodes.map((id) => markName(screen.nameOf(id))) ?? [];
+  const why = because === null ? '' : (texts?.because[because]?.(actors, others) ?? '');
+  const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
+  const failures = challenge.tries - (is === 'lost' ? 0 : 1);
   const verdict = useRef<HTMLDivElement>(null);
-  const isTold = !exercise.isPlaying && because !== null;
+  const hasVerdict = !challenge.isPlaying && because !== null;
   // On a phone the verdict is below the moves and may be off screen.
   useEffect(() => {
-    if (isTold) verdict.current?.scrollIntoView({ block: 'nearest' });
-  }, [isTold, exercise.verdict]);
+    if (hasVerdict) verdict.current?.scrollIntoView({ block: 'nearest' });
+  }, [hasVerdict, challenge.verdict]);
   return (
     <div class="exercise-verdict" role="status" ref={verdict}>
-      {exercise.isPlaying ? (
-        <p class="soft">{text.plays}</p>
+      {challenge.isPlaying ? (
+        <p class="soft">{text.watch}</p>
       ) : (
         <>
           {is === 'solved' && <p class="solved">{text.solved}</p>}
           <p>
             <Sentence text={is === 'lost' ? `${why} ${text.lost}` : why} />
           </p>
-          {turn !== undefined && <Turn event={turn.event} />}
+          {turn !== undefined && <ReplayDecisiveEventButton event={turn.event} />}
           {is === 'solved' && next !== undefined && (
-            <Button kind="main" onClick={() => screen.act(() => lab.open(next))}>
+            <Button kind="main" onClick={() => screen.act(() => playground.open(next))}>
               {text.next}
             </Button>
           )}
-          {is === 'solved' && <HandIn lab={lab} />}
+          {is === 'solved' && <SubmitSolution submissions={playground} />}
         </>
       )}
       {is !== 'solved' && (
-        <Hint text={words?.hint(cast) ?? ''} failures={failures} moves={exercise.done.length} />
+        <ChallengeHint text={texts?.hint(actors) ?? ''} failures={failures} moves={challenge.done.length} />
       )}
     </div>
   );
 }
 
 /** Maximum delay between an event and the node's report of its new state, in ms. */
-const toldWithinMs = 50;
+const stateReportDelayMs = 50;
 
 /**
  * A replay covers enough cluster time for a few round trips, and stretches it over several seconds of real
  * time.
  */
-const ledToMs = 100;
-const replayMs = 5_000;
+const replaySpanMs = 100;
+const replayDurationMs = 5_000;
 
 /** A button that replays the lead-up to the event that decided the challenge, or returns to the live view. */
-function Turn({ event }: { readonly event: TraceEvent }) {
+function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
   const screen = useScreen();
   const { past, panels } = screen.store;
   if (past.shown.value !== null)
     return <Button onClick={() => screen.goToNow()}>{runStrings.value.safety.toNow}</Button>;
   const goThere = (): void => {
-    const numberOf = ({ node, life, seq }: TraceEvent): string => `${node} ${life} ${seq}`;
-    const heard = past.heard.find(({ what }) => 'event' in what && numberOf(what.event) === numberOf(event));
-    if (heard === undefined) return;
-    const toMs = labAt(panels.peek().clock, heard.localMs + toldWithinMs);
-    screen.replay({ fromMs: toMs - ledToMs, toMs, forMs: replayMs });
+    const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
+    const received = past.receivedEvents.find(({ what }) => 'event' in what && numberOf(what.event) === numberOf(event));
+    if (received === undefined) return;
+    const toMs = clusterTimeAt(panels.peek().clock, received.localMs + stateReportDelayMs);
+    screen.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
   };
-  return <Button onClick={goThere}>{runStrings.value.exercises.showTurn}</Button>;
+  return <Button onClick={goThere}>{runStrings.value.challenges.showTurn}</Button>;
 }

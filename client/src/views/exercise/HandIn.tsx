@@ -1,45 +1,45 @@
 import { useState } from 'preact/hooks';
 import { runStrings, strings } from '../../strings/index.js';
-import type { AnswersDesk } from '../app.js';
+import type { ChallengeSubmissions } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
-import { useBriefly } from '../parts/useBriefly.js';
+import { useTransientText } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
-import { Player } from './Player.js';
+import { StudentNameForm } from './Player.js';
 
 /**
  * Lets a student copy their moves and an explanation to send to the teacher. The student must enter a name
  * first.
  */
-export function HandIn({ lab }: { readonly lab: AnswersDesk }) {
-  const text = runStrings.value.exercises;
+export function SubmitSolution({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const text = runStrings.value.challenges;
   return (
     <details class="hand-in">
       <summary>{text.handIn}</summary>
-      {lab.name === '' ? (
+      {submissions.name === '' ? (
         <>
           <p>{text.ownFirst}</p>
-          <Player lab={lab} />
+          <StudentNameForm submissions={submissions} />
         </>
       ) : (
-        <Why lab={lab} />
+        <ExplanationForm submissions={submissions} />
       )}
     </details>
   );
 }
 
-function Why({ lab }: { readonly lab: AnswersDesk }) {
+function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const screen = useScreen();
-  const text = runStrings.value.exercises;
+  const text = runStrings.value.challenges;
   const [why, setWhy] = useState('');
-  const [said, setSaid] = useBriefly();
+  const [feedback, setFeedback] = useTransientText();
   const [hasFailed, setFailed] = useState(false);
-  const off = why.trim() === '' ? text.handInFirst : null;
+  const disabledReason = why.trim() === '' ? text.handInFirst : null;
   const copy = async (): Promise<void> => {
-    const isCopied = await copyText(lab.handIn(why));
+    const isCopied = await copyText(submissions.encodeSubmission(why));
     setFailed(!isCopied);
-    setSaid(isCopied ? strings.peek().common.copied : null);
+    setFeedback(isCopied ? strings.peek().common.copied : null);
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
@@ -53,10 +53,10 @@ function Why({ lab }: { readonly lab: AnswersDesk }) {
           onInput={(event) => setWhy(event.currentTarget.value)}
         />
       </label>
-      <Button off={off} onClick={() => screen.act(copy)}>
-        {said ?? text.copy}
+      <Button disabledReason={disabledReason} onClick={() => screen.act(copy)}>
+        {feedback ?? text.copy}
       </Button>
-      {off === null && <CopyField label={text.line} text={lab.handIn(why)} hasFailed={hasFailed} />}
+      {disabledReason === null && <CopyField label={text.line} text={submissions.encodeSubmission(why)} hasFailed={hasFailed} />}
     </div>
   );
 }

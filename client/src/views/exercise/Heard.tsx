@@ -1,45 +1,45 @@
 import { runStrings } from '../../strings/index.js';
-import { useCluster } from '../members.js';
+import { useClusterMembers } from '../members.js';
 import { useScreen } from '../screen.js';
-import { RowName } from '../stage/RowName.js';
+import { NodeRowHeader } from '../stage/RowName.js';
 
 /** The number of columns that fit on a phone. */
-const shownMax = 4;
+const maxColumns = 4;
 
 /**
  * Shows the latest commands that each node has delivered, in order, and highlights the positions at which
  * correct nodes disagree.
  */
-export function Heard() {
+export function DeliveredCommands() {
   const { deliveries } = useScreen().store.panels.value;
-  const text = runStrings.value.exercises;
-  const rows = useCluster().map((member) => ({
+  const text = runStrings.value.challenges;
+  const rows = useClusterMembers().map((member) => ({
     member,
-    words: deliveries.get(member.id)?.shown.map(({ preview }) => preview) ?? [],
+    commands: deliveries.get(member.id)?.shown.map(({ preview }) => preview) ?? [],
   }));
-  const honest = rows.filter(({ member }) => member.lie === null);
-  const places = [...Array(Math.max(0, ...rows.map(({ words }) => words.length))).keys()];
-  const isApart = (place: number): boolean =>
-    new Set(honest.flatMap(({ words }) => words[place] ?? [])).size > 1;
-  const first = Math.min(places.find(isApart) ?? Infinity, Math.max(0, places.length - shownMax));
+  const correctRows = rows.filter(({ member }) => member.byzantineStrategies === null);
+  const positions = [...Array(Math.max(0, ...rows.map(({ commands }) => commands.length))).keys()];
+  const hasDiverged = (position: number): boolean =>
+    new Set(correctRows.flatMap(({ commands }) => commands[position] ?? [])).size > 1;
+  const first = Math.min(positions.find(hasDiverged) ?? Infinity, Math.max(0, positions.length - maxColumns));
   return (
-    <section class="panel heard" aria-label={text.heard}>
+    <section class="panel heard" aria-label={text.delivered}>
       <header>
-        <h2>{text.heard}</h2>
+        <h2>{text.delivered}</h2>
       </header>
       <div class="strips">
         <table>
           <tbody>
-            {rows.map(({ member, words }) => (
+            {rows.map(({ member, commands }) => (
               <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
-                <RowName member={member} isLeader={member.look === 'leader'} />
-                {places.slice(first, first + shownMax).map((place) => (
-                  <td key={place}>
-                    {words[place] !== undefined &&
-                      (member.lie === null && isApart(place) ? (
-                        <mark>{words[place]}</mark>
+                <NodeRowHeader member={member} isLeader={member.look === 'leader'} />
+                {positions.slice(first, first + maxColumns).map((position) => (
+                  <td key={position}>
+                    {commands[position] !== undefined &&
+                      (member.byzantineStrategies === null && hasDiverged(position) ? (
+                        <mark>{commands[position]}</mark>
                       ) : (
-                        <span>{words[place]}</span>
+                        <span>{commands[position]}</span>
                       ))}
                   </td>
                 ))}

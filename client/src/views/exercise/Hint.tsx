@@ -10,7 +10,7 @@ const movesToHint = 8;
 type Props = { readonly text: string; readonly failures: number; readonly moves: number };
 
 /** A button that reveals a hint. It appears only after several failed attempts or many moves. */
-export function Hint({ text, failures, moves }: Props) {
+export function ChallengeHint({ text, failures, moves }: Props) {
   const [isAsked, setAsked] = useState(false);
   if (failures < failuresToHint && moves < movesToHint) return null;
   return isAsked ? (
@@ -19,7 +19,7 @@ export function Hint({ text, failures, moves }: Props) {
     </p>
   ) : (
     <Button kind="quiet" onClick={() => setAsked(true)}>
-      {runStrings.value.exercises.hint}
+      {runStrings.value.challenges.hint}
     </Button>
   );
 }

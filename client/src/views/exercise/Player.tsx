@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
-import { isolated, runStrings, strings } from '../../strings/index.js';
-import type { AnswersDesk } from '../app.js';
+import { markName, runStrings, strings } from '../../strings/index.js';
+import type { ChallengeSubmissions } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
@@ -9,23 +9,23 @@ import { useScreen } from '../screen.js';
  * Shows or asks for the student's name. Each name gets its own variant of a challenge, so that students
  * cannot share solutions.
  */
-export function Player({ lab }: { readonly lab: AnswersDesk }) {
+export function StudentNameForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const screen = useScreen();
-  const text = runStrings.value.exercises;
+  const text = runStrings.value.challenges;
   const [name, setName] = useState('');
-  if (lab.name !== '')
+  if (submissions.name !== '')
     return (
       <p class="player">
         <span>
-          <Sentence text={text.classOf(isolated(lab.name))} />
+          <Sentence text={text.clusterOf(markName(submissions.name))} />
         </span>
-        <Button kind="quiet" onClick={() => screen.act(() => lab.playAs(''))}>
+        <Button kind="quiet" onClick={() => screen.act(() => submissions.playAs(''))}>
           {text.otherName}
         </Button>
       </p>
     );
   const begin = (): void => {
-    if (name.trim() !== '') screen.act(() => lab.playAs(name));
+    if (name.trim() !== '') screen.act(() => submissions.playAs(name));
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (
@@ -39,10 +39,10 @@ export function Player({ lab }: { readonly lab: AnswersDesk }) {
           onKeyDown={({ key, isComposing }) => key === 'Enter' && !isComposing && begin()}
         />
       </label>
-      <Button off={name.trim() === '' ? text.nameFirst : null} onClick={begin}>
+      <Button disabledReason={name.trim() === '' ? text.nameFirst : null} onClick={begin}>
         {text.playAs}
       </Button>
-      <span>{text.ownBeginning}</span>
+      <span>{text.nameHint}</span>
     </div>
   );
 }

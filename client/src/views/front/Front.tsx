@@ -1,82 +1,82 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
-import type { KeptName } from '../app.js';
+import type { StoredIdentity } from '../app.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
-import { invitationOf } from './code.js';
-import { enter } from './enter.js';
+import { parseInvitation } from './code.js';
+import { enterRoom } from './enter.js';
 
-const nameLettersMax = 32;
-const keptEveryMs = 2000;
+const maxNameLength = 32;
+const identityPollIntervalMs = 2000;
 
 /** The home page, where a user opens a room, joins one, or rejoins under a name stored in this browser. */
-export function Front() {
+export function HomePage() {
   const text = strings.value.front;
   return (
     <main class="front">
       <h1>Quorate</h1>
-      <p class="what">{text.what}</p>
+      <p class="what">{text.intro}</p>
       <div class="doors">
-        <JoinDoor />
-        <HostDoor />
+        <JoinForm />
+        <HostForm />
       </div>
       <p class="buttons">
         <a class="button" href="check/?host=1">
           {text.check}
         </a>
         <a class="button" href="alone/">
-          {text.alone}
+          {text.simulatedRoom}
         </a>
       </p>
-      <Kept />
+      <StoredIdentities />
     </main>
   );
 }
 
-function HostDoor() {
+function HostForm() {
   const screen = useScreen();
   const text = strings.value.front;
   const [name, setName] = useState('');
-  const off = name.trim() === '' ? text.needName : null;
-  const open = (): void => enter(screen, { host: name.trim() });
+  const disabledReason = name.trim() === '' ? text.needName : null;
+  const open = (): void => enterRoom(screen, { host: name.trim() });
   return (
     <form
       class="panel door"
       onSubmit={(event) => {
         event.preventDefault();
-        if (off === null) open();
+        if (disabledReason === null) open();
       }}
     >
       <h2>{text.hostTitle}</h2>
       <p class="soft">{text.hostText}</p>
       <Field id="host-name" label={text.name} value={name} set={setName} />
-      <Button kind="main" off={off}>
+      <Button kind="main" disabledReason={disabledReason}>
         {text.hostButton}
       </Button>
-      {off !== null && <p class="why">{off}</p>}
+      {disabledReason !== null && <p class="why">{disabledReason}</p>}
     </form>
   );
 }
 
-function JoinDoor() {
+function JoinForm() {
   const screen = useScreen();
   const text = strings.value.front;
   const { invitedTo } = screen.app;
   const [code, setCode] = useState(invitedTo?.room ?? '');
   const [name, setName] = useState('');
-  const typed = invitationOf(code);
+  const typed = parseInvitation(code);
   const { room } = typed;
   // The invitation link that opened this page may include the host's key for this room.
   const key = typed.key ?? (invitedTo?.room === room ? invitedTo.key : null);
   const noCode = room === '' ? text.needCode : null;
-  const off = noCode ?? (name.trim() === '' ? text.needName : null);
-  const join = (): void => enter(screen, { room, key, name: name.trim() });
+  const disabledReason = noCode ?? (name.trim() === '' ? text.needName : null);
+  const join = (): void => enterRoom(screen, { room, key, name: name.trim() });
   return (
     <form
       class="panel door"
       onSubmit={(event) => {
         event.preventDefault();
-        if (off === null) join();
+        if (disabledReason === null) join();
       }}
     >
       <h2>{text.joinTitle}</h2>
@@ -84,14 +84,14 @@ function JoinDoor() {
       <Field id="join-code" label={text.code} value={code} set={setCode} hint={text.codeHint} isCode />
       <Field id="join-name" label={text.name} value={name} set={setName} focused={invitedTo !== null} />
       <div class="buttons">
-        <Button kind="main" off={off}>
+        <Button kind="main" disabledReason={disabledReason}>
           {text.joinButton}
         </Button>
-        <Button kind="quiet" off={noCode} onClick={() => enter(screen, { room, key, watch: true })}>
+        <Button kind="quiet" disabledReason={noCode} onClick={() => enterRoom(screen, { room, key, watch: true })}>
           {text.watchButton}
         </Button>
       </div>
-      {off !== null && <p class="why">{off}</p>}
+      {disabledReason !== null && <p class="why">{disabledReason}</p>}
     </form>
   );
 }
@@ -121,7 +121,7 @@ function Field(props: FieldProps) {
         class={props.isCode === true ? 'mono' : ''}
         value={props.value}
         placeholder={props.hint}
-        maxLength={props.isCode === true ? undefined : nameLettersMax}
+        maxLength={props.isCode === true ? undefined : maxNameLength}
         autocomplete="off"
         autocapitalize={props.isCode === true ? 'off' : 'words'}
         spellcheck={false}
@@ -131,39 +131,39 @@ function Field(props: FieldProps) {
   );
 }
 
-function Kept() {
+function StoredIdentities() {
   const screen = useScreen();
   const text = strings.value.front;
-  const [kept, setKept] = useState<readonly KeptName[]>([]);
+  const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
-    const look = (): void => {
-      screen.app.kept().then(setKept, (cause: unknown) => {
+    const refresh = (): void => {
+      screen.app.storedIdentities().then(setIdentities, (cause: unknown) => {
         // Only log the failure here. The user sees a storage warning on joining.
         console.warn('Could not read the names stored in this browser:', cause);
         clearInterval(timer);
       });
     };
     // Poll, because a name becomes available when the tab that uses it closes.
-    const timer = setInterval(look, keptEveryMs);
-    look();
+    const timer = setInterval(refresh, identityPollIntervalMs);
+    refresh();
     return () => clearInterval(timer);
   }, [screen]);
-  if (kept.length === 0) return null;
+  if (identities.length === 0) return null;
   return (
-    <section class="kept" aria-label={text.keptTitle}>
-      <h2>{text.keptTitle}</h2>
-      <p class="soft">{text.keptText}</p>
+    <section class="kept" aria-label={text.rejoinTitle}>
+      <h2>{text.rejoinTitle}</h2>
+      <p class="soft">{text.rejoinText}</p>
       <div class="buttons">
-        {[...kept]
+        {[...identities]
           .sort((a, b) => b.lastUsedMs - a.lastUsedMs)
           .slice(0, 6)
           .map(({ room, name, held }) => (
             <Button
               key={`${room} ${name}`}
-              off={held === true ? text.inUse(name) : null}
-              onClick={() => enter(screen, { room, key: null, name })}
+              disabledReason={held === true ? text.inUse(name) : null}
+              onClick={() => enterRoom(screen, { room, key: null, name })}
             >
-              {text.keptButton(name, room)}
+              {text.rejoinButton(name, room)}
             </Button>
           ))}
       </div>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { invitationOf } from './code.js';
+import { parseInvitation } from './code.js';
 
 describe('parseInvitation', () => {
   test.each([
@@ -14,6 +14,6 @@ describe('parseInvitation', () => {
       'mq4zk7h2ws3apx6d',
     ],
   ])('extracts the room code, and the host key if present, from “%s”', (typed, room, key) => {
-    expect(invitationOf(typed)).toEqual({ room, key });
+    expect(parseInvitation(typed)).toEqual({ room, key });
   });
 });

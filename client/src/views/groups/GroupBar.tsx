@@ -1,8 +1,8 @@
 import type { GroupInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
-import { eligible } from '../model/voters.js';
+import { eligibleTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
-import { Bolt, Pause, Play } from '../parts/icons.js';
+import { BoltIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
 
 /**
@@ -15,7 +15,7 @@ export function GroupBar() {
   const { groups } = screen;
   const isOverview = screen.isOverview.value;
   const members = new Set(groups.flatMap((group) => group.voters));
-  const watching = eligible(screen.tabs).filter((tab) => !members.has(tab.id)).length;
+  const watching = eligibleTabs(screen.tabs).filter((tab) => !members.has(tab.id)).length;
   return (
     <div class="group-bar">
       <nav class="views" aria-label={text.label}>
@@ -33,19 +33,19 @@ export function GroupBar() {
             aria-current={!isOverview && group.shown ? 'true' : undefined}
             onClick={() => screen.showGroup(group.run)}
           >
-            {text.name(group.number)} <GroupSigns group={group} />
+            {text.name(group.number)} <GroupBadges group={group} />
           </button>
         ))}
       </nav>
       {isOverview && watching > 0 && <p class="soft">{text.watching(watching)}</p>}
       <span class="space" />
-      {isOverview && screen.mayDrive && <PauseAll />}
+      {isOverview && screen.canControlCluster && <PauseAll />}
     </div>
   );
 }
 
 /** Badges that show whether a group is the user's own, is paused, or has active faults. */
-function GroupSigns(props: { readonly group: GroupInfo }) {
+function GroupBadges(props: { readonly group: GroupInfo }) {
   const text = strings.value;
   const { own, paused, faults } = props.group;
   return (
@@ -53,12 +53,12 @@ function GroupSigns(props: { readonly group: GroupInfo }) {
       {own && <small>{text.groups.yours}</small>}
       {paused && (
         <span role="img" aria-label={text.bar.paused} title={text.bar.paused}>
-          <Pause />
+          <PauseIcon />
         </span>
       )}
       {faults.length > 0 && (
         <span class="faulty" role="img" aria-label={text.groups.faults(faults.length)}>
-          <Bolt />
+          <BoltIcon />
         </span>
       )}
     </>
@@ -79,7 +79,7 @@ function PauseAll() {
     );
   return (
     <Button pressed={isPaused} onClick={() => screen.act(change)}>
-      {isPaused ? <Play /> : <Pause />} {isPaused ? text.resumeAll : text.pauseAll}
+      {isPaused ? <PlayIcon /> : <PauseIcon />} {isPaused ? text.resumeAll : text.pauseAll}
     </Button>
   );
 }

@@ -1,24 +1,24 @@
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { GroupInfo } from '../../api/types.js';
-import { ballotsOfAll } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { type Member, membersIn } from '../members.js';
-import { firstApart } from '../model/contents.js';
+import { paxosStatesOf } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { redact } from '../cover/written.js';
+import { type ClusterMember, groupMembersOf } from '../members.js';
+import { findFirstDivergence } from '../model/contents.js';
 import { isUp } from '../model/looks.js';
 import { Button } from '../parts/Button.js';
-import { Bolt, Crown, Pause, Play } from '../parts/icons.js';
-import { Outcome } from '../parts/Outcome.js';
-import { paceWords } from '../parts/PaceSlider.js';
+import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
+import { PaxosOutcome } from '../parts/Outcome.js';
+import { formatSpeed } from '../parts/PaceSlider.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { wordsOf } from '../parts/protocol-words.js';
+import { protocolTermsOf } from '../parts/protocol-words.js';
 import { Sentence } from '../parts/Sentence.js';
 import { profileOf } from '../protocols.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupRing } from './GroupRing.js';
 
 /** Shows every group as a card that opens the group when clicked. */
-export function Overview() {
+export function GroupOverview() {
   const screen = useScreen();
   return (
     <main class="overview" aria-label={runStrings.value.groups.overview}>
@@ -33,7 +33,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
   const screen = useScreen();
   const text = runStrings.value.groups;
   const { group } = props;
-  const members = membersIn(screen, group);
+  const members = groupMembersOf(screen, group);
   return (
     <article class={group.own ? 'panel group-card own' : 'panel group-card'}>
       <header>
@@ -49,22 +49,22 @@ function GroupCard(props: { readonly group: GroupInfo }) {
         <GroupRing members={members} faults={group.faults} />
         {group.paused && (
           <p class="pace-mark paused">
-            <Pause /> {runStrings.value.bar.paused}
+            <PauseIcon /> {runStrings.value.bar.paused}
           </p>
         )}
       </div>
       <footer>
         <div class="group-words">
-          <GroupApart group={group} />
+          <GroupDivergence group={group} />
           <GroupState group={group} members={members} />
         </div>
-        {screen.mayDrive && <PauseOne group={group} />}
+        {screen.canControlCluster && <PauseOne group={group} />}
       </footer>
     </article>
   );
 }
 
-type Props = { readonly group: GroupInfo; readonly members: readonly Member[] };
+type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMember[] };
 
 /**
  * Summarises a group's progress (its leader and commit index, its delivery count, or its chosen value) and
@@ -73,9 +73,9 @@ type Props = { readonly group: GroupInfo; readonly members: readonly Member[] };
 function GroupState({ group, members }: Props) {
   const screen = useScreen();
   const text = runStrings.value.groups;
-  const pace = group.pace < 1 ? paceWords(group.pace) : '';
-  const troubles = <GroupTroubles group={group} members={members} />;
-  const kind = findFacts(group.protocol)?.kind;
+  const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
+  const problems = <GroupFaults group={group} members={members} />;
+  const kind = findManifest(group.protocol)?.kind;
   if (kind === 'broadcast' || kind === 'decision') {
     const delivered = Math.max(0, ...members.map((member) => member.number));
     return (
@@ -83,99 +83,99 @@ function GroupState({ group, members }: Props) {
         {kind === 'broadcast' ? (
           <>
             <p>{text.delivered(delivered)}</p>
-            <Decided group={group} />
+            <RecentCommits group={group} />
           </>
         ) : (
           <p class="outcome">
-            <Outcome told={ballotsOfAll(members)} />
+            <PaxosOutcome nodeStates={paxosStatesOf(members)} />
           </p>
         )}
         <p class="soft">
-          {pace} {troubles}
+          {pace} {problems}
         </p>
       </>
     );
   }
-  const { leader, reign, lastIndex, commitIndex } = stateOf(group, members);
+  const { leader, epoch, lastIndex, commitIndex } = stateOf(group, members);
   const progress = text.committed(commitIndex, lastIndex);
-  const words = wordsOf(profileOf(group.protocol)).mine;
+  const labels = protocolTermsOf(profileOf(group.protocol)).myNode;
   return (
     <>
       <p>
         {leader === null ? (
-          text.noLeader(reign === 0 ? '' : words.reign(reign))
+          text.noLeader(epoch === 0 ? '' : labels.epoch(epoch))
         ) : (
           <>
-            <Crown reign={reign} />{' '}
-            <Sentence text={text.leads(isolated(screen.nameOf(leader)), words.reign(reign))} />
+            <CrownIcon epoch={epoch} />{' '}
+            <Sentence text={text.leads(markName(screen.nameOf(leader)), labels.epoch(epoch))} />
           </>
         )}
       </p>
-      <Decided group={group} />
+      <RecentCommits group={group} />
       <p class="soft">
-        {[progress, pace].filter((each) => each !== '').join(' · ')} {troubles}
+        {[progress, pace].filter((each) => each !== '').join(' · ')} {problems}
       </p>
     </>
   );
 }
 
 /** Lists the latest committed commands, newest first, because there may be room for only one. */
-function Decided({ group }: Pick<Props, 'group'>) {
+function RecentCommits({ group }: Pick<Props, 'group'>) {
   if (group.decided.length === 0) return null;
-  return <p class="group-decided">{group.decided.toReversed().map(written).join(' · ')}</p>;
+  return <p class="group-decided">{group.decided.toReversed().map(redact).join(' · ')}</p>;
 }
 
 /**
  * Reports where the stores of a group's nodes diverge, based on each node's last applied entry. Renders
  * nothing if they agree.
  */
-function GroupApart({ group }: Pick<Props, 'group'>) {
+function GroupDivergence({ group }: Pick<Props, 'group'>) {
   const screen = useScreen();
   const stores = Object.entries(group.nodes).map(
     ([id, { applied }]) => [id, new Map(applied === null ? [] : [applied])] as const,
   );
-  const first = firstApart(new Map(stores), group.voters);
+  const first = findFirstDivergence(new Map(stores), group.voters);
   if (first === null) return null;
-  const who = first.nodes.map((id) => isolated(screen.nameOf(id)));
+  const who = first.nodes.map((id) => markName(screen.nameOf(id)));
   return (
     <p class="apart">
-      ≠ <Sentence text={runStrings.value.apart.entry(first.place, who)} />
+      ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
     </p>
   );
 }
 
-type State = Pick<GroupInfo, 'leader' | 'reign' | 'lastIndex' | 'commitIndex'>;
+type State = Pick<GroupInfo, 'leader' | 'epoch' | 'lastIndex' | 'commitIndex'>;
 
 /**
  * Returns the group's state as its running leader reports it or, without a leader, the highest values known
  * for any node.
  */
-function stateOf(group: GroupInfo, members: readonly Member[]): State {
+function stateOf(group: GroupInfo, members: readonly ClusterMember[]): State {
   const leading = members.find((member) => member.look === 'leader');
-  const told = leading?.node?.observation;
-  if (leading !== undefined && told)
+  const observation = leading?.node?.observation;
+  if (leading !== undefined && observation)
     return {
       leader: leading.id,
-      reign: told.reign,
-      lastIndex: told.lastIndex,
-      commitIndex: told.commitIndex,
+      epoch: observation.epoch,
+      lastIndex: observation.lastIndex,
+      commitIndex: observation.commitIndex,
     };
-  const reign = Math.max(group.reign, ...members.map((member) => member.number));
-  return { leader: null, reign, lastIndex: group.lastIndex, commitIndex: group.commitIndex };
+  const epoch = Math.max(group.epoch, ...members.map((member) => member.number));
+  return { leader: null, epoch, lastIndex: group.lastIndex, commitIndex: group.commitIndex };
 }
 
 /** Shows the number of active faults and of crashed nodes. */
-function GroupTroubles({ group, members }: Props) {
+function GroupFaults({ group, members }: Props) {
   const text = runStrings.value.groups;
   const gone = members.filter((member) => !isUp(member.look)).length;
-  const troubles = [
+  const problems = [
     group.faults.length > 0 ? text.faults(group.faults.length) : '',
-    gone > 0 ? text.gone(gone) : '',
+    gone > 0 ? text.offline(gone) : '',
   ].filter((each) => each !== '');
-  if (troubles.length === 0) return null;
+  if (problems.length === 0) return null;
   return (
     <span class="faulty">
-      <Bolt /> {troubles.join(' · ')}
+      <BoltIcon /> {problems.join(' · ')}
     </span>
   );
 }
@@ -185,15 +185,15 @@ function PauseOne(props: { readonly group: GroupInfo }) {
   const text = runStrings.value;
   const { run, paused, number } = props.group;
   const { quorate } = screen.app;
-  const words = paused ? text.bar.resume : text.bar.pause;
+  const labels = paused ? text.bar.resume : text.bar.pause;
   return (
     <Button
       pressed={paused}
-      label={`${words}: ${text.groups.name(number)}`}
-      title={words}
+      label={`${labels}: ${text.groups.name(number)}`}
+      title={labels}
       onClick={() => screen.act(() => (paused ? quorate.resume(run) : quorate.pause(run)))}
     >
-      {paused ? <Play /> : <Pause />}
+      {paused ? <PlayIcon /> : <PauseIcon />}
     </Button>
   );
 }

@@ -1,5 +1,5 @@
 import { strings } from '../../strings/index.js';
-import { eligible } from '../model/voters.js';
+import { eligibleTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 import { groupChoice, groupSizes } from './group-choice.js';
@@ -9,22 +9,22 @@ import { voterChoice } from './voter-choice.js';
 export function GroupChoice() {
   const screen = useScreen();
   const text = strings.value.groups;
-  const able = eligible(screen.tabs).length;
+  const able = eligibleTabs(screen.tabs).length;
   return (
     <fieldset class="group-choice" aria-label={text.howMany}>
       <span aria-hidden="true">{text.howMany}</span>
       <div class="views">
         {([null, ...groupSizes] as const).map((size) => {
-          const off = size !== null && able < size ? text.needs(size) : null;
+          const disabledReason = size !== null && able < size ? text.needs(size) : null;
           return (
             <button
               key={size}
               type="button"
               aria-pressed={groupChoice.size === size}
-              aria-disabled={off !== null}
-              title={off ?? undefined}
+              aria-disabled={disabledReason !== null}
+              title={disabledReason ?? undefined}
               onClick={() => {
-                if (off === null) groupChoice.choose(size);
+                if (disabledReason === null) groupChoice.choose(size);
               }}
             >
               {size === null ? text.one : text.of(size)}
@@ -41,12 +41,12 @@ export function GroupPreview() {
   const text = strings.value.groups;
   const { plan } = voterChoice(useScreen());
   if (plan === null) return null;
-  const { groups, rest } = plan;
+  const { groups, observers } = plan;
   return (
     <section class="panel mesh" aria-label={text.label}>
       <header>
-        <h2>{text.plan(groups.length, rest.length)}</h2>
-        {groupChoice.isByHand && (
+        <h2>{text.plan(groups.length, observers.length)}</h2>
+        {groupChoice.isManual && (
           <Button kind="quiet" onClick={() => groupChoice.suggest()}>
             {strings.value.lobby.suggest}
           </Button>
@@ -56,7 +56,7 @@ export function GroupPreview() {
         {groups.map((members, i) => (
           <GroupLine key={i} title={text.name(i + 1)} members={members} />
         ))}
-        {rest.length > 0 && <GroupLine title={text.watch} members={rest} />}
+        {observers.length > 0 && <GroupLine title={text.watch} members={observers} />}
       </ul>
       <p class="why">{text.byHand}</p>
     </section>
@@ -67,13 +67,13 @@ function GroupLine(props: { readonly title: string; readonly members: readonly s
   return (
     <li>
       <span class="group-title">{props.title}</span>
-      <Members members={props.members} />
+      <GroupMemberNames members={props.members} />
     </li>
   );
 }
 
 /** Lists the names of the given tabs. */
-export function Members(props: { readonly members: readonly string[] }) {
+export function GroupMemberNames(props: { readonly members: readonly string[] }) {
   const screen = useScreen();
   return (
     <span class="group-members">

@@ -1,4 +1,4 @@
-import { type GroupPlan, groupsMax } from '../../api/plan-groups.js';
+import { type GroupPlan, maxGroups } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
 import { groupChoice } from './group-choice.js';
@@ -25,7 +25,7 @@ export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: Group
           {text.name(i + 1)}
         </option>
       ))}
-      {length < groupsMax && <option value={String(length)}>{text.newGroup}</option>}
+      {length < maxGroups && <option value={String(length)}>{text.newGroup}</option>}
       <option value={watches}>{text.watches}</option>
     </select>
   );

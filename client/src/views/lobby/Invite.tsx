@@ -4,33 +4,33 @@ import { Button } from '../parts/Button.js';
 import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
 import { HostKey } from '../parts/HostKey.js';
-import { IntroductionsButton } from '../parts/IntroductionsButton.js';
-import { mayWarn, spoken, useInvite } from '../parts/invite.js';
-import { Qr } from '../parts/Qr.js';
-import { useBriefly } from '../parts/useBriefly.js';
+import { SignalingButton } from '../parts/IntroductionsButton.js';
+import { mayShowCertificateWarning, formatRoomCode, useInvite } from '../parts/invite.js';
+import { QrCode } from '../parts/Qr.js';
+import { useTransientText } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
-import { ServerLine } from './ServerLine.js';
+import { ServerStatusLine } from './ServerLine.js';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
 /** Shows the room's QR code, address and room code, large enough to read from ten metres. */
-export function Invite() {
+export function InvitePanel() {
   const screen = useScreen();
   const text = strings.value.lobby;
   const invite = useInvite();
-  const [said, setSaid] = useBriefly();
+  const [feedback, setFeedback] = useTransientText();
   const [hasCopyFailed, setCopyFailed] = useState(false);
   const copy = (): void =>
     screen.act(async () => {
       const isCopied = await copyText(invite.link);
       setCopyFailed(!isCopied);
-      setSaid(isCopied ? strings.peek().common.copied : null);
+      setFeedback(isCopied ? strings.peek().common.copied : null);
     });
   const openTabs = (): void => {
     const opened = tabsToOpen.map((name) =>
       window.open(`?${invite.query}&name=${encodeURIComponent(name)}`, '_blank'),
     );
-    setSaid(opened.includes(null) ? strings.peek().lobby.blocked : null);
+    setFeedback(opened.includes(null) ? strings.peek().lobby.blocked : null);
   };
   const [host, scheme] = invite.address.split('//').reverse();
   return (
@@ -44,11 +44,11 @@ export function Invite() {
         {host}
       </p>
       <p class="soft">{text.andType}</p>
-      <p class="code">{spoken(invite.code)}</p>
-      <Qr text={invite.link} label={invite.link} />
+      <p class="code">{formatRoomCode(invite.code)}</p>
+      <QrCode text={invite.link} label={invite.link} />
       <div class="buttons">
         <Button onClick={copy}>{text.copy}</Button>
-        {screen.mayManage && screen.question.value === null && (
+        {screen.canManageRoom && screen.poll.value === null && (
           <Button
             onClick={() => {
               screen.overlay.value = 'ask';
@@ -63,22 +63,22 @@ export function Invite() {
             screen.act(() => document.documentElement.requestFullscreen());
           }}
         >
-          {text.wholeScreen}
+          {text.enlargeCode}
         </Button>
         <Button title={text.openTabsTitle} onClick={openTabs}>
           {text.openTabs}
         </Button>
-        {!screen.app.watching && <IntroductionsButton />}
+        {!screen.app.watching && <SignalingButton />}
         <AddressChoice />
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
       <HostKey />
       <p class="why said" role="status">
-        {said}
+        {feedback}
       </p>
-      {mayWarn(new URL(invite.link)) && <p class="why warns">{text.warns}</p>}
+      {mayShowCertificateWarning(new URL(invite.link)) && <p class="why warns">{text.certificateWarning}</p>}
       {invite.isLocal && <p class="why">{text.noLan}</p>}
-      <ServerLine />
+      <ServerStatusLine />
     </section>
   );
 }

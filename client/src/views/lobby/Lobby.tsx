@@ -1,10 +1,10 @@
 import { RunScreen } from '../RunScreen.js';
 import { useScreen } from '../screen.js';
-import { Invite } from './Invite.js';
-import { RulesPanel } from './RulesPanel.js';
+import { InvitePanel } from './Invite.js';
+import { PermissionsPanel } from './RulesPanel.js';
 import { TabList } from './TabList.js';
 import { chooseVoters, voterChoice } from './voter-choice.js';
-import { YouAreIn } from './YouAreIn.js';
+import { WaitingPanel } from './YouAreIn.js';
 
 /**
  * The lobby screen, with the invitation, the mesh diagram, the choice of voters and the settings for the next
@@ -13,12 +13,12 @@ import { YouAreIn } from './YouAreIn.js';
 export function Lobby() {
   const screen = useScreen();
   const { voters, plan } = voterChoice(screen);
-  const waits = !screen.isOn && !screen.mayDrive && !screen.app.watching;
+  const waits = !screen.isRunActive && !screen.canControlCluster && !screen.app.watching;
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>
-      {screen.app.lab === null ? <Invite /> : <RunScreen view="size" />}
+      {screen.app.playground === null ? <InvitePanel /> : <RunScreen view="size" />}
       <RunScreen view={plan === null ? 'mesh' : 'groups'} />
-      {waits ? <YouAreIn /> : <RunScreen view="start" />}
+      {waits ? <WaitingPanel /> : <RunScreen view="start" />}
       <TabList
         voters={voters}
         plan={plan}
@@ -26,7 +26,7 @@ export function Lobby() {
           chooseVoters(voters.includes(id) ? voters.filter((each) => each !== id) : [...voters, id])
         }
       />
-      {screen.app.lab === null && <RulesPanel />}
+      {screen.app.playground === null && <PermissionsPanel />}
     </main>
   );
 }

@@ -1,11 +1,11 @@
 import { useMemo } from 'preact/hooks';
-import { isLinkPath, isReached, pathBetween } from '../../api/link-path.js';
+import { isLinkPath, isReachable, pathBetween } from '../../api/link-path.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
-import { bareRing, type Point, towards } from '../model/geometry.js';
-import { eligible } from '../model/voters.js';
+import { layOutUnlabelledRing, type Point, pointTowards } from '../model/geometry.js';
+import { eligibleTabs } from '../model/voters.js';
 import { rootFontPx } from '../parts/font.js';
-import { initial } from '../parts/initial.js';
+import { initialOf } from '../parts/initial.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
 import { voterChoice } from './voter-choice.js';
@@ -30,19 +30,19 @@ function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
 }
 
 /** Draws the room's tabs in a ring, with the state of the link between each pair. */
-export function Mesh() {
+export function MeshDiagram() {
   const screen = useScreen();
   const { voters } = voterChoice(screen);
   const text = strings.value.lobby;
   const { ref, size } = useSize<HTMLDivElement>();
-  const tabs = eligible(screen.tabs);
-  const unreached = screen.app.room.value?.unreached ?? [];
-  const there = tabs.filter(isReached);
+  const tabs = eligibleTabs(screen.tabs);
+  const unreached = screen.app.room.value?.unreachable ?? [];
+  const there = tabs.filter(isReachable);
   const isFull = tabs.every((tab) => tab.link !== 'indirect');
   const fontPx = rootFontPx();
   const disc = Math.max(8, Math.min(1.36 * fontPx, (size.width + size.height) / (1.6 * tabs.length)));
   const places = useMemo(
-    () => bareRing(tabs.length, size.width, size.height, disc),
+    () => layOutUnlabelledRing(tabs.length, size.width, size.height, disc),
     [tabs.length, size, disc],
   );
   return (
@@ -81,7 +81,7 @@ export function Mesh() {
                   transform={`translate(${at.x} ${at.y})`}
                 >
                   <circle r={disc} />
-                  <text style={{ fontSize: `${disc * 0.8}px` }}>{initial(tab.name)}</text>
+                  <text style={{ fontSize: `${disc * 0.8}px` }}>{initialOf(tab.name)}</text>
                   <title>{tab.name}</title>
                 </g>
               );
@@ -100,15 +100,15 @@ function MeshLink(props: {
   readonly look: LinkLook;
   readonly disc: number;
 }) {
-  const start = towards(props.from, props.to, props.disc);
-  const end = towards(props.to, props.from, props.disc);
+  const start = pointTowards(props.from, props.to, props.disc);
+  const end = pointTowards(props.to, props.from, props.disc);
   return <line class={`mesh-link ${props.look}`} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />;
 }
 
 /** A link that opens the network check in a new tab, so that the room keeps running. */
 function CheckLink() {
-  const { app, mayManage } = useScreen();
-  if (!mayManage || app.lab !== null) return null;
+  const { app, canManageRoom } = useScreen();
+  if (!canManageRoom || app.playground !== null) return null;
   return (
     <a href="check/?host=1" target="_blank" rel="noopener">
       {strings.value.lobby.check} ↗

@@ -6,17 +6,17 @@ import { useScreen } from '../screen.js';
  * The lobby's permissions panel. The host and co-hosts get a lazily loaded editor, and other users see a
  * summary.
  */
-export function RulesPanel() {
+export function PermissionsPanel() {
   const screen = useScreen();
   const text = strings.value.control;
   const { watching } = screen.app;
-  const students = screen.app.room.value?.students ?? 'nothing';
+  const students = screen.app.room.value?.studentPermissions ?? 'nothing';
   return (
     <section class="panel rules" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
       </header>
-      {screen.mayManage ? (
+      {screen.canManageRoom ? (
         <RunScreen view="rules" />
       ) : (
         <p class="soft">{text.own[watching ? 'watching' : students]}</p>

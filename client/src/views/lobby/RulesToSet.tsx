@@ -1,20 +1,20 @@
 import { useState } from 'preact/hooks';
-import type { Students } from '../../api/types.js';
+import type { StudentPermissions } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
-import { WordsForm } from './WordsForm.js';
+import { PresetsForm } from './WordsForm.js';
 
-const choices: readonly Students[] = ['nothing', 'own-node', 'everything'];
+const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
 
 /** The room settings that the host and co-hosts can change. Only the host can end the room. */
-export function RulesToSet() {
+export function PermissionsEditor() {
   const screen = useScreen();
   const { own } = strings.value.control;
   return (
     <>
       <StudentsChoice />
-      <WordsForm />
+      <PresetsForm />
       <p class="soft">{screen.isHost ? own.host : own.coHost}</p>
       {screen.isHost && <EndRoom />}
     </>
@@ -23,8 +23,8 @@ export function RulesToSet() {
 
 function StudentsChoice() {
   const screen = useScreen();
-  const text = runStrings.value.rules;
-  const students = screen.app.room.value?.students;
+  const text = runStrings.value.roomSettings;
+  const students = screen.app.room.value?.studentPermissions;
   return (
     <fieldset class="students-may">
       <legend>{text.studentsMay}</legend>
@@ -34,7 +34,7 @@ function StudentsChoice() {
             type="radio"
             name="students-may"
             checked={students === choice}
-            onChange={() => screen.act(() => screen.app.quorate.permit(choice))}
+            onChange={() => screen.act(() => screen.app.quorate.setStudentPermissions(choice))}
           />
           <span>{text.students[choice]}</span>
         </label>
@@ -46,7 +46,7 @@ function StudentsChoice() {
 /** The button that ends the room. It asks for confirmation, because this cannot be undone. */
 function EndRoom() {
   const screen = useScreen();
-  const text = runStrings.value.rules;
+  const text = runStrings.value.roomSettings;
   const [isAsking, setAsking] = useState(false);
   if (!isAsking) {
     return (
@@ -59,7 +59,7 @@ function EndRoom() {
   }
   return (
     <div class="end-room" role="alertdialog" aria-label={text.end}>
-      <p>{text.endSure}</p>
+      <p>{text.endWarning}</p>
       <div class="buttons">
         <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.endRoom())}>
           {text.endYes}

@@ -1,13 +1,13 @@
-import { needsServer } from '../../api/link-path.js';
+import { usesRelay } from '../../api/link-path.js';
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
 /** Describes in one sentence the signaling server's status and whether the room still depends on it. */
-export function ServerLine() {
+export function ServerStatusLine() {
   const room = useScreen().app.room.value;
   const text = strings.value.lobby;
-  if (needsServer(room?.tabs ?? [])) return <p class="why">{text.serverRelays}</p>;
-  if (room?.introductions === false) return <p class="why">{strings.value.introductions.waits}</p>;
+  if (usesRelay(room?.tabs ?? [])) return <p class="why">{text.serverRelays}</p>;
+  if (room?.signalingEnabled === false) return <p class="why">{strings.value.signaling.waits}</p>;
   if (room?.server === 'online') return <p class="why routine">{text.serverOnly}</p>;
   return <p class="why">{room?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
 }

@@ -1,15 +1,15 @@
 import { signal } from '@preact/signals';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { GroupPlan } from '../../api/plan-groups.js';
 import { strings } from '../../strings/index.js';
-import { borneBy, fewestOf, inTurn, votersProblem } from '../model/voters.js';
+import { faultToleranceOf, minVotersFor, withOwnTabLast, findVotersProblem } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
-import { PaceSlider } from '../parts/PaceSlider.js';
-import { protocolName, protocolText } from '../parts/protocol-names.js';
-import { offered, profileOf } from '../protocols.js';
+import { SpeedSlider } from '../parts/PaceSlider.js';
+import { protocolName, protocolDescription } from '../parts/protocol-names.js';
+import { offeredProtocols, profileOf } from '../protocols.js';
 import { type Screen, useScreen } from '../screen.js';
-import { GroupChoice, Members } from './GroupChoice.js';
-import { planProblem } from './group-choice.js';
+import { GroupChoice, GroupMemberNames } from './GroupChoice.js';
+import { findPlanProblem } from './group-choice.js';
 import { chooseProtocol, chosenProtocol } from './protocol-choice.js';
 import { chooseVoters, type VoterChoice, voterChoice } from './voter-choice.js';
 import { LeaveButton } from './YouAreIn.js';
@@ -20,7 +20,7 @@ const electionMs = 250;
  * The speed for the next run. By default an election takes several seconds, and the host's choice carries
  * over between runs.
  */
-const chosenPace = signal(1 / 20);
+const chosenTimeScale = signal(1 / 20);
 
 /** The lobby panel that configures the next run's protocol, voters and speed, and lets the host start it. */
 export function StartPanel() {
@@ -29,27 +29,27 @@ export function StartPanel() {
   const choice = voterChoice(screen);
   const protocol = screen.app.status.value.protocol ?? chosenProtocol(screen);
   // Before a run starts, only the tab that controls it knows the selected protocol.
-  const isKnown = screen.isOn || screen.mayDrive;
-  const off =
-    choice.plan === null ? startOff(screen, choice.voters, protocol) : splitOff(choice.plan, protocol);
+  const isKnown = screen.isRunActive || screen.canControlCluster;
+  const disabledReason =
+    choice.plan === null ? startDisabledReason(screen, choice.voters, protocol) : splitDisabledReason(choice.plan, protocol);
   return (
-    <section class="panel start" aria-label={text.lobby.what}>
+    <section class="panel start" aria-label={text.lobby.chooseProtocol}>
       <header>
-        <h2>{text.lobby.what}</h2>
+        <h2>{text.lobby.chooseProtocol}</h2>
       </header>
       <Protocols chosen={isKnown ? protocol : null} />
-      {screen.mayDrive && !screen.isOn && <GroupChoice />}
+      {screen.canControlCluster && !screen.isRunActive && <GroupChoice />}
       {screen.groups.length > 0 && <RunningGroups />}
       {screen.groups.length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
       <div class="buttons">
-        {screen.isOn ? (
-          <OfRunning />
+        {screen.isRunActive ? (
+          <RunningButtons />
         ) : (
-          <StartButton plan={choice.plan} voters={choice.voters} protocol={protocol} off={off} />
+          <StartButton plan={choice.plan} voters={choice.voters} protocol={protocol} disabledReason={disabledReason} />
         )}
         {!screen.app.watching && <LeaveButton />}
       </div>
-      <p class="why">{screen.isOn ? runningText(screen) : off}</p>
+      <p class="why">{screen.isRunActive ? runningText(screen) : disabledReason}</p>
     </section>
   );
 }
@@ -59,16 +59,16 @@ function Protocols(props: { readonly chosen: string | null }) {
   const screen = useScreen();
   return (
     <div class="protocols">
-      {offered.map((name) => (
+      {offeredProtocols.map((name) => (
         <button
           key={name}
           type="button"
           class="protocol"
-          title={protocolText(name)}
+          title={protocolDescription(name)}
           aria-pressed={name === props.chosen}
-          aria-disabled={screen.isOn || !screen.mayDrive}
+          aria-disabled={screen.isRunActive || !screen.canControlCluster}
           onClick={() => {
-            if (!screen.isOn && screen.mayDrive) chooseProtocol(name);
+            if (!screen.isRunActive && screen.canControlCluster) chooseProtocol(name);
           }}
         >
           {protocolName(name)}
@@ -76,7 +76,7 @@ function Protocols(props: { readonly chosen: string | null }) {
       ))}
       {props.chosen !== null && (
         <p>
-          <strong>{protocolName(props.chosen)}</strong> — {protocolText(props.chosen)}
+          <strong>{protocolName(props.chosen)}</strong> — {protocolDescription(props.chosen)}
         </p>
       )}
     </div>
@@ -88,34 +88,34 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
   const screen = useScreen();
   const text = strings.value;
   const { voters, plan, next } = props;
-  const pace = screen.isOn ? screen.app.status.value.pace : chosenPace.value;
-  const kind = findFacts(props.protocol)?.kind ?? 'log';
-  const isBare = voters.length > 1 && borneBy(props.protocol, voters.length).liars === 0;
+  const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
+  const kind = findManifest(props.protocol)?.kind ?? 'log';
+  const toleratesNoByzantine = voters.length > 1 && faultToleranceOf(props.protocol, voters.length).byzantineNodes === 0;
   return (
     <div class="choices">
       <p>
         {text.lobby.voters} <strong>{voters.length}</strong>
         {kind !== 'broadcast' && (
           // Emphasise the text if there are too few voters to tolerate a Byzantine node.
-          <span class={isBare ? '' : 'soft'}> — {survivesText(voters, plan, props.protocol)}</span>
+          <span class={toleratesNoByzantine ? '' : 'soft'}> — {faultToleranceText(voters, plan, props.protocol)}</span>
         )}
       </p>
-      {screen.mayDrive && !screen.isOn && plan === null && !props.isSuggested && (
+      {screen.canControlCluster && !screen.isRunActive && plan === null && !props.isSuggested && (
         <Button kind="quiet" onClick={() => chooseVoters(null)}>
           {text.lobby.suggest}
         </Button>
       )}
-      {screen.mayDrive && !screen.isOn && plan === null && next !== null && (
+      {screen.canControlCluster && !screen.isRunActive && plan === null && next !== null && (
         <Button kind="quiet" onClick={() => chooseVoters(next)}>
-          {text.lobby.handRound}
+          {text.lobby.rotateVoters}
         </Button>
       )}
-      {screen.mayDrive && !screen.isOn && (
-        <PaceSlider
+      {screen.canControlCluster && !screen.isRunActive && (
+        <SpeedSlider
           pace={pace}
-          off={null}
+          disabledReason={null}
           set={(next) => {
-            chosenPace.value = next;
+            chosenTimeScale.value = next;
           }}
         />
       )}
@@ -130,13 +130,13 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
  * Describes how many crashed and Byzantine nodes the cluster tolerates. With groups, it describes the
  * smallest group.
  */
-function survivesText(voters: readonly string[], plan: GroupPlan | null, protocol: string): string {
+function faultToleranceText(voters: readonly string[], plan: GroupPlan | null, protocol: string): string {
   const text = strings.value;
-  if (voters.length === 0) return text.lobby.survives(null);
+  if (voters.length === 0) return text.lobby.crashTolerance(null);
   const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
-  const { liars, crashes } = borneBy(protocol, least);
-  const said = liars === null ? text.lobby.survives(crashes) : text.lobby.bears(liars, crashes);
-  return plan === null ? said : text.groups.each(said);
+  const { byzantineNodes, crashes } = faultToleranceOf(protocol, least);
+  const description = byzantineNodes === null ? text.lobby.crashTolerance(crashes) : text.lobby.byzantineTolerance(byzantineNodes, crashes);
+  return plan === null ? description : text.groups.each(description);
 }
 
 /** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
@@ -150,8 +150,8 @@ function RunningGroups() {
           <button type="button" class="group-title" onClick={() => screen.showGroup(group.run)}>
             {text.name(group.number)}
           </button>
-          <Members members={group.voters} />
-          {screen.mayDrive && (
+          <GroupMemberNames members={group.voters} />
+          {screen.canControlCluster && (
             <Button
               kind="quiet"
               label={`${text.stop}: ${text.name(group.number)}`}
@@ -166,7 +166,7 @@ function RunningGroups() {
   );
 }
 
-function OfRunning() {
+function RunningButtons() {
   const screen = useScreen();
   const text = strings.value;
   const { quorate } = screen.app;
@@ -174,10 +174,10 @@ function OfRunning() {
   return (
     <>
       <Button kind="main" onClick={() => screen.show('stage')}>
-        {text.lobby.toStage}
+        {text.lobby.viewCluster}
       </Button>
       <Button
-        off={screen.hostOnly()}
+        disabledReason={screen.hostOnlyReason()}
         onClick={() => screen.act(() => (isGrouped ? quorate.groups.stop() : quorate.stop(screen.run)))}
       >
         {isGrouped ? text.groups.stopAll : text.lobby.stop}
@@ -190,20 +190,20 @@ type StartProps = {
   readonly plan: GroupPlan | null;
   readonly voters: readonly string[];
   readonly protocol: string;
-  readonly off: string | null;
+  readonly disabledReason: string | null;
 };
 
-function StartButton({ plan, voters, protocol, off }: StartProps) {
+function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
   const screen = useScreen();
   const text = strings.value;
   const { quorate } = screen.app;
   const name = protocolName(protocol);
   const begin = (): Promise<unknown> =>
     plan === null
-      ? quorate.start({ protocol, voters: inTurn(voters, screen.self?.id) })
+      ? quorate.start({ protocol, voters: withOwnTabLast(voters, screen.self?.id) })
       : quorate.groups.split(plan.groups, { protocol });
   return (
-    <Button kind="main" off={off} onClick={() => start(screen, begin)}>
+    <Button kind="main" disabledReason={disabledReason} onClick={() => start(screen, begin)}>
       {plan === null ? text.lobby.start(name) : text.groups.start(name, plan.groups.length)}
     </Button>
   );
@@ -217,7 +217,7 @@ function start(screen: Screen, begin: () => Promise<unknown>): void {
   isStarting = true;
   screen.act(async () => {
     try {
-      await screen.app.quorate.pace.set(chosenPace.peek());
+      await screen.app.quorate.pace.set(chosenTimeScale.peek());
       await begin();
       screen.show('stage');
     } finally {
@@ -234,21 +234,21 @@ function runningText(screen: Screen): string {
 }
 
 /** Returns why a run cannot start now, or null if it can. */
-function startOff(screen: Screen, voters: readonly string[], protocol: string): string | null {
+function startDisabledReason(screen: Screen, voters: readonly string[], protocol: string): string | null {
   const text = strings.value.lobby;
-  if (!screen.mayDrive) return text.willStart(screen.hostName);
-  const problem = votersProblem(voters, protocol);
+  if (!screen.canControlCluster) return text.willStart(screen.hostName);
+  const problem = findVotersProblem(voters, protocol);
   if (problem === null) return null;
-  const few = text.votersFew(protocolName(protocol), fewestOf(protocol));
+  const few = text.votersFew(protocolName(protocol), minVotersFor(protocol));
   return { none: text.votersNone, few, many: text.votersMany }[problem];
 }
 
 /** Returns why the planned groups cannot start, or null if they can. */
-function splitOff(plan: GroupPlan, protocol: string): string | null {
+function splitDisabledReason(plan: GroupPlan, protocol: string): string | null {
   const text = strings.value.groups;
-  const problem = planProblem(plan, protocol);
+  const problem = findPlanProblem(plan, protocol);
   if (problem === null) return null;
   const group = text.name(problem.group);
   if (problem.why === 'none') return text.none;
-  return problem.why === 'few' ? text.few(group, fewestOf(protocol)) : text.many(group);
+  return problem.why === 'few' ? text.few(group, minVotersFor(protocol)) : text.many(group);
 }

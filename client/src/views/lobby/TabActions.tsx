@@ -4,7 +4,7 @@ import { strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
-const nameLettersMax = 32;
+const maxNameLength = 32;
 
 /**
  * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
@@ -31,13 +31,13 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
       >
         <input
           value={name}
-          maxLength={nameLettersMax}
+          maxLength={maxNameLength}
           aria-label={text.newName(tab.name)}
           autocomplete="off"
           spellcheck={false}
           onInput={(event) => setName(event.currentTarget.value)}
         />
-        <Button kind="main" off={name.trim() === '' ? strings.value.front.needName : null}>
+        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.front.needName : null}>
           {text.save}
         </Button>
         <Button kind="quiet" onClick={() => setName(null)}>
@@ -60,7 +60,7 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
       {!tab.host && (
         <Button
           kind="fault"
-          off={tab.coHost ? text.dismissFirst : null}
+          disabledReason={tab.coHost ? text.dismissFirst : null}
           title={text.removeTitle}
           onClick={() => act(() => members.remove(tab.id))}
         >

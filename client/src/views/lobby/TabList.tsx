@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
-import { isReached } from '../../api/link-path.js';
+import { isReachable } from '../../api/link-path.js';
 import type { GroupPlan } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
-import { countTabs, partOf } from '../model/tab-counts.js';
-import { eligible } from '../model/voters.js';
+import { countTabs, tabRoleOf } from '../model/tab-counts.js';
+import { eligibleTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
-import { initial } from '../parts/initial.js';
+import { initialOf } from '../parts/initial.js';
 import { browserText, tabName } from '../parts/tab-words.js';
 import { useScreen } from '../screen.js';
 import { GroupSelect } from './GroupSelect.js';
@@ -24,10 +24,10 @@ export function TabList(props: Props) {
   const screen = useScreen();
   const text = strings.value.lobby;
   const { tabs } = screen;
-  const able = eligible(tabs);
+  const able = eligibleTabs(tabs);
   const { here, vote, watch, closed } = countTabs(tabs, props.voters);
   const isGrouped = props.plan !== null || screen.groups.length > 0;
-  const kinds = [screen.mayManage ? 'managed' : '', isGrouped ? 'grouped' : ''];
+  const kinds = [screen.canManageRoom ? 'managed' : '', isGrouped ? 'grouped' : ''];
   return (
     <section class={`panel tab-list ${kinds.join(' ')}`} aria-label={text.tabs(here)}>
       <header>
@@ -38,7 +38,7 @@ export function TabList(props: Props) {
         {tabs.map((tab) => (
           <Row key={tab.id} tab={tab} canVote={able.includes(tab)} {...props} />
         ))}
-        {screen.mayManage && <Removed />}
+        {screen.canManageRoom && <Removed />}
       </ul>
     </section>
   );
@@ -70,10 +70,10 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
   const screen = useScreen();
   const text = strings.value;
   const { tab } = props;
-  const part = partOf(tab, props.voters);
+  const part = tabRoleOf(tab, props.voters);
   const votes = part === 'votes';
   const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
-  const mayChoose = screen.mayDrive && !screen.isOn && props.canVote;
+  const mayChoose = screen.canControlCluster && !screen.isRunActive && props.canVote;
   const connection = connectionOf(tab);
   const [isOpen, setOpen] = useState(false);
   const about = [
@@ -85,7 +85,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
   return (
     <li class={tab.presence === 'here' ? '' : 'gone'}>
       <span class={`avatar ${votes ? 'votes' : 'watches'} ${tab.link === 'connecting' ? 'forming' : ''}`}>
-        {initial(tabName(tab))}
+        {initialOf(tabName(tab))}
       </span>
       <div class="who">
         <strong>{tabName(tab)}</strong>
@@ -112,7 +112,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
           {part === 'none' ? '' : group === undefined ? text.lobby[part] : text.groups.name(group.number)}
         </span>
       )}
-      {screen.mayManage && (
+      {screen.canManageRoom && (
         <button
           type="button"
           class="more"
@@ -124,7 +124,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
           ⋯
         </button>
       )}
-      {screen.mayManage && isOpen && <TabActions tab={tab} close={() => setOpen(false)} />}
+      {screen.canManageRoom && isOpen && <TabActions tab={tab} close={() => setOpen(false)} />}
     </li>
   );
 }
@@ -134,12 +134,12 @@ function connectionOf(tab: TabInfo): { readonly look: 'good' | 'solid' | 'hollow
   if (tab.presence !== 'here') return { look: 'hollow', text: text[tab.presence] };
   const extra = [
     tab.watching ? text.watching : '',
-    tab.lab === 'crashed' ? strings.value.look.crashed : '',
+    tab.nodeState === 'crashed' ? strings.value.look.crashed : '',
     tab.hidden ? text.hidden : '',
     tab.roundTripMs === null ? '' : `${Math.ceil(tab.roundTripMs)}\u00a0ms`,
   ];
   const own = tab.host ? strings.value.common.host : text.self;
-  const words = [tab.self ? own : text[tab.link], ...extra].filter((part) => part !== '').join(' · ');
-  if (tab.link === 'direct') return { look: 'good', text: words };
-  return { look: isReached(tab) ? 'solid' : 'hollow', text: words };
+  const description = [tab.self ? own : text[tab.link], ...extra].filter((part) => part !== '').join(' · ');
+  if (tab.link === 'direct') return { look: 'good', text: description };
+  return { look: isReachable(tab) ? 'solid' : 'hollow', text: description };
 }

@@ -4,24 +4,24 @@ import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
 /** A form in which the host or a co-host edits the preset messages that users submit with one press. */
-export function WordsForm() {
+export function PresetsForm() {
   const screen = useScreen();
-  const text = runStrings.value.rules;
+  const text = runStrings.value.roomSettings;
   const [isOpen, setOpen] = useState(false);
-  const { about, ready, typing } = screen.words;
+  const { topic, values, allowFreeText } = screen.presets;
   if (!isOpen)
     return (
       <div class="buttons">
-        <Button onClick={() => setOpen(true)}>{text.setWords}</Button>
+        <Button onClick={() => setOpen(true)}>{text.editPresets}</Button>
       </div>
     );
   const save = async (form: FormData): Promise<void> => {
-    await screen.app.quorate.setWords({
-      about: String(form.get('about')),
-      ready: String(form.get('ready'))
+    await screen.app.quorate.setPresets({
+      topic: String(form.get('about')),
+      values: String(form.get('ready'))
         .split(',')
         .filter((word) => word.trim() !== ''),
-      typing: form.has('typing'),
+      allowFreeText: form.has('typing'),
     });
     setOpen(false);
   };
@@ -35,16 +35,16 @@ export function WordsForm() {
       }}
     >
       <label>
-        <span>{text.wordsAbout}</span>
-        <input name="about" defaultValue={about} />
+        <span>{text.presetTopic}</span>
+        <input name="about" defaultValue={topic} />
       </label>
       <label>
-        <span>{text.wordsReady}</span>
-        <input name="ready" defaultValue={ready.join(', ')} />
+        <span>{text.presetList}</span>
+        <input name="ready" defaultValue={values.join(', ')} />
       </label>
       <label class="typing">
-        <input type="checkbox" name="typing" defaultChecked={typing} />
-        <span>{text.wordsTyping}</span>
+        <input type="checkbox" name="typing" defaultChecked={allowFreeText} />
+        <span>{text.allowTyping}</span>
       </label>
       <div class="buttons">
         <Button kind="main">{strings.value.control.save}</Button>
@@ -59,7 +59,7 @@ export function WordsForm() {
 function HiddenWords() {
   const screen = useScreen();
   const hidden = screen.app.room.value?.hiddenWords ?? [];
-  const text = runStrings.value.say;
+  const text = runStrings.value.submit;
   if (hidden.length === 0) return null;
   return (
     <section class="hidden-words" aria-label={text.hidden}>

@@ -1,17 +1,17 @@
 import { strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { KeepOn } from '../parts/KeepOn.js';
+import { KeepScreenOnHint } from '../parts/KeepOn.js';
 import { useScreen } from '../screen.js';
 
 /** The panel that a student sees while waiting for the host to start a run. */
-export function YouAreIn() {
+export function WaitingPanel() {
   const { hostName } = useScreen();
   const text = strings.value.lobby;
   return (
-    <section class="panel start" aria-label={text.youAreIn}>
-      <h2>{text.youAreIn}</h2>
+    <section class="panel start" aria-label={text.joined}>
+      <h2>{text.joined}</h2>
       <p>{text.willStart(hostName)}</p>
-      <KeepOn />
+      <KeepScreenOnHint />
       <div class="buttons">
         <LeaveButton />
       </div>

@@ -1,9 +1,9 @@
 import { beforeEach, expect, test } from 'vitest';
-import { tab } from '../../api/testing/tab.js';
+import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { TabInfo } from '../../api/types.js';
-import { groupChoice, planProblem } from './group-choice.js';
+import { groupChoice, findPlanProblem } from './group-choice.js';
 
-const tabs = (...ids: string[]): TabInfo[] => ids.map((id) => tab(id));
+const tabs = (...ids: string[]): TabInfo[] => ids.map((id) => fakeTabInfo(id));
 const seven = tabs('a', 'b', 'c', 'd', 'e', 'f', 'g');
 
 beforeEach(() => groupChoice.choose(null));
@@ -16,7 +16,7 @@ test('plans a single cluster until a group size is chosen', () => {
       ['a', 'b', 'c'],
       ['d', 'e', 'f'],
     ],
-    rest: ['g'],
+    observers: ['g'],
   });
 });
 
@@ -26,10 +26,10 @@ test('updates a suggested plan as tabs come and go, but keeps the assignments of
   const plan = groupChoice.plan(seven);
   if (plan === null) throw new Error('Expected a plan after choosing a group size.');
   groupChoice.move(plan, 'a', 1);
-  expect(groupChoice.isByHand).toBe(true);
+  expect(groupChoice.isManual).toBe(true);
   expect(groupChoice.plan(tabs('a', 'b', 'd', 'e', 'f', 'g', 'h'))).toEqual({
     groups: [['b'], ['d', 'e', 'f', 'a']],
-    rest: ['g', 'h'],
+    observers: ['g', 'h'],
   });
   groupChoice.suggest();
   expect(groupChoice.plan(seven)).toEqual(plan);
@@ -44,17 +44,17 @@ test('appends a new group at the end and removes a group that becomes empty', ()
   move('d', 1);
   expect(groupChoice.plan(tabs('a', 'b', 'c', 'd'))?.groups).toEqual([['a', 'b', 'c'], ['d']]);
   move('d', null);
-  expect(groupChoice.plan(tabs('a', 'b', 'c', 'd'))).toEqual({ groups: [['a', 'b', 'c']], rest: ['d'] });
+  expect(groupChoice.plan(tabs('a', 'b', 'c', 'd'))).toEqual({ groups: [['a', 'b', 'c']], observers: ['d'] });
 });
 
 test('reports the first group that cannot start, with the reason', () => {
   const ten = Array.from({ length: 10 }, (_, i) => `t${i}`);
-  expect(planProblem({ groups: [], rest: ['a'] }, 'raft')).toEqual({ why: 'none', group: 0 });
-  expect(planProblem({ groups: [['a'], ['b', 'c'], ten], rest: [] }, 'raft')).toEqual({
+  expect(findPlanProblem({ groups: [], observers: ['a'] }, 'raft')).toEqual({ why: 'none', group: 0 });
+  expect(findPlanProblem({ groups: [['a'], ['b', 'c'], ten], observers: [] }, 'raft')).toEqual({
     why: 'few',
     group: 2,
   });
-  expect(planProblem({ groups: [['a'], ten], rest: [] }, 'raft')).toEqual({ why: 'many', group: 2 });
-  const three = { groups: [['a'], ['b', 'c', 'd']], rest: [] };
-  for (const protocol of ['raft', 'pbft']) expect(planProblem(three, protocol)).toBeNull();
+  expect(findPlanProblem({ groups: [['a'], ten], observers: [] }, 'raft')).toEqual({ why: 'many', group: 2 });
+  const three = { groups: [['a'], ['b', 'c', 'd']], observers: [] };
+  for (const protocol of ['raft', 'pbft']) expect(findPlanProblem(three, protocol)).toBeNull();
 });

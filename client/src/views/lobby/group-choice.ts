@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
-import { type GroupPlan, moveTo, planGroups } from '../../api/plan-groups.js';
+import { type GroupPlan, moveToGroup, planGroups } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
-import { eligible, votersProblem } from '../model/voters.js';
+import { eligibleTabs, findVotersProblem } from '../model/voters.js';
 
 /** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;
@@ -10,46 +10,46 @@ export type GroupSize = (typeof groupSizes)[number];
 /** The chosen group size, or null for a single cluster of the whole room. */
 const size = signal<GroupSize | null>(null);
 /** The groups that the host has edited manually, or null to use the suggested ones. */
-const byHand = signal<GroupPlan | null>(null);
+const manualPlan = signal<GroupPlan | null>(null);
 
 /** The host's choice of groups in the lobby. It lasts until the page is reloaded. */
 export const groupChoice = {
   get size(): GroupSize | null {
     return size.value;
   },
-  get isByHand(): boolean {
-    return byHand.value !== null;
+  get isManual(): boolean {
+    return manualPlan.value !== null;
   },
   /** Returns the planned groups for the given tabs, or null for a single cluster. */
   plan(tabs: readonly TabInfo[]): GroupPlan | null {
     if (size.value === null) return null;
-    return byHand.value === null ? planGroups(tabs, size.value) : ofThoseHere(byHand.value, tabs);
+    return manualPlan.value === null ? planGroups(tabs, size.value) : restrictToPresentTabs(manualPlan.value, tabs);
   },
   choose(next: GroupSize | null): void {
     size.value = next;
-    byHand.value = null;
+    manualPlan.value = null;
   },
   /**
    * Moves a tab to the group with this index, which may be a new one, or to the spectators if `group` is
    * null.
    */
   move(plan: GroupPlan, node: string, group: number | null): void {
-    const { groups, rest } = moveTo(plan, node, group);
-    byHand.value = { groups: groups.filter((members) => members.length > 0), rest };
+    const { groups, observers } = moveToGroup(plan, node, group);
+    manualPlan.value = { groups: groups.filter((members) => members.length > 0), observers };
   },
   suggest(): void {
-    byHand.value = null;
+    manualPlan.value = null;
   },
 };
 
 /** Updates a manual plan for the current tabs: absent tabs are removed and new tabs become spectators. */
-function ofThoseHere({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
-  const here = eligible(tabs).map((tab) => tab.id);
+function restrictToPresentTabs({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
+  const here = eligibleTabs(tabs).map((tab) => tab.id);
   const present = groups.map((members) => members.filter((id) => here.includes(id)));
   const taken = new Set(present.flat());
   return {
     groups: present.filter((members) => members.length > 0),
-    rest: here.filter((id) => !taken.has(id)),
+    observers: here.filter((id) => !taken.has(id)),
   };
 }
 
@@ -57,13 +57,13 @@ function ofThoseHere({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan
  * Returns the first group that cannot start and the reason, or null if all can. The reason is `none` if there
  * are no groups.
  */
-export function planProblem(
+export function findPlanProblem(
   { groups }: GroupPlan,
   protocol: string,
 ): { readonly why: 'none' | 'few' | 'many'; readonly group: number } | null {
   if (groups.length === 0) return { why: 'none', group: 0 };
   for (const [i, members] of groups.entries()) {
-    const why = votersProblem(members, protocol);
+    const why = findVotersProblem(members, protocol);
     if (why !== null) return { why, group: i + 1 };
   }
   return null;

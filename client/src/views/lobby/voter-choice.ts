@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { GroupPlan } from '../../api/plan-groups.js';
-import { eligible, nextVoters, suggestVoters } from '../model/voters.js';
+import { eligibleTabs, nextVoters, suggestVoters } from '../model/voters.js';
 import type { Screen } from '../screen.js';
 import { groupChoice } from './group-choice.js';
 import { chosenProtocol } from './protocol-choice.js';
@@ -19,11 +19,11 @@ export type VoterChoice = {
 
 /** Returns the voters of the current run, or those selected for the next run. */
 export function voterChoice(screen: Screen): VoterChoice {
-  const present = eligible(screen.tabs).map((tab) => tab.id);
+  const present = eligibleTabs(screen.tabs).map((tab) => tab.id);
   const picked =
     chosen.value?.filter((id) => present.includes(id)) ?? suggestVoters(screen.tabs, chosenProtocol(screen));
-  const plan = screen.isOn || !screen.mayDrive ? null : groupChoice.plan(screen.tabs);
-  const voters = screen.isOn ? votersOn(screen) : (plan?.groups.flat() ?? picked);
+  const plan = screen.isRunActive || !screen.canControlCluster ? null : groupChoice.plan(screen.tabs);
+  const voters = screen.isRunActive ? runningVoters(screen) : (plan?.groups.flat() ?? picked);
   return { voters, plan, isSuggested: chosen.value === null, next: nextVoters(screen.tabs, voters) };
 }
 
@@ -33,6 +33,6 @@ export function chooseVoters(voters: readonly string[] | null): void {
 }
 
 /** Returns the voters of the current run, or of all running groups. */
-function votersOn({ groups, app }: Screen): readonly string[] {
+function runningVoters({ groups, app }: Screen): readonly string[] {
   return groups.length === 0 ? app.status.value.voters : groups.flatMap((group) => group.voters);
 }

@@ -1,37 +1,37 @@
-import { paintMarks } from '../draw/marks.js';
-import type { Member } from '../members.js';
-import { ringOf } from '../model/geometry.js';
+import { paintRingAnimations } from '../draw/marks.js';
+import type { ClusterMember } from '../members.js';
+import { layOutRing } from '../model/geometry.js';
 import { Canvas } from '../parts/Canvas.js';
 import { reducedMotion } from '../parts/motion.js';
 import { useScreen } from '../screen.js';
-import { Ring } from '../stage/Ring.js';
+import { RingDiagram } from '../stage/Ring.js';
 import { palette } from '../theme.js';
 
 const size = { width: 124, height: 140 };
 
 /** Draws the user's own node as it appears in the cluster view. */
-export function MyDisc(props: { readonly member: Member }) {
+export function MyDisc(props: { readonly member: ClusterMember }) {
   const screen = useScreen();
   const { member } = props;
   const place = { x: size.width / 2, y: 82 };
   const ring = {
-    ...ringOf(1, size.width, size.height, 14),
+    ...layOutRing(1, size.width, size.height, 14),
     disc: 42,
-    places: [{ ...place, label: 'below' as const, room: size.width }],
+    places: [{ ...place, label: 'below' as const, labelWidth: size.width }],
   };
   return (
     <div class="my-disc arena" inert>
-      <Ring members={[{ ...member, name: '', isSelf: false }]} ring={ring} />
+      <RingDiagram members={[{ ...member, name: '', isSelf: false }]} ring={ring} />
       <Canvas
         class="over"
         size={size}
         paint={(context, frame) =>
-          paintMarks(context, frame, {
+          paintRingAnimations(context, frame, {
             ring,
             places: new Map([[member.id, place]]),
             colours: palette(),
             profile: screen.profile,
-            isStill: reducedMotion.value,
+            isReducedMotion: reducedMotion.value,
             lostText: () => '',
             fontPx: 14,
           })

@@ -1,34 +1,34 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
 import { GroupRing } from '../groups/GroupRing.js';
-import { type Member, membersIn, useCluster } from '../members.js';
-import { AskBox } from '../parts/AskBox.js';
+import { type ClusterMember, groupMembersOf, useClusterMembers } from '../members.js';
+import { ProtocolInput } from '../parts/AskBox.js';
 import { Button } from '../parts/Button.js';
-import { KeepOn } from '../parts/KeepOn.js';
-import { NodeFaults } from '../parts/NodeFaults.js';
-import { useWords } from '../parts/protocol-words.js';
-import { Became, DecidedSoFar, SayWords } from '../parts/SayWords.js';
-import { Together } from '../parts/Together.js';
-import { useBriefly } from '../parts/useBriefly.js';
+import { KeepScreenOnHint } from '../parts/KeepOn.js';
+import { NodeFaultControls } from '../parts/NodeFaults.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
+import { MessageStatusPanel, MessageTally, PresetButtons } from '../parts/SayWords.js';
+import { CoordinationPanel } from '../parts/Together.js';
+import { useTransientText } from '../parts/useBriefly.js';
 import { useScreen } from '../screen.js';
 import { OwnBallots } from '../stage/Ballots.js';
-import { Deliveries } from '../stage/Deliveries.js';
-import { PaceMark } from '../stage/PaceMark.js';
+import { DeliveriesPanel } from '../stage/Deliveries.js';
+import { PlaybackIndicator } from '../stage/PaceMark.js';
 import { OwnSequences } from '../stage/Sequences.js';
-import { WaitsList } from '../stage/Waiting.js';
-import { OwnWords } from './OwnWords.js';
+import { PendingEventsList } from '../stage/Waiting.js';
+import { OwnCommands } from './OwnWords.js';
 import { RoleCard } from './RoleCard.js';
-import { Secret } from './Secret.js';
+import { SecretRoleButton } from './Secret.js';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNode() {
   const screen = useScreen();
-  const members = useCluster();
+  const members = useClusterMembers();
   const { self } = screen;
   if (self === undefined) return null;
   // Ignore the state left over from a run that has stopped.
-  const takesPart = screen.isOn && screen.app.status.value.takesPart;
-  const isCrashed = self.lab === 'crashed';
+  const takesPart = screen.isRunActive && screen.app.status.value.isMember;
+  const isCrashed = self.nodeState === 'crashed';
   const member = takesPart ? members.find((each) => each.id === self.id) : undefined;
   return (
     <main class="mine">
@@ -41,25 +41,25 @@ export function MyNode() {
         </h1>
         {member !== undefined && <WhereAmI />}
       </div>
-      <PaceMark />
+      <PlaybackIndicator />
       <RoleCard member={member} />
       {member !== undefined && isCrashed && <OwnFaults member={member} />}
       {takesPart && member === undefined && <Voters />}
-      {takesPart && <Say />}
-      {takesPart && <KeepOn />}
-      {member !== undefined && screen.bearsLiars && <Secret />}
+      {takesPart && <MessageSection />}
+      {takesPart && <KeepScreenOnHint />}
+      {member !== undefined && screen.toleratesByzantine && <SecretRoleButton />}
       {member !== undefined && <OwnNode member={member} />}
-      <Together />
+      <CoordinationPanel />
       {member !== undefined && !isCrashed && <OwnFaults member={member} />}
     </main>
   );
 }
 
 /** The crash, restart and Byzantine controls. They move to the top while the node is crashed. */
-function OwnFaults(props: { readonly member: Member }) {
+function OwnFaults(props: { readonly member: ClusterMember }) {
   return (
     <section class="panel own-faults">
-      <NodeFaults member={props.member} isOwn />
+      <NodeFaultControls member={props.member} isOwn />
     </section>
   );
 }
@@ -73,26 +73,26 @@ function Voters() {
   if (run === null || protocol === null) return null;
   const faults = screen.faults.value;
   return (
-    <section class="around" aria-label={runStrings.value.mine.around}>
-      <GroupRing members={membersIn(screen, { run, protocol, voters, nodes, faults })} faults={faults} />
+    <section class="around" aria-label={runStrings.value.myNode.voters}>
+      <GroupRing members={groupMembersOf(screen, { run, protocol, voters, nodes, faults })} faults={faults} />
     </section>
   );
 }
 
 /** Lets the student submit a message, and shows its outcome and the messages committed so far. */
-function Say() {
+function MessageSection() {
   const screen = useScreen();
   const text = runStrings.value;
   return (
-    <section class="say-part" aria-label={screen.words.about}>
-      <h2>{screen.words.about}</h2>
-      <SayWords />
-      <Became />
-      {screen.kind === 'log' && <DecidedSoFar />}
-      {screen.mayType && (
+    <section class="say-part" aria-label={screen.presets.topic}>
+      <h2>{screen.presets.topic}</h2>
+      <PresetButtons />
+      <MessageStatusPanel />
+      {screen.kind === 'log' && <MessageTally />}
+      {screen.canTypeFreely && (
         <details>
-          <summary>{text.say.typed}</summary>
-          <AskBox title={text.command.ask} />
+          <summary>{text.submit.typed}</summary>
+          <ProtocolInput title={text.command.ask} />
         </details>
       )}
     </section>
@@ -100,20 +100,20 @@ function Say() {
 }
 
 /** Shows the state of the user's own node and the messages and timers that it is waiting for. */
-function OwnNode(props: { readonly member: Member }) {
+function OwnNode(props: { readonly member: ClusterMember }) {
   const screen = useScreen();
-  const words = useWords().mine;
+  const texts = useProtocolTerms().myNode;
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   return (
     <>
       {screen.kind === 'broadcast' ? (
-        <Deliveries />
+        <DeliveriesPanel />
       ) : (
-        <section class="panel" aria-label={words.record}>
+        <section class="panel" aria-label={texts.record}>
           <header>
-            <h2>{words.record}</h2>
-            <p>{words.summary(observation)}</p>
+            <h2>{texts.record}</h2>
+            <p>{texts.summary(observation)}</p>
           </header>
           <OwnRecord node={props.member.id} observation={observation} />
         </section>
@@ -128,38 +128,38 @@ function OwnRecord(props: { readonly node: string; readonly observation: Observa
   const text = runStrings.value;
   const { profile } = useScreen();
   const { slots, lastIndex } = props.observation;
-  if (profile.record === 'ballots') return <OwnBallots observation={props.observation} />;
+  if (profile.recordKind === 'ballots') return <OwnBallots observation={props.observation} />;
   if (slots !== undefined)
     return slots.last === 0 ? <p class="empty">{text.sequences.empty}</p> : <OwnSequences slots={slots} />;
   if (lastIndex === 0) return <p class="empty">{text.logs.empty}</p>;
-  return <OwnWords node={props.node} observation={props.observation} />;
+  return <OwnCommands node={props.node} observation={props.observation} />;
 }
 
-function OwnInbox(props: { readonly member: Member }) {
+function OwnInbox(props: { readonly member: ClusterMember }) {
   const text = runStrings.value;
   const { id } = props.member;
   return (
-    <section class="panel inbox" aria-label={text.mine.inbox}>
+    <section class="panel inbox" aria-label={text.myNode.inbox}>
       <header>
-        <h2>{text.mine.inbox}</h2>
+        <h2>{text.myNode.inbox}</h2>
       </header>
-      <WaitsList node={id} />
+      <PendingEventsList node={id} />
     </section>
   );
 }
 
 function WhereAmI() {
   const screen = useScreen();
-  const text = runStrings.value.mine;
-  const [said, setSaid] = useBriefly();
+  const text = runStrings.value.myNode;
+  const [feedback, setFeedback] = useTransientText();
   return (
     <Button
       onClick={() => {
         screen.app.flash();
-        setSaid(text.whereDone);
+        setFeedback(text.whereDone);
       }}
     >
-      {said ?? text.whereAmI}
+      {feedback ?? text.whereAmI}
     </Button>
   );
 }

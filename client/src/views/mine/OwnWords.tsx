@@ -1,14 +1,14 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { Check } from '../parts/icons.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { CheckIcon } from '../parts/icons.js';
 import { useScreen } from '../screen.js';
 
 /**
  * A simplified log of the user's own node: its latest committed commands and the number of uncommitted
  * entries.
  */
-export function OwnWords({
+export function OwnCommands({
   node,
   observation,
 }: {
@@ -16,17 +16,17 @@ export function OwnWords({
   readonly observation: Observation;
 }) {
   const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
-  const { story } = runStrings.value;
+  const { narration } = runStrings.value;
   const open = observation.lastIndex - observation.commitIndex;
-  if (decided.length === 0 && open <= 0) return <p class="empty">{story.noCommands}</p>;
+  if (decided.length === 0 && open <= 0) return <p class="empty">{narration.noCommands}</p>;
   return (
     <ol class="own-words">
-      {decided.map((word, i) => (
+      {decided.map((command, i) => (
         <li key={i}>
-          <WrittenWord text={word} /> <Check />
+          <UserText text={command} /> <CheckIcon />
         </li>
       ))}
-      {open > 0 && <li class="open">{story.waitHere(open)}</li>}
+      {open > 0 && <li class="open">{narration.uncommittedCount(open)}</li>}
     </ol>
   );
 }

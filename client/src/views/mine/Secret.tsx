@@ -6,15 +6,15 @@ import { useScreen } from '../screen.js';
  * Shows whether the user's node is Byzantine while the button is held down. Every student has this button, so
  * its presence reveals nothing.
  */
-export function Secret() {
+export function SecretRoleButton() {
   const screen = useScreen();
-  const text = runStrings.value.lies;
+  const text = runStrings.value.byzantine;
   const [isHeld, setHeld] = useState(false);
   const [hold, release] = [() => setHeld(true), () => setHeld(false)];
-  const ways = (screen.app.room.value?.liars ?? [])
+  const strategies = (screen.app.room.value?.byzantineNodes ?? [])
     .filter(({ node, ended }) => node === screen.self?.id && !ended)
     .map(({ strategy }) => text.strategies[strategy].name);
-  const secret = ways.length === 0 ? text.youAreHonest : text.youLie(ways.join(', '));
+  const secret = strategies.length === 0 ? text.youAreCorrect : text.youAreByzantine(strategies.join(', '));
   return (
     <button
       type="button"

@@ -4,6 +4,6 @@ import { clientInstance, type InstanceName, serverInstance } from '@quorate/shar
  * Returns whether a process instance is an auxiliary layer, such as a failure detector, instead of the
  * protocol's server or client. Its constant all-to-all heartbeats are drawn less prominently.
  */
-export function isAside(instance: InstanceName): boolean {
+export function isAuxiliaryInstance(instance: InstanceName): boolean {
   return instance !== serverInstance && instance !== clientInstance;
 }

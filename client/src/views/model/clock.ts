@@ -5,7 +5,7 @@ import type { MessageId, TraceEvent } from '@quorate/shared/trace';
  * From `localMs` on this tab's clock onwards, cluster time advances at `rate` times real time (0 while
  * paused).
  */
-type Segment = { readonly localMs: number; readonly labMs: number; readonly rate: number };
+type Segment = { readonly localMs: number; readonly clusterMs: number; readonly rate: number };
 
 /**
  * The clock that all panels share. Trace events carry the wall-clock time of their own machine. `offsets`
@@ -15,7 +15,7 @@ type Segment = { readonly localMs: number; readonly labMs: number; readonly rate
 export type ViewClock = {
   readonly segments: readonly Segment[];
   readonly offsets: ReadonlyMap<NodeId, number>;
-  readonly pace: number;
+  readonly timeScale: number;
   readonly paused: boolean;
   /** True until a node has reported the run's speed. */
   readonly isGuessed: boolean;
@@ -25,26 +25,26 @@ export type ViewClock = {
  * Maximum number of segments, enough for an hour with a pause or resume every second. Earlier times cannot be
  * converted without their segments.
  */
-const segmentsMax = 4_096;
+const maxSegments = 4_096;
 /**
  * Offset errors smaller than this are not corrected from message timings, because the estimate from live
  * events is better.
  */
-const muchMs = 300;
+const offsetToleranceMs = 300;
 /** If a machine's offset grows by more than this many ms, its clock is assumed to have been set back. */
 const offsetResetMs = 5000;
 
-export function newClock(): ViewClock {
-  return { segments: [], offsets: new Map(), pace: 1, paused: false, isGuessed: true };
+export function newViewClock(): ViewClock {
+  return { segments: [], offsets: new Map(), timeScale: 1, paused: false, isGuessed: true };
 }
 
 /** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
-export function labAt(clock: ViewClock, localMs: number): number {
+export function clusterTimeAt(clock: ViewClock, localMs: number): number {
   const { segments } = clock;
   for (let i = segments.length - 1; i >= 0; i--) {
     const segment = segments[i];
     if (segment !== undefined && (segment.localMs <= localMs || i === 0)) {
-      return segment.labMs + (localMs - segment.localMs) * segment.rate;
+      return segment.clusterMs + (localMs - segment.localMs) * segment.rate;
     }
   }
   return 0;
@@ -54,18 +54,18 @@ export function labAt(clock: ViewClock, localMs: number): number {
  * Returns the earliest time on this tab's clock at which the given cluster time was reached. Times before the
  * first event are extrapolated.
  */
-export function localOf({ segments }: ViewClock, labMs: number): number {
+export function localTimeOfClusterTime({ segments }: ViewClock, clusterMs: number): number {
   const at = Math.max(
     0,
-    segments.findLastIndex((segment) => segment.labMs < labMs),
+    segments.findLastIndex((segment) => segment.clusterMs < clusterMs),
   );
   const segment = segments[at];
   if (segment === undefined) return 0;
-  return segment.localMs + (segment.rate === 0 ? 0 : (labMs - segment.labMs) / segment.rate);
+  return segment.localMs + (segment.rate === 0 ? 0 : (clusterMs - segment.clusterMs) / segment.rate);
 }
 
 /** Converts the wall-clock time of an event from `node` to this tab's clock. */
-export function localAt(clock: ViewClock, node: NodeId, wallMs: number): number {
+export function localTimeOfEvent(clock: ViewClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }
 
@@ -73,7 +73,7 @@ export function localAt(clock: ViewClock, node: NodeId, wallMs: number): number 
  * Updates each machine's clock offset from a batch of events, by assuming that the fastest event arrived with
  * no delay.
  */
-export function withOffsets(
+export function estimateOffsets(
   clock: ViewClock,
   events: readonly { readonly node: NodeId; readonly wallMs: number }[],
   nowMs: number,
@@ -97,7 +97,7 @@ export function withOffsets(
  * Corrects the clock offsets so that no message arrives before it was sent. This places the events of a
  * machine that reported them late at their true time instead of their arrival time.
  */
-export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): ViewClock {
+export function refineOffsetsFromMessages(clock: ViewClock, events: Iterable<TraceEvent>): ViewClock {
   const sent = new Map<MessageId, TraceEvent>();
   const arrived: (readonly [MessageId, TraceEvent])[] = [];
   for (const event of events) {
@@ -121,7 +121,7 @@ export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): Vi
       // Skip a link with a negative round trip. It means that a clock was adjusted, and each pass would move
       // both offsets further back.
       const isSteady = ms + (least.get(`${to} ${from}`)?.ms ?? 0) >= 0;
-      if (isSteady && (offsets.get(from) ?? 0) > latest + muchMs) offsets.set(from, latest);
+      if (isSteady && (offsets.get(from) ?? 0) > latest + offsetToleranceMs) offsets.set(from, latest);
     }
   return { ...clock, offsets };
 }
@@ -130,16 +130,16 @@ export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): Vi
  * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
  * the speed.
  */
-export function startedAt(clock: ViewClock, localMs: number): ViewClock {
-  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, labMs: 0, rate: 1 }] };
+export function startClock(clock: ViewClock, localMs: number): ViewClock {
+  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, clusterMs: 0, rate: 1 }] };
 }
 
 /** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
-export function withPace(clock: ViewClock, localMs: number, pace: number, paused: boolean): ViewClock {
+export function withTimeScale(clock: ViewClock, localMs: number, timeScale: number, paused: boolean): ViewClock {
   const last = clock.segments.at(-1);
-  if (!clock.isGuessed && clock.pace === pace && clock.paused === paused) return clock;
+  if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
-  const segment = { localMs, labMs: labAt(clock, localMs), rate: paused ? 0 : pace };
+  const segment = { localMs, clusterMs: clusterTimeAt(clock, localMs), rate: paused ? 0 : timeScale };
   const before = clock.isGuessed ? [] : clock.segments;
-  return { ...clock, pace, paused, isGuessed: false, segments: [...before, segment].slice(-segmentsMax) };
+  return { ...clock, timeScale, paused, isGuessed: false, segments: [...before, segment].slice(-maxSegments) };
 }

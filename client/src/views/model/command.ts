@@ -1,24 +1,24 @@
-import { readValue } from '@quorate/shared/store';
+import { parseValueText } from '@quorate/shared/store';
 import type { Command } from '../../api/types.js';
-import { keepsDigits } from './exact.js';
+import { preservesNumberPrecision } from './exact.js';
 
 /** The reason why a line is not a valid command. Each value has a message in the UI strings. */
-export type CommandProblem = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
+export type CommandParseError = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
 
-export type Parsed =
+export type CommandParseResult =
   | { readonly ok: true; readonly command: Command }
-  | { readonly ok: false; readonly problem: CommandProblem };
+  | { readonly ok: false; readonly problem: CommandParseError };
 
-const problem = (which: CommandProblem): Parsed => ({ ok: false, problem: which });
+const problem = (which: CommandParseError): CommandParseResult => ({ ok: false, problem: which });
 
 /**
  * Parses a command line such as `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`,
  * `list /class` or `sync`. A value is parsed as JSON if possible and is otherwise a string. In `cas`, a
  * string with spaces needs double quotes.
  */
-export function parseCommand(line: string): Parsed {
-  const [, word = '', given = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
-  const op = word.toLowerCase();
+export function parseCommand(line: string): CommandParseResult {
+  const [, verb = '', given = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
+  const op = verb.toLowerCase();
   if (op === '') return problem('empty');
   if (!['put', 'get', 'delete', 'cas', 'list', 'sync'].includes(op)) return problem('unknown');
   // `sync` covers all paths, so its path is optional.
@@ -28,13 +28,13 @@ export function parseCommand(line: string): Parsed {
     case 'put':
       if (rest === '') return problem('value');
       if (isInexact(rest)) return problem('number');
-      return { ok: true, command: { op, path, value: readValue(rest) } };
+      return { ok: true, command: { op, path, value: parseValueText(rest) } };
     case 'cas': {
       const values = split(rest);
       const [from, to] = values;
       if (values.length !== 2 || from === undefined || to === undefined) return problem('cas');
       if (isInexact(from) || isInexact(to)) return problem('number');
-      return { ok: true, command: { op, path, from: readValue(from), to: readValue(to) } };
+      return { ok: true, command: { op, path, from: parseValueText(from), to: parseValueText(to) } };
     }
     case 'get':
     case 'delete':
@@ -51,7 +51,7 @@ export function parseCommand(line: string): Parsed {
  * loses nothing.
  */
 function isInexact(typed: string): boolean {
-  return typeof readValue(typed) !== 'string' && !keepsDigits(typed);
+  return typeof parseValueText(typed) !== 'string' && !preservesNumberPrecision(typed);
 }
 
 /** Splits a text at whitespace, keeping quoted strings and bracketed values intact. */

@@ -2,7 +2,7 @@ import { clientInstance, type NodeId, serverInstance } from '@quorate/shared/cor
 import type { TraceEvent } from '@quorate/shared/trace';
 
 /** The total cost of one command across all nodes. */
-export type Cost = {
+export type CommandCost = {
   /** The number and total size of the messages sent between nodes until the command is answered. */
   readonly messages: number;
   readonly bytes: number;
@@ -38,14 +38,14 @@ const stepMs = 0.5;
  * `isViaFollower` means that another node is the leader. Only messages caused by a command count, which
  * excludes heartbeats. Returns null if the trace has gaps or the commands cannot be separated.
  */
-export function costOf(
+export function measureCommandCost(
   events: readonly TraceEvent[],
   asked: number,
   node: NodeId,
-  isElsewhere: boolean,
-): Cost | null {
+  isViaFollower: boolean,
+): CommandCost | null {
   if (events.some(({ type }) => type === 'gap')) return null;
-  const askedAt = `${node} ${isElsewhere ? clientInstance : serverInstance}`;
+  const askedAt = `${node} ${isViaFollower ? clientInstance : serverInstance}`;
   const commands: Command[] = [];
   const messages = new Map<string, Step>();
   const steps = new Map<string, Step>();
@@ -103,7 +103,7 @@ export function costOf(
   return medianOf(commands, asked, events.filter(({ type }) => type === 'persisted').length);
 }
 
-function medianOf(commands: readonly Command[], asked: number, writes: number): Cost | null {
+function medianOf(commands: readonly Command[], asked: number, writes: number): CommandCost | null {
   const answered = commands.flatMap(({ sent, answers, appliedAfter, answeredAfter }) => {
     const delays = answeredAfter ?? appliedAfter;
     if (delays === null) return [];

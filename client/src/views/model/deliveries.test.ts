@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareOrders, type Delivered, deliveriesMax, referenceOf, withDelivery } from './deliveries.js';
+import { compareDeliveryOrders, type DeliveredMessage, maxDeliveries, referenceOrderOf, withDelivery } from './deliveries.js';
 
-const column = (...ids: readonly (string | number)[]): Delivered[] =>
-  ids.map((id) => ({ id: String(id), origin: 'a', preview: `text ${id}`, life: 1 }));
+const column = (...ids: readonly (string | number)[]): DeliveredMessage[] =>
+  ids.map((id) => ({ id: String(id), origin: 'a', preview: `text ${id}`, incarnation: 1 }));
 
 function delivery(sequence: number, isRecovered = false) {
   const where = {
     node: 'n',
-    life: 1,
+    incarnation: 1,
     seq: sequence,
     count: sequence,
     run: 'r',
@@ -17,29 +17,29 @@ function delivery(sequence: number, isRecovered = false) {
     atMs: 1,
     wallMs: 1,
   };
-  const told = { bytes: 1, digest: 'd', preview: 'p', isRecovered };
-  return { type: 'delivery', ...where, origin: 'a', incarnation: 1, sequence, ...told } as const;
+  const payload = { bytes: 1, digest: 'd', preview: 'p', isRecovered };
+  return { type: 'delivery', ...where, origin: 'a', originIncarnation: 1, sequence, ...payload } as const;
 }
 
 describe('compareDeliveryOrders', () => {
   it('reports nothing moved or missing for equal orders', () => {
-    expect(compareOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
+    expect(compareDeliveryOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
   });
 
   it('ignores messages that a node delivers again after a restart', () => {
     const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
-    const reference = referenceOf([restarted, other]);
+    const reference = referenceOrderOf([restarted, other]);
     for (const own of [restarted, other])
-      expect(compareOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
+      expect(compareDeliveryOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
   });
 
   it('marks the fewest messages that would have to move', () => {
-    const { moved } = compareOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
+    const { moved } = compareDeliveryOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);
   });
 
   it('does not count missing or extra messages as reordered', () => {
-    const { moved, missing } = compareOrders(column(1, 3, 7), column(1, 2, 3));
+    const { moved, missing } = compareDeliveryOrders(column(1, 3, 7), column(1, 2, 3));
     expect(moved.size).toBe(0);
     expect(missing.map(({ id }) => id)).toEqual(['2']);
   });
@@ -48,7 +48,7 @@ describe('compareDeliveryOrders', () => {
     const orders = fc.uniqueArray(fc.nat(30), { maxLength: 20 });
     fc.assert(
       fc.property(orders, orders, (here, there) => {
-        const { moved } = compareOrders(column(...here), column(...there));
+        const { moved } = compareDeliveryOrders(column(...here), column(...there));
         const rest = here.filter((id) => there.includes(id) && !moved.has(String(id)));
         expect(there.filter((id) => rest.includes(id))).toEqual(rest);
         const common = here.filter((id) => there.includes(id));
@@ -58,12 +58,12 @@ describe('compareDeliveryOrders', () => {
   });
 
   it('uses the order that most nodes share as the reference', () => {
-    expect(referenceOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
+    expect(referenceOrderOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
   });
 
   it('uses the longest order as the reference', () => {
-    expect(referenceOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
-    expect(referenceOf([])).toEqual([]);
+    expect(referenceOrderOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
+    expect(referenceOrderOf([])).toEqual([]);
   });
 });
 
@@ -78,9 +78,9 @@ describe('withDelivery', () => {
 
   it('evicts the oldest deliveries above the limit and counts them', () => {
     let all = withDelivery(new Map(), delivery(1));
-    for (let i = 2; i <= deliveriesMax + 5; i++) all = withDelivery(all, delivery(i));
+    for (let i = 2; i <= maxDeliveries + 5; i++) all = withDelivery(all, delivery(i));
     expect(all.get('n')?.before).toBe(5);
-    expect(all.get('n')?.shown).toHaveLength(deliveriesMax);
-    expect(all.get('n')?.shown.at(-1)?.id).toBe(`a/1/${deliveriesMax + 5}`);
+    expect(all.get('n')?.shown).toHaveLength(maxDeliveries);
+    expect(all.get('n')?.shown.at(-1)?.id).toBe(`a/1/${maxDeliveries + 5}`);
   });
 });

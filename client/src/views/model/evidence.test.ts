@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import type { SignedEvidence } from '../../api/types.js';
-import { accusedOf, placeOf, rowsOf } from './evidence.js';
+import { accusedNodesOf, parseEvidenceSlot, evidenceRowsOf } from './evidence.js';
 
-const statement = (body: SignedEvidence['statements'][0]['says']['body']) => ({
+const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => ({
   bytes: '',
   signature: '',
   from: 'b',
-  says: { instance: 'server', statement: 'pre-prepare', body },
+  decoded: { instance: 'server', statement: 'pre-prepare', body },
 });
 
 test('compares two signed statements field by field and marks the differences', () => {
@@ -20,7 +20,7 @@ test('compares two signed statements field by field and marks the differences', 
     foundBy: 'b',
     atMs: 0,
   } as const;
-  expect(rowsOf(both)).toEqual([
+  expect(evidenceRowsOf(both)).toEqual([
     { name: 'view', values: ['0', '0'], differs: false },
     { name: 'digest', values: ['x', 'y'], differs: true },
     { name: 'more', values: ['', '[1]'], differs: true },
@@ -28,38 +28,38 @@ test('compares two signed statements field by field and marks the differences', 
 });
 
 test('shows unsigned claims as one row with what each node received', () => {
-  const hearings = [
-    { by: 'b', what: 'x' },
-    { by: 'c', what: 'y' },
+  const claims = [
+    { reportedBy: 'b', value: 'x' },
+    { reportedBy: 'c', value: 'y' },
   ] as const;
-  const rows = rowsOf({ kind: 'unsigned', run: 'r', slot: 'vote 3', sender: 'a', hearings, atMs: 0 });
+  const rows = evidenceRowsOf({ kind: 'unsigned', run: 'r', slot: 'vote 3', sender: 'a', claims, atMs: 0 });
   expect(rows).toEqual([{ name: '', values: ['x', 'y'], differs: true }]);
 });
 
 test('lists each accused node once and ignores unsigned claims when there is signed evidence', () => {
-  const word = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
-  const hearings = [
-    { by: 'b', what: 'x' },
-    { by: 'c', what: 'y' },
+  const claim = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
+  const claims = [
+    { reportedBy: 'b', value: 'x' },
+    { reportedBy: 'c', value: 'y' },
   ] as const;
-  const against = (sender: string) => ({ ...word, sender, hearings });
-  expect(accusedOf([])).toEqual({ kind: 'unsigned', nodes: [] });
-  expect(accusedOf([against('a'), against('a'), against('d')])).toEqual({
+  const against = (sender: string) => ({ ...claim, sender, claims });
+  expect(accusedNodesOf([])).toEqual({ kind: 'unsigned', nodes: [] });
+  expect(accusedNodesOf([against('a'), against('a'), against('d')])).toEqual({
     kind: 'unsigned',
     nodes: ['a', 'd'],
   });
   const signed = {
-    ...word,
+    ...claim,
     kind: 'signed',
     sender: 'e',
     publicKey: '',
     statements: [statement({}), statement({})],
     foundBy: 'b',
   } as const;
-  expect(accusedOf([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
+  expect(accusedNodesOf([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
 });
 
 test('parses an evidence slot into its kind and numbers', () => {
-  expect(placeOf('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
-  expect(placeOf('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
+  expect(parseEvidenceSlot('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
+  expect(parseEvidenceSlot('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
 });

@@ -14,7 +14,7 @@ export type EvidenceRow = {
  * Returns the distinct nodes that the evidence accuses. If there is any signed evidence, unsigned claims are
  * ignored.
  */
-export function accusedOf(pieces: readonly Evidence[]): {
+export function accusedNodesOf(pieces: readonly Evidence[]): {
   readonly kind: Evidence['kind'];
   readonly nodes: readonly string[];
 } {
@@ -24,18 +24,18 @@ export function accusedOf(pieces: readonly Evidence[]): {
 }
 
 /** Compares two conflicting messages field by field. Unsigned claims yield a single row. */
-export function rowsOf(evidence: Evidence): readonly EvidenceRow[] {
+export function evidenceRowsOf(evidence: Evidence): readonly EvidenceRow[] {
   if (evidence.kind === 'unsigned') {
-    const [first, second] = evidence.hearings;
-    return [row('', first.what, second.what)];
+    const [first, second] = evidence.claims;
+    return [row('', first.value, second.value)];
   }
-  const [first, second] = evidence.statements.map(({ says }) => fieldsOf(says.body));
+  const [first, second] = evidence.statements.map(({ decoded }) => fieldsOf(decoded.body));
   const names = new Set([...Object.keys(first ?? {}), ...Object.keys(second ?? {})]);
   return [...names].map((name) => row(name, textOf(first?.[name]), textOf(second?.[name])));
 }
 
 /** Parses an evidence slot of the form `kind a/b` into its kind and numbers. A missing number is 0. */
-export function placeOf(slot: string): { readonly kind: string; readonly a: number; readonly b: number } {
+export function parseEvidenceSlot(slot: string): { readonly kind: string; readonly a: number; readonly b: number } {
   const [kind = slot, numbers = ''] = slot.split(' ');
   const [a = 0, b = 0] = numbers.split('/').map(Number);
   return { kind, a, b };

@@ -5,7 +5,7 @@ const numbers = /-?\d+(?:\.\d+)?(?:e[+-]?\d+)?/gi;
  * Returns whether every number in a JSON text survives parsing exactly. Digits beyond about the sixteenth are
  * silently lost.
  */
-export function keepsDigits(json: string): boolean {
+export function preservesNumberPrecision(json: string): boolean {
   const literals = json.replaceAll(texts, '').match(numbers) ?? [];
   return literals.every((literal) => digitsOf(literal) === digitsOf(String(Number(literal))));
 }

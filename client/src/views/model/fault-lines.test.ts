@@ -1,17 +1,17 @@
 import { type FaultInput, parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { partition } from '../../story/index.js';
-import { faultLines } from './fault-lines.js';
+import { partitionFaults } from '../../story/index.js';
+import { groupFaultsForDisplay } from './fault-lines.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
-  faultLines(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map((line) =>
+  groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map((line) =>
     'from' in line
-      ? `${line.fault.kind} ${line.from.join('')} ${line.isBoth ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
+      ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
       : `clock ${line.fault.node}`,
   );
 
 test('groups a partition into one line for the voters and one for each side’s clients', () => {
-  expect(shown(...partition(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
+  expect(shown(...partitionFaults(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
     'cut ab ↔ cde 12',
     'cut vwy → ab 6',
     'cut xz → cde 6',

@@ -5,41 +5,41 @@ import type { ActiveFault } from '../app.js';
  * A set of identical link faults from every node in `from` to every node in `to`, and in reverse if
  * `isBidirectional`.
  */
-export type LinkLine = {
+export type LinkFaultLine = {
   readonly ids: readonly string[];
   readonly fault: LinkFault;
   readonly from: readonly string[];
   readonly to: readonly string[];
-  readonly isBoth: boolean;
+  readonly isBidirectional: boolean;
   readonly touched: number;
 };
-export type ClockLine = { readonly ids: readonly string[]; readonly fault: ClockFault };
+export type ClockFaultLine = { readonly ids: readonly string[]; readonly fault: ClockFault };
 
 /**
  * Groups the active faults into lines for display, so that a partition is one line although it cuts many
  * links.
  */
-export function faultLines(faults: readonly ActiveFault[]): readonly (LinkLine | ClockLine)[] {
-  const clocks: ClockLine[] = [];
-  let lines: readonly LinkLine[] = [];
+export function groupFaultsForDisplay(faults: readonly ActiveFault[]): readonly (LinkFaultLine | ClockFaultLine)[] {
+  const clocks: ClockFaultLine[] = [];
+  let lines: readonly LinkFaultLine[] = [];
   for (const { id, fault, touched } of faults) {
     if (fault.kind === 'clock') clocks.push({ ids: [id], fault });
-    else lines = [...lines, { ids: [id], fault, from: [fault.from], to: [fault.to], isBoth: false, touched }];
+    else lines = [...lines, { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, touched }];
   }
-  lines = joined(lines, (a, b) =>
-    !a.isBoth && !b.isBoth && isEqual(a.from, b.to) && isEqual(a.to, b.from) ? { ...a, isBoth: true } : null,
+  lines = mergeLines(lines, (a, b) =>
+    !a.isBidirectional && !b.isBidirectional && isEqual(a.from, b.to) && isEqual(a.to, b.from) ? { ...a, isBidirectional: true } : null,
   );
-  lines = joined(lines, (a, b) => (isEqual(a.from, b.from) ? { ...a, to: [...a.to, ...b.to] } : null));
-  lines = joined(lines, (a, b) => (isEqual(a.to, b.to) ? { ...a, from: [...a.from, ...b.from] } : null));
+  lines = mergeLines(lines, (a, b) => (isEqual(a.from, b.from) ? { ...a, to: [...a.to, ...b.to] } : null));
+  lines = mergeLines(lines, (a, b) => (isEqual(a.to, b.to) ? { ...a, from: [...a.from, ...b.from] } : null));
   return [...lines, ...clocks];
 }
 
 /** Merges each line into the first earlier line that is compatible with it. */
-function joined(
-  lines: readonly LinkLine[],
-  join: (a: LinkLine, b: LinkLine) => LinkLine | null,
-): readonly LinkLine[] {
-  const all: LinkLine[] = [];
+function mergeLines(
+  lines: readonly LinkFaultLine[],
+  join: (a: LinkFaultLine, b: LinkFaultLine) => LinkFaultLine | null,
+): readonly LinkFaultLine[] {
+  const all: LinkFaultLine[] = [];
   for (const line of lines) {
     const at = all.findIndex((other) => isAlike(other, line) && join(other, line) !== null);
     const other = all[at];
@@ -50,9 +50,9 @@ function joined(
   return all;
 }
 
-function isAlike(a: LinkLine, b: LinkLine): boolean {
-  const strength = ({ fault }: LinkLine): string => JSON.stringify({ ...fault, from: '', to: '' });
-  return a.isBoth === b.isBoth && strength(a) === strength(b);
+function isAlike(a: LinkFaultLine, b: LinkFaultLine): boolean {
+  const strength = ({ fault }: LinkFaultLine): string => JSON.stringify({ ...fault, from: '', to: '' });
+  return a.isBidirectional === b.isBidirectional && strength(a) === strength(b);
 }
 
 function isEqual(a: readonly string[], b: readonly string[]): boolean {

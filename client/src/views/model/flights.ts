@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { LossReason, MessageId, TouchedBy, TraceEvent } from '@quorate/shared/trace';
-import { type Flight, flightsMax, landedMax, type ViewState } from './state.js';
+import type { LossReason, MessageId, MessageFaultKind, TraceEvent } from '@quorate/shared/trace';
+import { type TrackedMessage, maxInFlight, maxCompleted, type ViewState } from './state.js';
 
 /**
  * A message with no trace events for this many ms is discarded, on the assumption that its final event was
@@ -12,10 +12,10 @@ const forgottenAfterMs = 8000;
  * Maximum real time between a message's sending and its receiver's report, in ms. The physical transfer takes
  * under a second even in slow motion, so a longer wait means that the message or its event was lost.
  */
-const flyingMaxMs = 2500;
+const maxTransitMs = 2500;
 
 /** Maximum number of faults recorded per message. More markers would be illegible. */
-const touchesMax = 16;
+const maxFaultMarks = 16;
 
 type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
 
@@ -23,16 +23,16 @@ type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
  * Tracks the messages that are sent, queued, delivered or lost during one batch of trace events. It copies
  * the state's collections once per batch.
  */
-export class Flights {
-  readonly #flights: Map<MessageId, Flight>;
-  readonly #landed: Flight[] = [];
-  readonly #before: readonly Flight[];
+export class FlightTracker {
+  readonly #flights: Map<MessageId, TrackedMessage>;
+  readonly #completed: TrackedMessage[] = [];
+  readonly #before: readonly TrackedMessage[];
   /** The ids of recently completed messages, computed on first use. */
   #ended: Set<MessageId> | null = null;
 
   constructor(state: ViewState) {
     this.#flights = new Map(state.flights);
-    this.#before = state.landed;
+    this.#before = state.completed;
   }
 
   sent(event: Of<'sent'>, atMs: number, nowMs: number): void {
@@ -62,7 +62,7 @@ export class Flights {
   }
 
   #hasEnded(id: MessageId): boolean {
-    this.#ended ??= new Set([...this.#before, ...this.#landed].map((flight) => flight.id));
+    this.#ended ??= new Set([...this.#before, ...this.#completed].map((flight) => flight.id));
     return this.#ended.has(id);
   }
 
@@ -72,12 +72,12 @@ export class Flights {
     this.#flights.delete(id);
     this.#ended?.add(id);
     // Clocks on two machines agree only to about a millisecond, so clamp the end time to the send time.
-    this.#landed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
+    this.#completed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
   }
 
-  touched(id: MessageId, by: TouchedBy): void {
+  touched(id: MessageId, by: MessageFaultKind): void {
     const flight = this.#flights.get(id);
-    if (flight === undefined || flight.touched.length >= touchesMax) return;
+    if (flight === undefined || flight.touched.length >= maxFaultMarks) return;
     this.#flights.set(id, { ...flight, touched: [...flight.touched, by] });
   }
 
@@ -88,28 +88,28 @@ export class Flights {
     }
   }
 
-  finish(nowMs: number, labMs: number, paused: boolean): Pick<ViewState, 'flights' | 'landed'> {
-    for (const [id, flight] of this.#flights) if (isGone(flight, nowMs)) this.#flights.delete(id);
+  finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'completed'> {
+    for (const [id, flight] of this.#flights) if (isExpired(flight, nowMs)) this.#flights.delete(id);
     for (const [id, flight] of this.#flights) {
-      const tooMany = this.#flights.size > flightsMax;
+      const tooMany = this.#flights.size > maxInFlight;
       const isOld = !paused && nowMs - flight.seenMs > forgottenAfterMs;
       if (!tooMany && !isOld) break;
       // In slow motion a message can be queued for a long time, so discard it only once it is overdue.
-      const isDue = flight.endMs === null || flight.endMs < labMs;
+      const isDue = flight.endMs === null || flight.endMs < clusterMs;
       if (tooMany || isDue) this.#flights.delete(id);
     }
-    const landed =
-      this.#landed.length === 0 ? this.#before : [...this.#before, ...this.#landed].slice(-landedMax);
-    return { flights: this.#flights, landed };
+    const completed =
+      this.#completed.length === 0 ? this.#before : [...this.#before, ...this.#completed].slice(-maxCompleted);
+    return { flights: this.#flights, completed };
   }
 }
 
 /** Returns whether any in-flight message has exceeded `maxTransitMs` and should be discarded. */
-export function hasGone(flights: ReadonlyMap<MessageId, Flight>, nowMs: number): boolean {
-  for (const flight of flights.values()) if (isGone(flight, nowMs)) return true;
+export function hasExpiredFlights(flights: ReadonlyMap<MessageId, TrackedMessage>, nowMs: number): boolean {
+  for (const flight of flights.values()) if (isExpired(flight, nowMs)) return true;
   return false;
 }
 
-function isGone({ end, seenMs }: Flight, nowMs: number): boolean {
-  return end === 'flying' && nowMs - seenMs > flyingMaxMs;
+function isExpired({ end, seenMs }: TrackedMessage, nowMs: number): boolean {
+  return end === 'flying' && nowMs - seenMs > maxTransitMs;
 }

@@ -1,12 +1,12 @@
 export type Point = { readonly x: number; readonly y: number };
 
 /** A node's position in the ring, with the side and maximum width of its label. */
-export type Place = Point & {
+export type NodePlacement = Point & {
   readonly label: 'below' | 'above' | 'left' | 'right';
-  readonly room: number;
+  readonly labelWidth: number;
 };
 
-export type Ring = {
+export type RingLayout = {
   readonly width: number;
   readonly height: number;
   readonly fontPx: number;
@@ -15,32 +15,32 @@ export type Ring = {
   /** True if there is room only for the nodes' names, without their states. */
   readonly isCrowded: boolean;
   /** The nodes' positions in order, clockwise from the top. */
-  readonly places: readonly Place[];
+  readonly places: readonly NodePlacement[];
 };
 
 /** Maximum number of nodes for which labels include the node's state. */
-const roomyMax = 9;
+const maxDetailedNodes = 9;
 /**
  * Sizes in em: the height of a two-line label, the minimum and maximum label widths, and the maximum disc
  * radius.
  */
 const labelHeightEm = 2.7;
 export const labelWidthEm = 5.6;
-const labelMostEm = 18;
-export const discMostEm = 3.4;
-const discLeastPx = 8;
+const maxLabelWidthEm = 18;
+export const maxDiscEm = 3.4;
+const minDiscPx = 8;
 /**
  * The extent of the timer arc and selection ring, and of the leader's crown, as multiples of the disc's
  * radius.
  */
-export const outerShare = 1.34;
-export const crownShare = 1.85;
+export const outerRadiusRatio = 1.34;
+export const crownHeightRatio = 1.85;
 /**
  * Minimum distance between neighbouring centres in disc radii, which leaves room for message markers. A
  * rotated ring needs more, because its labels sit between the discs.
  */
-const apartShare = 2.9;
-const apartTurnedShare = 3.8;
+const spacingRatio = 2.9;
+const rotatedSpacingRatio = 3.8;
 export const gapPx = 8;
 
 export type Box = {
@@ -56,36 +56,36 @@ export type Box = {
  */
 export const labelAnchors = { left: 'end', right: 'start', above: 'middle', below: 'middle' } as const;
 
-const nobody: ReadonlySet<number> = new Set();
+const noNodes: ReadonlySet<number> = new Set();
 
 /**
  * Lays out `count` node discs on an ellipse, as large as their labels allow. Lengths are in CSS pixels. Every
  * disc gets space for a leader's crown, but only those in `crowned` limit the width of neighbouring labels.
  */
-export function ringOf(
+export function layOutRing(
   count: number,
   width: number,
   height: number,
   fontPx: number,
-  crowned = nobody,
+  crowned = noNodes,
   labels: readonly Labels[] = ringLabels,
-): Ring {
-  if (count > roomyMax) return crowdedRing(count, width, height, fontPx);
-  const most = Math.min(discMostEm * fontPx, height / 5, width / 5);
+): RingLayout {
+  if (count > maxDetailedNodes) return layOutCompactRing(count, width, height, fontPx);
+  const most = Math.min(maxDiscEm * fontPx, height / 5, width / 5);
   const area = { width, height, fontPx };
-  for (let disc = most; disc > discLeastPx; disc *= 0.94) {
+  for (let disc = most; disc > minDiscPx; disc *= 0.94) {
     const fitting = labels
       .flatMap((each) => {
-        const places = placed(count, disc, { ...area, labels: each });
-        const apart = disc * (each === 'turned' ? apartTurnedShare : apartShare);
+        const places = placeOnEllipse(count, disc, { ...area, labels: each });
+        const apart = disc * (each === 'turned' ? rotatedSpacingRatio : spacingRatio);
         return fits(places, disc, area, apart) ? [places] : [];
       })
-      .sort((a, b) => nearest(b) - nearest(a));
+      .sort((a, b) => minNeighbourDistance(b) - minNeighbourDistance(a));
     const [places] = fitting;
     if (places !== undefined)
-      return { ...area, disc, isCrowded: false, places: withRoom(places, disc, area, crowned) };
+      return { ...area, disc, isCrowded: false, places: widenLabels(places, disc, area, crowned) };
   }
-  return crowdedRing(count, width, height, fontPx);
+  return layOutCompactRing(count, width, height, fontPx);
 }
 
 type Area = { readonly width: number; readonly height: number; readonly fontPx: number };
@@ -102,15 +102,15 @@ type Layout = Area & { readonly labels: Labels };
 const ringLabels = ['below', 'beside'] as const;
 
 /** Places the nodes on the largest ellipse that keeps their discs and labels inside the area. */
-function placed(count: number, disc: number, layout: Layout): readonly Place[] {
+function placeOnEllipse(count: number, disc: number, layout: Layout): readonly NodePlacement[] {
   const { width, height, fontPx, labels } = layout;
-  const outer = disc * outerShare + gapPx;
+  const outer = disc * outerRadiusRatio + gapPx;
   const label = labelWidthEm * fontPx;
   const angles = anglesOf(count, labels === 'turned' ? Math.PI / count : 0);
   const [lowest, highest] = [Math.max(...angles.map(Math.sin)), -Math.min(...angles.map(Math.sin))];
   const across = Math.max(0.01, lowest + highest);
   const widest = Math.max(0.01, ...angles.map((angle) => Math.abs(Math.cos(angle))));
-  const above = disc * crownShare + 2;
+  const above = disc * crownHeightRatio + 2;
   const below = labels === 'beside' ? outer : outer + labelHeightEm * fontPx;
   const side = labels === 'beside' ? outer + label : Math.max(outer, label / 2 + 2);
   const mostX = Math.max(0, (width / 2 - side) / widest);
@@ -119,11 +119,11 @@ function placed(count: number, disc: number, layout: Layout): readonly Place[] {
   const radiusY = Math.min(mostY, mostX * 1.5);
   const spare = height - above - below - radiusY * across;
   const centre = { x: width / 2, y: above + radiusY * highest + spare / 2 };
-  return angles.map((angle): Place => {
+  return angles.map((angle): NodePlacement => {
     const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-    if (count === 1) return { x: width / 2, y: height / 2, label: 'below', room: label };
+    if (count === 1) return { x: width / 2, y: height / 2, label: 'below', labelWidth: label };
     const at = { x: centre.x + radiusX * cos, y: centre.y + radiusY * sin };
-    return { ...at, label: labelSide(cos, sin, labels), room: label };
+    return { ...at, label: labelSide(cos, sin, labels), labelWidth: label };
   });
 }
 
@@ -131,7 +131,7 @@ function anglesOf(count: number, back = 0): readonly number[] {
   return Array.from({ length: count }, (_, i) => (i / count) * 2 * Math.PI - Math.PI / 2 - back);
 }
 
-function labelSide(cos: number, sin: number, labels: Labels): Place['label'] {
+function labelSide(cos: number, sin: number, labels: Labels): NodePlacement['label'] {
   if (labels === 'each-below' || labels === 'turned') return 'below';
   if (sin < -0.99) return 'right';
   if (labels === 'below') return 'below';
@@ -139,15 +139,15 @@ function labelSide(cos: number, sin: number, labels: Labels): Place['label'] {
 }
 
 /** Returns whether all labels are inside the area and overlap nothing, and the discs are far enough apart. */
-function fits(places: readonly Place[], disc: number, area: Area, apart: number): boolean {
-  if (places.length > 1 && nearest(places) < apart) return false;
+function fits(places: readonly NodePlacement[], disc: number, area: Area, apart: number): boolean {
+  if (places.length > 1 && minNeighbourDistance(places) < apart) return false;
   return places.every((place) => isClear(place, places, disc, area));
 }
 
 /** Returns whether the label of `place` is inside the area and overlaps no other disc, crown or label. */
 function isClear(
-  place: Place,
-  places: readonly Place[],
+  place: NodePlacement,
+  places: readonly NodePlacement[],
   disc: number,
   area: Area,
   crowned: ReadonlySet<number> | null = null,
@@ -159,78 +159,78 @@ function isClear(
     const crown = {
       left: other.x - disc * 0.35,
       right: other.x + disc * 0.35,
-      top: other.y - disc * crownShare,
+      top: other.y - disc * crownHeightRatio,
       bottom: other.y - disc,
     };
-    const isFar = distanceTo(box, other) > disc * outerShare + 2;
+    const isFar = distanceTo(box, other) > disc * outerRadiusRatio + 2;
     const isUncrowned = crowned !== null && !crowned.has(i);
-    return isFar && (isUncrowned || !touch(box, crown)) && !touch(box, labelBox(other, disc, area.fontPx));
+    return isFar && (isUncrowned || !boxesOverlap(box, crown)) && !boxesOverlap(box, labelBox(other, disc, area.fontPx));
   });
 }
 
 /** Returns the bounding box of a node's two-line label. */
-export function labelBox(place: Place, disc: number, fontPx: number): Box {
-  const outer = disc * outerShare + gapPx;
+export function labelBox(place: NodePlacement, disc: number, fontPx: number): Box {
+  const outer = disc * outerRadiusRatio + gapPx;
   const tall = labelHeightEm * fontPx;
   if (place.label === 'below' || place.label === 'above') {
     const top = place.label === 'below' ? place.y + outer : place.y - outer - tall;
-    return { left: place.x - place.room / 2, right: place.x + place.room / 2, top, bottom: top + tall };
+    return { left: place.x - place.labelWidth / 2, right: place.x + place.labelWidth / 2, top, bottom: top + tall };
   }
-  const left = place.label === 'right' ? place.x + outer : place.x - outer - place.room;
-  return { left, right: left + place.room, top: place.y - tall / 2, bottom: place.y + tall / 2 };
+  const left = place.label === 'right' ? place.x + outer : place.x - outer - place.labelWidth;
+  return { left, right: left + place.labelWidth, top: place.y - tall / 2, bottom: place.y + tall / 2 };
 }
 
 /** Returns whether a box overlaps no disc and no label. */
-export function isFreeOf(ring: Ring, box: Box): boolean {
+export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
   const least = labelWidthEm * ring.fontPx;
   return ring.places.every((place) => {
-    const words = labelBox({ ...place, room: Math.min(place.room, least) }, ring.disc, ring.fontPx);
-    return distanceTo(box, place) > ring.disc * outerShare && !touch(box, words);
+    const label = labelBox({ ...place, labelWidth: Math.min(place.labelWidth, least) }, ring.disc, ring.fontPx);
+    return distanceTo(box, place) > ring.disc * outerRadiusRatio && !boxesOverlap(box, label);
   });
 }
 
 /** Returns the distance from a disc's centre to the start of its label. */
 export function labelOffset(disc: number): number {
-  return disc * outerShare + gapPx;
+  return disc * outerRadiusRatio + gapPx;
 }
 
 /** Widens each label as far as its surroundings allow. */
-function withRoom(
-  places: readonly Place[],
+function widenLabels(
+  places: readonly NodePlacement[],
   disc: number,
   area: Area,
   crowned: ReadonlySet<number>,
-): readonly Place[] {
-  const wide = area.fontPx * labelMostEm;
+): readonly NodePlacement[] {
+  const wide = area.fontPx * maxLabelWidthEm;
   return places.map((place) => {
-    for (let room = wide; room > place.room; room *= 0.92) {
-      if (isClear({ ...place, room }, places, disc, area, crowned)) return { ...place, room };
+    for (let labelWidth = wide; labelWidth > place.labelWidth; labelWidth *= 0.92) {
+      if (isClear({ ...place, labelWidth }, places, disc, area, crowned)) return { ...place, labelWidth };
     }
     return place;
   });
 }
 
 /** Lays out a ring for many nodes, with only a name beside each disc. */
-export function crowdedRing(count: number, width: number, height: number, fontPx: number): Ring {
+export function layOutCompactRing(count: number, width: number, height: number, fontPx: number): RingLayout {
   const perNode = (Math.min(width, height * 1.5) * 1.25) / Math.max(5, count);
-  const most = Math.max(8, Math.min(discMostEm * fontPx, height * 0.105, perNode * 0.5));
+  const most = Math.max(8, Math.min(maxDiscEm * fontPx, height * 0.105, perNode * 0.5));
   const above = most * 1.1 + 1.6 * fontPx;
   const radiusY = Math.max(0, (height - above - 1.6 * fontPx) / 2 - most * 1.25);
   const outside = most * 1.5 + labelWidthEm * fontPx;
   const radiusX = Math.min(Math.max(0, width / 2 - outside), radiusY * 2);
   const centre = { x: width / 2, y: above + most * 1.1 + radiusY };
-  const places = anglesOf(count).map((angle): Place => {
+  const places = anglesOf(count).map((angle): NodePlacement => {
     const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-    const place = { x: centre.x + radiusX * cos, y: centre.y + radiusY * sin, room: labelWidthEm * fontPx };
+    const place = { x: centre.x + radiusX * cos, y: centre.y + radiusY * sin, labelWidth: labelWidthEm * fontPx };
     if (Math.abs(cos) < 0.25) return { ...place, label: sin > 0 ? 'below' : 'above' };
     return { ...place, label: cos < 0 ? 'left' : 'right' };
   });
-  const disc = Math.min(most, Math.max(20, nearest(places)) / 2.75);
+  const disc = Math.min(most, Math.max(20, minNeighbourDistance(places)) / 2.75);
   return { width, height, fontPx, disc, isCrowded: true, places };
 }
 
 /** Returns the centres of unlabelled discs on the largest ellipse that fits. */
-export function bareRing(count: number, width: number, height: number, disc: number): readonly Point[] {
+export function layOutUnlabelledRing(count: number, width: number, height: number, disc: number): readonly Point[] {
   const [radiusX, radiusY] = [Math.max(0, width / 2 - disc * 1.3), Math.max(0, height / 2 - disc * 1.3)];
   const [centreX, centreY] = [width / 2, height / 2];
   if (count === 1) return [{ x: centreX, y: centreY }];
@@ -242,7 +242,7 @@ export function bareRing(count: number, width: number, height: number, disc: num
 }
 
 /** Returns the smallest distance between neighbours on the ring. */
-function nearest(places: readonly Point[]): number {
+function minNeighbourDistance(places: readonly Point[]): number {
   const distances = places.map((place, i) => {
     const next = places[(i + 1) % places.length] ?? place;
     return Math.hypot(next.x - place.x, next.y - place.y);
@@ -250,7 +250,7 @@ function nearest(places: readonly Point[]): number {
   return places.length < 2 ? Number.POSITIVE_INFINITY : Math.min(...distances);
 }
 
-export function touch(a: Box, b: Box): boolean {
+export function boxesOverlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
@@ -261,13 +261,13 @@ function distanceTo(box: Box, point: Point): number {
 }
 
 /** Returns the point at the fraction `share` (0 to 1) of the way between the rims of two discs. */
-export function along(from: Point, to: Point, rim: number, share: number): Point {
+export function pointAlongLink(from: Point, to: Point, rim: number, share: number): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
-  return towards(from, to, rim + Math.max(0, length - 2 * rim) * share);
+  return pointTowards(from, to, rim + Math.max(0, length - 2 * rim) * share);
 }
 
 /** Returns the point at distance `radius` from `from` in the direction of `to`. */
-export function towards(from: Point, to: Point, radius: number): Point {
+export function pointTowards(from: Point, to: Point, radius: number): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length === 0) return from;
   return { x: from.x + ((to.x - from.x) * radius) / length, y: from.y + ((to.y - from.y) * radius) / length };

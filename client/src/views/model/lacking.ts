@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { apartAt } from './contents.js';
-import { lackedBy } from './slots.js';
+import { divergentNodesAt } from './contents.js';
+import { missingSequenceOf } from './slots.js';
 import type { ViewState } from './state.js';
 
 /**
@@ -8,11 +8,11 @@ import type { ViewState } from './state.js';
  * blocked. A number blocks it if a later one is committed there, or if other replicas executed a different
  * batch at that number.
  */
-export function lackedAmong(view: ViewState, nodes: readonly NodeId[], id: NodeId): number | null {
+export function findBlockingSequence(view: ViewState, nodes: readonly NodeId[], id: NodeId): number | null {
   const node = view.nodes.get(id);
-  const slots = node?.lab === 'running' ? node.observation?.slots : undefined;
+  const slots = node?.nodeState === 'running' ? node.observation?.slots : undefined;
   if (slots === undefined) return null;
   const next = slots.executed + 1;
   const isDone = nodes.some((other) => (view.nodes.get(other)?.observation?.slots?.executed ?? 0) >= next);
-  return lackedBy(slots) ?? (isDone && apartAt(view.batches, nodes, next).has(id) ? next : null);
+  return missingSequenceOf(slots) ?? (isDone && divergentNodesAt(view.batches, nodes, next).has(id) ? next : null);
 }

@@ -1,36 +1,36 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { leaderOf } from './looks.js';
-import { emptyView, type NodeView, type ViewState } from './state.js';
+import { emptyViewState, type NodeView, type ViewState } from './state.js';
 
 function viewOf(
-  ...nodes: readonly (readonly [id: NodeId, role: string, reign: number, leader: NodeId])[]
+  ...nodes: readonly (readonly [id: NodeId, role: string, epoch: number, leader: NodeId])[]
 ): ViewState {
-  const views = nodes.map(([id, role, reign, leader]): [NodeId, NodeView] => [
+  const views = nodes.map(([id, role, epoch, leader]): [NodeId, NodeView] => [
     id,
     {
       id,
-      life: 1,
-      lab: 'running',
+      incarnation: 1,
+      nodeState: 'running',
       sinceMs: 0,
       observation: {
         role,
-        reign,
+        epoch,
         leader,
         firstIndex: 1,
         lastIndex: 0,
         commitIndex: 0,
         appliedIndex: 0,
-        logReigns: [],
+        logEpochs: [],
         detail: {},
       },
       digest: null,
       timers: {},
-      reigns: [],
+      epochs: [],
       leases: { held: [], granted: [] },
     },
   ]);
-  return { ...emptyView('r'), nodes: new Map(views) };
+  return { ...emptyViewState('r'), nodes: new Map(views) };
 }
 
 test('finds the node that claims leadership in the highest epoch, whatever its role is called', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endedAt, noLeases, overlaps, withLease } from './lease-spans.js';
+import { endLeases, noLeases, findLeaseOverlaps, withLease } from './lease-spans.js';
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 
@@ -18,12 +18,12 @@ test('ends a lease span when the node gives up the lease or crashes', () => {
   const spans = withLease(noLeases, 100, held(1_200), -1_000);
   expect(spans.held).toEqual([{ fromMs: 100, untilMs: 200 }]);
   expect(withLease(spans, 150, held(null), 0).held).toEqual([{ fromMs: 100, untilMs: 150 }]);
-  expect(endedAt(spans, 120).held).toEqual([{ fromMs: 100, untilMs: 120 }]);
-  expect(endedAt(spans, 500).held).toEqual(spans.held);
+  expect(endLeases(spans, 120).held).toEqual([{ fromMs: 100, untilMs: 120 }]);
+  expect(endLeases(spans, 500).held).toEqual(spans.held);
 });
 
 test('reports the overlap of two leases for both holders and for no other node', () => {
   const spans = (fromMs: number, untilMs: number) => [{ fromMs, untilMs }];
   const both = { fromMs: 150, untilMs: 200 };
-  expect(overlaps([spans(0, 100), spans(100, 200), spans(150, 300)])).toEqual([[], [both], [both]]);
+  expect(findLeaseOverlaps([spans(0, 100), spans(100, 200), spans(150, 300)])).toEqual([[], [both], [both]]);
 });

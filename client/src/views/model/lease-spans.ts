@@ -1,4 +1,4 @@
-import type { Lease } from '@quorate/shared/core';
+import type { LeaseStatus } from '@quorate/shared/core';
 
 /** An interval on the view's clock during which a node considers a lease valid. */
 export type TimeSpan = { readonly fromMs: number; readonly untilMs: number };
@@ -8,7 +8,7 @@ export type LeaseSpans = { readonly held: readonly TimeSpan[]; readonly granted:
 export const noLeases: LeaseSpans = { held: [], granted: [] };
 
 /** Maximum number of spans to keep, a few more than a screen shows at once. */
-const spansMax = 40;
+const maxSpans = 40;
 
 /**
  * Updates the spans with the lease state that a node reported at `atMs`. `shiftMs` converts the node's times
@@ -17,7 +17,7 @@ const spansMax = 40;
 export function withLease(
   spans: LeaseSpans,
   atMs: number,
-  lease: Lease | undefined,
+  lease: LeaseStatus | undefined,
   shiftMs: number,
 ): LeaseSpans {
   if (lease === undefined) return spans;
@@ -29,7 +29,7 @@ export function withLease(
 }
 
 /** Ends all of a node's leases at `atMs`, when it goes down. */
-export function endedAt(spans: LeaseSpans, atMs: number): LeaseSpans {
+export function endLeases(spans: LeaseSpans, atMs: number): LeaseSpans {
   return withLease(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }
 
@@ -38,14 +38,14 @@ function renewed(spans: readonly TimeSpan[], atMs: number, untilMs: number): rea
   const last = spans.at(-1);
   if (last !== undefined && last.untilMs >= atMs)
     return untilMs === last.untilMs ? spans : [...spans.slice(0, -1), { fromMs: last.fromMs, untilMs }];
-  return untilMs <= atMs ? spans : [...spans, { fromMs: atMs, untilMs }].slice(-spansMax);
+  return untilMs <= atMs ? spans : [...spans, { fromMs: atMs, untilMs }].slice(-maxSpans);
 }
 
 /**
  * Returns, for each node, the intervals in which another node also held a lease. Stale reads are possible
  * during these intervals.
  */
-export function overlaps(held: readonly (readonly TimeSpan[])[]): readonly (readonly TimeSpan[])[] {
+export function findLeaseOverlaps(held: readonly (readonly TimeSpan[])[]): readonly (readonly TimeSpan[])[] {
   return held.map((spans, i) =>
     held.flatMap((others, j) => (i === j ? [] : spans.flatMap((span) => within(span, others)))),
   );

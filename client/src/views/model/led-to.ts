@@ -1,27 +1,27 @@
-import type { Moment } from '../../story/index.js';
-import { type Profile, shapeOf } from '../protocols.js';
-import type { Flight } from './state.js';
+import type { TimelineEvent } from '../../story/index.js';
+import { type ProtocolProfile, messageShapeOf } from '../protocols.js';
+import type { TrackedMessage } from './state.js';
 
 /**
  * Returns whether a message contributed to a timeline event. For an election or a ballot, these are the
  * election messages to and from its node. For other events, they are the messages that carry or acknowledge
  * commands. `landed` lists the earlier messages.
  */
-export function hasLedTo(
-  moment: Moment,
-  flight: Flight,
-  landed: readonly Flight[],
-  profile: Profile,
+export function contributedToEvent(
+  timelineEvent: TimelineEvent,
+  flight: TrackedMessage,
+  completed: readonly TrackedMessage[],
+  profile: ProtocolProfile,
 ): boolean {
   // Classify an empty response by its request, because heartbeats have responses too. Responses to clients
   // come after the event and are excluded.
   const isBare = flight.info.answer !== undefined && flight.info.entries === 0;
-  const isAfterwards = shapeOf(profile, flight.info.kind) === 'request';
-  const { info } = isBare && !isAfterwards ? (answeredBy(flight, landed) ?? flight) : flight;
-  const elects = profile.elects.has(info.kind);
-  if (moment.kind === 'leads' || moment.kind === 'asks' || moment.kind === 'proposes')
-    return elects && (flight.from === moment.node || flight.to === moment.node);
-  const shape = shapeOf(profile, info.kind);
+  const isAfterwards = messageShapeOf(profile, flight.info.kind) === 'request';
+  const { info } = isBare && !isAfterwards ? (findRequest(flight, completed) ?? flight) : flight;
+  const elects = profile.electionKinds.has(info.kind);
+  if (timelineEvent.kind === 'leads' || timelineEvent.kind === 'asks' || timelineEvent.kind === 'proposes')
+    return elects && (flight.from === timelineEvent.node || flight.to === timelineEvent.node);
+  const shape = messageShapeOf(profile, info.kind);
   const agrees = shape === 'square' || shape === 'circle';
   return !elects && (info.entries > 0 || agrees);
 }
@@ -29,8 +29,8 @@ export function hasLedTo(
 /**
  * Returns the request that a response answers: the last request that its sender received from its receiver.
  */
-function answeredBy({ from, to, instance, sentMs }: Flight, landed: readonly Flight[]): Flight | undefined {
-  return landed.findLast(
+function findRequest({ from, to, instance, sentMs }: TrackedMessage, completed: readonly TrackedMessage[]): TrackedMessage | undefined {
+  return completed.findLast(
     (each) =>
       each.from === to &&
       each.to === from &&

@@ -1,16 +1,16 @@
-import { type Strategy, strategiesIn } from '@quorate/shared/faults';
+import { type ByzantineStrategy, supportedStrategies } from '@quorate/shared/faults';
 
 /** The Byzantine strategies with the most visible effects, which are listed first. */
-const mostTelling: readonly Strategy[] = ['equivocating', 'silent', 'lie-to-clients'];
+const featuredStrategies: readonly ByzantineStrategy[] = ['equivocating', 'silent', 'lie-to-clients'];
 
 /** Returns the Byzantine strategies that apply to a protocol, split into the featured ones and the rest. */
-export function waysToLie(forgery: Parameters<typeof strategiesIn>[0]): {
-  readonly telling: readonly Strategy[];
-  readonly others: readonly Strategy[];
+export function byzantineStrategyChoices(mutator: Parameters<typeof supportedStrategies>[0]): {
+  readonly featured: readonly ByzantineStrategy[];
+  readonly others: readonly ByzantineStrategy[];
 } {
-  const known = strategiesIn(forgery);
+  const known = supportedStrategies(mutator);
   return {
-    telling: mostTelling.filter((strategy) => known.includes(strategy)),
-    others: known.filter((strategy) => !mostTelling.includes(strategy)),
+    featured: featuredStrategies.filter((strategy) => known.includes(strategy)),
+    others: known.filter((strategy) => !featuredStrategies.includes(strategy)),
   };
 }

@@ -1,5 +1,5 @@
-import { leaderAmong, leads, type NodeId } from '@quorate/shared/core';
-import { concerns } from '@quorate/shared/faults';
+import { findLeader, isLeader, type NodeId } from '@quorate/shared/core';
+import { affectsLink } from '@quorate/shared/faults';
 import type { TabInfo } from '../../api/types.js';
 import type { ActiveFault } from '../app.js';
 import type { NodeView, ViewState } from './state.js';
@@ -7,7 +7,7 @@ import type { NodeView, ViewState } from './state.js';
 /**
  * The display state of a node. Each state has its own shape and label, so that none relies on colour alone.
  */
-export type Look =
+export type NodeAppearance =
   | 'unknown'
   | 'running'
   | 'candidate'
@@ -19,7 +19,7 @@ export type Look =
   | 'left'
   | 'stopped';
 
-export type Known = {
+export type AppearanceInput = {
   readonly node: NodeView | undefined;
   readonly tab: TabInfo | undefined;
   readonly isCut: boolean;
@@ -31,41 +31,41 @@ export type Known = {
  * Returns a node's display state. The most basic condition wins, so a crashed node is never shown as
  * partitioned.
  */
-export function lookOf(known: Known): Look {
+export function appearanceOf(known: AppearanceInput): NodeAppearance {
   const { node, tab } = known;
   if (tab?.presence === 'left') return 'left';
-  if (tab?.presence === 'crashed' || tab?.lab === 'crashed' || node?.lab === 'crashed') return 'crashed';
-  if (node?.lab === 'stopped') return 'stopped';
+  if (tab?.presence === 'crashed' || tab?.nodeState === 'crashed' || node?.nodeState === 'crashed') return 'crashed';
+  if (node?.nodeState === 'stopped') return 'stopped';
   if (tab?.link === 'silent' || tab?.link === 'closed' || tab?.link === 'backoff') return 'silent';
   const observation = node?.observation ?? null;
   if (observation === null) return known.isCut ? 'cut' : 'unknown';
   // Do not compare the role's name, because PBFT calls its leader the primary.
-  if (node !== undefined && leads(node.id, observation))
+  if (node !== undefined && isLeader(node.id, observation))
     return node.id === known.leader ? 'leader' : 'stale-leader';
   if (known.isCut) return 'cut';
   return observation.votes === undefined ? 'running' : 'candidate';
 }
 
 /** Returns whether a node in this display state is running. */
-export function isUp(look: Look): boolean {
+export function isUp(look: NodeAppearance): boolean {
   return look !== 'crashed' && look !== 'left' && look !== 'stopped';
 }
 
 /** Returns the current leader according to the running nodes, or null if there is none. */
 export function leaderOf({ nodes }: ViewState): NodeId | null {
-  return leaderAmong(
-    [...nodes.values()].flatMap(({ id, lab, observation }) =>
-      lab === 'running' && observation !== null ? [[id, observation]] : [],
+  return findLeader(
+    [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
+      nodeState === 'running' && observation !== null ? [[id, observation]] : [],
     ),
   );
 }
 
 /** Returns whether the link between `id` and every other node in `nodes` is cut in at least one direction. */
-export function isCutOff(id: NodeId, nodes: readonly NodeId[], faults: readonly ActiveFault[]): boolean {
+export function isIsolated(id: NodeId, nodes: readonly NodeId[], faults: readonly ActiveFault[]): boolean {
   const cuts = faults.map((active) => active.fault).filter((fault) => fault.kind === 'cut');
   const others = nodes.filter((node) => node !== id);
   if (cuts.length === 0 || others.length === 0) return false;
-  return others.every((other) => cuts.some((cut) => concerns(cut, id, other) || concerns(cut, other, id)));
+  return others.every((other) => cuts.some((cut) => affectsLink(cut, id, other) || affectsLink(cut, other, id)));
 }
 
 /**

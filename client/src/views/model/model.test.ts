@@ -1,23 +1,23 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { tab } from '../../api/testing/tab.js';
-import { codeOf } from '../front/code.js';
-import { labelBox, ringOf } from './geometry.js';
-import { isCutOff, lookOf } from './looks.js';
-import { paceOfSlider, paces, sliderOfPace, slowdown } from './pace.js';
-import { newNode } from './reduce.js';
-import { cellAt, columnsOf } from './strip.js';
-import { borneBy, inTurn, nextVoters, suggestVoters, votersProblem } from './voters.js';
+import { fakeTabInfo } from '../../api/testing/tab.js';
+import { parseRoomCode } from '../front/code.js';
+import { labelBox, layOutRing } from './geometry.js';
+import { isIsolated, appearanceOf } from './looks.js';
+import { speedAtSliderPosition, speedSteps, sliderPositionOfSpeed, slowdownFactor } from './pace.js';
+import { newNodeView } from './reduce.js';
+import { logCellAt, logColumnsOf } from './strip.js';
+import { faultToleranceOf, withOwnTabLast, nextVoters, suggestVoters, findVotersProblem } from './voters.js';
 
 const observation: Observation = {
   role: 'follower',
-  reign: 3,
+  epoch: 3,
   leader: null,
   firstIndex: 3,
   lastIndex: 9,
   commitIndex: 7,
   appliedIndex: 6,
-  logReigns: [
+  logEpochs: [
     [3, 1],
     [6, 3],
   ],
@@ -26,8 +26,8 @@ const observation: Observation = {
 
 describe('log strip layout', () => {
   it('shows a short log in full and folds the middle of a long one', () => {
-    expect(columnsOf(4, 12).map((column) => column.kind)).toEqual(['index', 'index', 'index', 'index']);
-    const columns = columnsOf(1_000_000, 12);
+    expect(logColumnsOf(4, 12).map((column) => column.kind)).toEqual(['index', 'index', 'index', 'index']);
+    const columns = logColumnsOf(1_000_000, 12);
     expect(columns).toHaveLength(12);
     expect(columns[0]).toEqual({ kind: 'index', index: 1 });
     expect(columns[2]).toEqual({ kind: 'fold', first: 3, last: 999_991 });
@@ -35,35 +35,35 @@ describe('log strip layout', () => {
   });
 
   it('distinguishes compacted, applied, committed and uncommitted entries and gives their epochs', () => {
-    expect(cellAt(observation, 2)).toEqual({ kind: 'compacted' });
-    expect(cellAt(observation, 5)).toEqual({ kind: 'entry', reign: 1, committed: true, applied: true });
-    expect(cellAt(observation, 7)).toEqual({ kind: 'entry', reign: 3, committed: true, applied: false });
-    expect(cellAt(observation, 8)).toEqual({ kind: 'entry', reign: 3, committed: false, applied: false });
-    expect(cellAt(observation, 10)).toEqual({ kind: 'none' });
+    expect(logCellAt(observation, 2)).toEqual({ kind: 'compacted' });
+    expect(logCellAt(observation, 5)).toEqual({ kind: 'entry', epoch: 1, committed: true, applied: true });
+    expect(logCellAt(observation, 7)).toEqual({ kind: 'entry', epoch: 3, committed: true, applied: false });
+    expect(logCellAt(observation, 8)).toEqual({ kind: 'entry', epoch: 3, committed: false, applied: false });
+    expect(logCellAt(observation, 10)).toEqual({ kind: 'none' });
   });
 });
 
 describe('node appearance', () => {
-  const node = (role: string, reign: number) => ({
-    ...newNode('a', 1),
-    observation: { ...observation, role, reign, leader: role === 'leader' ? 'a' : null },
+  const node = (role: string, epoch: number) => ({
+    ...newNodeView('a', 1),
+    observation: { ...observation, role, epoch, leader: role === 'leader' ? 'a' : null },
   });
   const known = { tab: undefined, isCut: false, leader: null };
 
   it('shows a leader as stale once the others have moved to a newer epoch', () => {
-    expect(lookOf({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
-    expect(lookOf({ ...known, node: node('leader', 2) })).toBe('stale-leader');
+    expect(appearanceOf({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
+    expect(appearanceOf({ ...known, node: node('leader', 2) })).toBe('stale-leader');
   });
 
   it('distinguishes crashed, departed, silent and partitioned nodes', () => {
     const follower = node('follower', 3);
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { presence: 'crashed' }) })).toBe('crashed');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { lab: 'crashed' }) })).toBe('crashed');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { presence: 'left' }) })).toBe('left');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { link: 'silent' }) })).toBe('silent');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { link: 'indirect' }) })).toBe('running');
-    expect(lookOf({ ...known, node: follower, isCut: true })).toBe('cut');
-    expect(lookOf({ ...known, node: follower })).toBe('running');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) })).toBe('crashed');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) })).toBe('crashed');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe('left');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe('silent');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe('running');
+    expect(appearanceOf({ ...known, node: follower, isCut: true })).toBe('cut');
+    expect(appearanceOf({ ...known, node: follower })).toBe('running');
   });
 
   it('treats a node as isolated only if all of its links are cut', () => {
@@ -72,42 +72,42 @@ describe('node appearance', () => {
       fault: { kind: 'cut' as const, from, to },
       touched: 0,
     });
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
+    expect(isIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
+    expect(isIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
+    expect(isIsolated('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
   });
 });
 
 describe('voter selection', () => {
   it('puts the tab that starts the run last in the order of leaders', () => {
-    expect(inTurn(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
-    expect(inTurn(['a', 'b'], undefined)).toEqual(['a', 'b']);
+    expect(withOwnTabLast(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
+    expect(withOwnTabLast(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
   it('suggests an odd number of the earliest well-connected tabs, whichever tab is in the foreground', () => {
     const tabs = [
-      tab('a', { link: 'self' }),
-      tab('b'),
-      tab('c', { link: 'relayed' }),
-      tab('d', { link: 'silent' }),
-      tab('e'),
-      tab('f'),
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b'),
+      fakeTabInfo('c', { link: 'relayed' }),
+      fakeTabInfo('d', { link: 'silent' }),
+      fakeTabInfo('e'),
+      fakeTabInfo('f'),
     ];
     for (const front of tabs) {
       const seen = tabs.map((each) => ({ ...each, hidden: each !== front }));
       expect(suggestVoters(seen, 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
     }
     // A tab that joins later does not change the suggestion.
-    expect(suggestVoters([...tabs, tab('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
+    expect(suggestVoters([...tabs, fakeTabInfo('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
   });
 
   it('suggests tabs that are reachable only indirectly', () => {
-    const tabs = [tab('a', { link: 'self' }), tab('b', { link: 'indirect' }), tab('c')];
+    const tabs = [fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b', { link: 'indirect' }), fakeTabInfo('c')];
     expect(suggestVoters(tabs, 'raft')).toEqual(['a', 'b', 'c']);
   });
 
   it('rotates the voters so that every tab gets a turn', () => {
-    const tabs = Array.from({ length: 8 }, (_, i) => tab(`t${i}`));
+    const tabs = Array.from({ length: 8 }, (_, i) => fakeTabInfo(`t${i}`));
     const turns = [['t0', 't1', 't2']];
     for (let turn = 0; turn < 3; turn++) turns.push([...(nextVoters(tabs, turns.at(-1) ?? []) ?? [])]);
     expect(turns.slice(1)).toEqual([
@@ -120,13 +120,13 @@ describe('voter selection', () => {
 
   it('excludes spectators and absent tabs, and suggests one voter when only two tabs remain', () => {
     const gone = [
-      tab('w', { watching: true }),
-      tab('x', { presence: 'left' }),
-      tab('y', { presence: 'crashed' }),
+      fakeTabInfo('w', { watching: true }),
+      fakeTabInfo('x', { presence: 'left' }),
+      fakeTabInfo('y', { presence: 'crashed' }),
     ];
-    expect(suggestVoters([tab('a', { link: 'self' }), tab('b'), ...gone], 'raft')).toEqual(['a']);
-    expect(votersProblem(['a', 'b'], 'raft')).toBe('few');
-    expect(votersProblem(['a'], 'raft')).toBeNull();
+    expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual(['a']);
+    expect(findVotersProblem(['a', 'b'], 'raft')).toBe('few');
+    expect(findVotersProblem(['a'], 'raft')).toBeNull();
   });
 
   it.each([
@@ -136,32 +136,32 @@ describe('voter selection', () => {
     [5, 4],
     [9, 4],
   ])('suggests a valid PBFT cluster: with %i tabs present, %i voters', (here, voters) => {
-    const tabs = Array.from({ length: here }, (_, i) => tab(`t${i}`));
+    const tabs = Array.from({ length: here }, (_, i) => fakeTabInfo(`t${i}`));
     const suggested = suggestVoters(tabs, 'pbft');
     expect(suggested).toHaveLength(voters);
-    expect(votersProblem(suggested, 'pbft')).toBeNull();
-    expect(votersProblem(['a', 'b'], 'pbft')).toBe('few');
+    expect(findVotersProblem(suggested, 'pbft')).toBeNull();
+    expect(findVotersProblem(['a', 'b'], 'pbft')).toBe('few');
   });
 
   it('reports the numbers of crashed and Byzantine nodes that each protocol tolerates', () => {
-    expect(borneBy('raft', 5)).toEqual({ crashes: 2, liars: null });
-    expect(borneBy('pbft', 3)).toEqual({ crashes: 1, liars: 0 });
-    expect(borneBy('pbft', 4)).toEqual({ crashes: 1, liars: 1 });
-    expect(borneBy('pbft', 6)).toEqual({ crashes: 2, liars: 1 });
-    expect(borneBy('pbft', 1)).toEqual({ crashes: 0, liars: 0 });
+    expect(faultToleranceOf('raft', 5)).toEqual({ crashes: 2, byzantineNodes: null });
+    expect(faultToleranceOf('pbft', 3)).toEqual({ crashes: 1, byzantineNodes: 0 });
+    expect(faultToleranceOf('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
+    expect(faultToleranceOf('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
+    expect(faultToleranceOf('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
   });
 });
 
 describe('speed slider', () => {
   it('steps through the preset speeds from real time to 1/1000', () => {
-    expect(paceOfSlider(0)).toBe(1);
-    expect(slowdown(paceOfSlider(paces.length - 1))).toBe(1000);
-    for (const pace of paces) expect(paceOfSlider(sliderOfPace(pace))).toBe(pace);
+    expect(speedAtSliderPosition(0)).toBe(1);
+    expect(slowdownFactor(speedAtSliderPosition(speedSteps.length - 1))).toBe(1000);
+    for (const pace of speedSteps) expect(speedAtSliderPosition(sliderPositionOfSpeed(pace))).toBe(pace);
   });
 
   it('snaps a speed between two steps to the nearest step', () => {
-    expect(paceOfSlider(sliderOfPace(1 / 18))).toBe(1 / 20);
-    expect(paceOfSlider(sliderOfPace(1 / 900))).toBe(1 / 1000);
+    expect(speedAtSliderPosition(sliderPositionOfSpeed(1 / 18))).toBe(1 / 20);
+    expect(speedAtSliderPosition(sliderPositionOfSpeed(1 / 900))).toBe(1 / 1000);
   });
 });
 
@@ -174,7 +174,7 @@ describe('ring layout', () => {
         [640, 460],
         [1100, 700],
       ] as const) {
-        const { places, disc } = ringOf(count, width, height, 14);
+        const { places, disc } = layOutRing(count, width, height, 14);
         for (const [i, a] of places.entries()) {
           expect(a.x - disc).toBeGreaterThanOrEqual(0);
           expect(a.x + disc).toBeLessThanOrEqual(width);
@@ -198,7 +198,7 @@ describe('ring labels', () => {
         [860, 780, 33],
         [1100, 700, 14],
       ] as const) {
-        const { places, disc, isCrowded } = ringOf(count, width, height, fontPx);
+        const { places, disc, isCrowded } = layOutRing(count, width, height, fontPx);
         if (isCrowded) continue;
         for (const place of places) {
           const box = labelBox(place, disc, fontPx);
@@ -217,7 +217,7 @@ describe('ring labels', () => {
 
   it('narrows a label only where a neighbouring node has a leader’s crown', () => {
     const roomOfFirst = (...crowned: readonly number[]): number =>
-      ringOf(4, 452, 290, 14, new Set(crowned)).places[0]?.room ?? 0;
+      layOutRing(4, 452, 290, 14, new Set(crowned)).places[0]?.labelWidth ?? 0;
     expect(roomOfFirst(0)).toBeGreaterThan(roomOfFirst(1));
   });
 
@@ -228,7 +228,7 @@ describe('ring labels', () => {
         [452, 290, 14],
         [860, 780, 33],
       ] as const) {
-        const { isCrowded, disc } = ringOf(count, width, height, fontPx);
+        const { isCrowded, disc } = layOutRing(count, width, height, fontPx);
         expect({ count, width, isCrowded }).toEqual({ count, width, isCrowded: false });
         expect(disc).toBeGreaterThan(fontPx);
       }
@@ -238,8 +238,8 @@ describe('ring labels', () => {
 
 describe('parseRoomCode', () => {
   it('accepts a link, or a code with spaces or capital letters', () => {
-    expect(codeOf('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
-    expect(codeOf(' Maple Otter 42 ')).toBe('maple-otter-42');
-    expect(codeOf('?room=%ZZ')).toBe('%zz');
+    expect(parseRoomCode('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
+    expect(parseRoomCode(' Maple Otter 42 ')).toBe('maple-otter-42');
+    expect(parseRoomCode('?room=%ZZ')).toBe('%zz');
   });
 });

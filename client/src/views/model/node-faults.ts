@@ -5,29 +5,29 @@ import type { ActiveFault } from '../app.js';
  * The delay that the "Slow" button adds to each message, in cluster ms, and the fraction of messages that
  * "Drop" loses.
  */
-export const slowMs = 120;
-export const dropRate = 0.3;
+export const presetDelayMs = 120;
+export const presetDropRate = 0.3;
 
-export type LinkFault = 'cut' | 'delay' | 'drop';
+export type LinkFaultKind = 'cut' | 'delay' | 'drop';
 
 type ClockInput = Extract<Fault, { readonly kind: 'clock' }>;
 
 /** The clock faults that the UI offers: a slow or fast rate, or a single jump ahead or back. */
-export type ClockTrouble = 'slow' | 'fast' | 'ahead' | 'back';
+export type ClockFaultPreset = 'slow' | 'fast' | 'ahead' | 'back';
 const clockRates = { slow: 0.5, fast: 2 } as const;
 /**
  * The size of a clock jump, in real-time ms. It exceeds an election at classroom speed, so another leader can
  * be elected while the clock is stalled.
  */
-const movedMs = 8_000;
+const clockJumpMs = 8_000;
 
 /**
  * Returns the clock fault for a preset. `timeScale` is the run's speed, which converts a jump from real time
  * to cluster time.
  */
-export function clockFault(trouble: ClockTrouble, node: string, pace: number): ClockInput {
-  if (trouble === 'slow' || trouble === 'fast') return { kind: 'clock', node, rate: clockRates[trouble] };
-  return { kind: 'clock', node, aheadMs: (trouble === 'ahead' ? 1 : -1) * movedMs * pace };
+export function clockFault(preset: ClockFaultPreset, node: string, pace: number): ClockInput {
+  if (preset === 'slow' || preset === 'fast') return { kind: 'clock', node, rate: clockRates[preset] };
+  return { kind: 'clock', node, clockOffsetMs: (preset === 'ahead' ? 1 : -1) * clockJumpMs * pace };
 }
 
 /**
@@ -35,7 +35,7 @@ export function clockFault(trouble: ClockTrouble, node: string, pace: number): C
  * time. That is long enough for the others to elect a leader and change a value, and for the old leader to
  * serve a stale read.
  */
-export function beyondLease(node: string, pace: number): ClockInput {
+export function leaseBreakingClockFault(node: string, pace: number): ClockInput {
   // The lowest rate that still counts as clock skew.
   const slowest = 0.001;
   return { kind: 'clock', node, rate: Math.max(slowest, Math.min(0.1, 0.0004 / pace)) };
@@ -45,18 +45,18 @@ export function beyondLease(node: string, pace: number): ClockInput {
  * Returns the two faults that affect messages in both directions between `node` and `other`, which may be
  * `'*'` for all other nodes.
  */
-export function bothWays(kind: LinkFault, node: string, other: string): readonly Fault[] {
+export function bidirectionalFaults(kind: LinkFaultKind, node: string, other: string): readonly Fault[] {
   const one = (from: string, to: string): Fault => {
-    if (kind === 'delay') return { kind, from, to, ms: slowMs };
-    return kind === 'drop' ? { kind, from, to, rate: dropRate } : { kind, from, to };
+    if (kind === 'delay') return { kind, from, to, ms: presetDelayMs };
+    return kind === 'drop' ? { kind, from, to, rate: presetDropRate } : { kind, from, to };
   };
   return [one(node, other), one(other, node)];
 }
 
 /** Returns the active faults of this kind between two nodes, in either direction. */
-export function activeBetween(
+export function activeFaultsBetween(
   faults: readonly ActiveFault[],
-  kind: LinkFault,
+  kind: LinkFaultKind,
   node: string,
   other: string,
 ): readonly ActiveFault[] {

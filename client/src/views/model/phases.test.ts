@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { phasesOf } from './phases.js';
-import type { Flight } from './state.js';
+import type { TrackedMessage } from './state.js';
 
-const kinds = { Prepare: 'sequence', Commit: 'sequence', ViewChange: 'reign' } as const;
+const kinds = { Prepare: 'sequence', Commit: 'sequence', ViewChange: 'epoch' } as const;
 let messages = 0;
 
-function flight(kind: string, sentMs: number, endMs: number, sequence = 5): Flight {
+function flight(kind: string, sentMs: number, endMs: number, sequence = 5): TrackedMessage {
   messages += 1;
-  const info = { kind, reign: 3, entries: 0, summary: { sequence } };
+  const info = { kind, epoch: 3, entries: 0, summary: { sequence } };
   const ends = { endMs, end: 'delivered', reason: null, touched: [], seenMs: 0 } as const;
   return { id: String(messages), from: 'a', to: 'b', instance: 'server', info, sentMs, ...ends };
 }

@@ -1,10 +1,10 @@
-import type { Flight } from './state.js';
+import type { TrackedMessage } from './state.js';
 
 /**
  * One protocol phase for a sequence number or an epoch change, starting at its first message. Times are in
  * cluster ms.
  */
-export type Phase = {
+export type ProtocolPhase = {
   readonly kind: string;
   /** The sequence number or epoch that the phase belongs to. */
   readonly about: number;
@@ -15,23 +15,23 @@ export type Phase = {
 };
 
 /** Maximum number of phases to label. With more, the labels would be illegible, so none is shown. */
-const phasesMax = 24;
+const maxPhases = 24;
 
 /** Returns the phases that overlap a range of cluster time, ordered by their start. */
 export function phasesOf(
-  flights: readonly Flight[],
-  kinds: { readonly [kind: string]: 'sequence' | 'reign' },
-  stretch: { readonly fromMs: number; readonly toMs: number },
-): readonly Phase[] {
-  const found = new Map<string, Omit<Phase, 'isOdd'>>();
+  flights: readonly TrackedMessage[],
+  kinds: { readonly [kind: string]: 'sequence' | 'epoch' },
+  range: { readonly fromMs: number; readonly toMs: number },
+): readonly ProtocolPhase[] {
+  const found = new Map<string, Omit<ProtocolPhase, 'isOdd'>>();
   for (const { info, sentMs, endMs } of flights) {
     const of = kinds[info.kind];
     if (of === undefined) continue;
-    const about = of === 'reign' ? info.reign : info.summary['sequence'];
+    const about = of === 'epoch' ? info.epoch : info.summary['sequence'];
     if (typeof about !== 'number') continue;
     const key = `${info.kind} ${about}`;
     const known = found.get(key);
-    const phase = { kind: info.kind, about, atMs: sentMs, endMs: Math.min(endMs ?? sentMs, stretch.toMs) };
+    const phase = { kind: info.kind, about, atMs: sentMs, endMs: Math.min(endMs ?? sentMs, range.toMs) };
     found.set(
       key,
       known === undefined
@@ -39,7 +39,7 @@ export function phasesOf(
         : { ...known, atMs: Math.min(known.atMs, phase.atMs), endMs: Math.max(known.endMs, phase.endMs) },
     );
   }
-  const seen = [...found.values()].filter(({ endMs }) => endMs >= stretch.fromMs);
-  if (seen.length > phasesMax) return [];
+  const seen = [...found.values()].filter(({ endMs }) => endMs >= range.fromMs);
+  if (seen.length > maxPhases) return [];
   return seen.sort((a, b) => a.atMs - b.atMs).map((phase, i) => ({ ...phase, isOdd: i % 2 === 1 }));
 }

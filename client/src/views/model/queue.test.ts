@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { CommandResult, QuorateApi, WatchEvent } from '../../api/types.js';
-import { Queue } from './queue.js';
+import { DistributedQueue } from './queue.js';
 
 const ada = { id: 'n1', name: 'Ada' };
 
@@ -16,19 +16,19 @@ function slowStore() {
     return new Promise((resolve) => waiting.push(() => resolve({ ok: true, ...make() } as CommandResult)));
   };
   const quorate = {
-    status: () => ({ pace: 1 }),
+    status: () => ({ timeScale: 1 }),
     submit: (command: { readonly op: string; readonly path: string }) =>
       later(command.op, () => {
         if (command.op !== 'create') return { op: command.op, path: command.path, value: 'x', version: 1 };
         index += 1;
         const path = `${command.path}${`${index}`.padStart(10, '0')}`;
         paths.push(path);
-        for (const told of watches.splice(0)) told({ path: '/q', of: 'children', index });
+        for (const listener of watches.splice(0)) listener({ path: '/q', of: 'children', index });
         return { op: 'create', path, version: 1, index };
       }),
-    watch: (path: string, told: (event: WatchEvent) => void) =>
+    watch: (path: string, listener: (event: WatchEvent) => void) =>
       later('watch', () => {
-        watches.push(told);
+        watches.push(listener);
         index += 1;
         return { op: 'list', path, paths: [...paths], index };
       }),
@@ -44,7 +44,7 @@ function slowStore() {
 
 test('creates one queue entry when join is called twice before the first call completes', async () => {
   const { quorate, paths, settle } = slowStore();
-  const queue = new Queue(quorate, '/q');
+  const queue = new DistributedQueue(quorate, '/q');
   const joins = [queue.join(ada), queue.join(ada)];
   await settle();
   await Promise.all(joins);
@@ -54,7 +54,7 @@ test('creates one queue entry when join is called twice before the first call co
 
 test('keeps a single watch on the queue however many clients join', async () => {
   const { quorate, asked, settle } = slowStore();
-  const queue = new Queue(quorate, '/q');
+  const queue = new DistributedQueue(quorate, '/q');
   const joined = queue.join(ada);
   await settle();
   await joined;
@@ -64,29 +64,29 @@ test('keeps a single watch on the queue however many clients join', async () => 
     await other;
   }
   expect(asked.filter((op) => op === 'watch')).toHaveLength(4);
-  expect(queue.places.value).toHaveLength(4);
+  expect(queue.entries.value).toHaveLength(4);
   expect(queue.own.value?.number).toBe(1);
 });
 
 test('shows a follower of the queue each new entry without creating one of its own', async () => {
   const { quorate, settle } = slowStore();
-  const [screen, queue] = [new Queue(quorate, '/q'), new Queue(quorate, '/q')];
+  const [screen, queue] = [new DistributedQueue(quorate, '/q'), new DistributedQueue(quorate, '/q')];
   const [followed, joined] = [screen.follow(), queue.join(ada)];
   await settle();
   await Promise.all([followed, joined]);
-  expect(screen.places.value).toHaveLength(1);
+  expect(screen.entries.value).toHaveLength(1);
   expect(screen.own.value).toBeNull();
 });
 
 test('can follow the queue again after the first attempt fails for lack of a leader', async () => {
   const { quorate, settle } = slowStore();
   const { watch } = quorate;
-  const queue = new Queue(quorate, '/q');
+  const queue = new DistributedQueue(quorate, '/q');
   quorate.watch = () => Promise.reject(new Error('no leader'));
   await expect(queue.follow()).rejects.toThrow('no leader');
   quorate.watch = watch;
   const followed = queue.follow();
   await settle();
   await followed;
-  expect(queue.places.value).toEqual([]);
+  expect(queue.entries.value).toEqual([]);
 });

@@ -6,37 +6,37 @@ import type { QuorateApi, TabInfo, WatchEvent } from '../../api/types.js';
  * One user's entry in a queue. `number` increases with every join, even after the queue has been empty.
  * `owner` is the node id that the store recorded.
  */
-export type Place = { readonly path: string; readonly number: number; readonly owner: string };
+export type QueueEntry = { readonly path: string; readonly number: number; readonly owner: string };
 
 /** The number of a queue entry whose session expired, and the run that it belonged to. */
-export type LostPlace = { readonly number: number; readonly run: string | null };
+export type ExpiredQueueEntry = { readonly number: number; readonly run: string | null };
 
 /**
  * How long a closed tab keeps its queue entry, in real-time ms. The store measures sessions in cluster time,
  * so the converted value has the lower bound `minSessionMs`.
  */
-const awayMs = 5_000;
-const sessionMsMin = 250;
+const sessionTimeoutMs = 5_000;
+const minSessionMs = 250;
 
 /**
  * A queue in the replicated store, following ZooKeeper's recipe: each participant creates an ephemeral
  * sequential entry, which is deleted when its tab closes. A tab that joins or follows the queue is notified
  * of every change.
  */
-export class Queue {
+export class DistributedQueue {
   /**
    * The queue's entries in order, as this tab last read them. Null until the tab joins or follows the queue.
    */
-  readonly places: ReadonlySignal<readonly Place[] | null>;
+  readonly entries: ReadonlySignal<readonly QueueEntry[] | null>;
   /**
    * This tab's own entry. It can be stale after the tab has been suspended, until the next update arrives.
    */
-  readonly own: ReadonlySignal<Place | null>;
+  readonly own: ReadonlySignal<QueueEntry | null>;
   /** The entry that this tab lost because its session expired. Reset to null when the tab joins again. */
-  readonly lost: ReadonlySignal<LostPlace | null>;
-  readonly #places: Signal<readonly Place[] | null> = signal(null);
-  readonly #own: Signal<Place | null> = signal(null);
-  readonly #lost: Signal<LostPlace | null> = signal(null);
+  readonly lost: ReadonlySignal<ExpiredQueueEntry | null>;
+  readonly #entries: Signal<readonly QueueEntry[] | null> = signal(null);
+  readonly #own: Signal<QueueEntry | null> = signal(null);
+  readonly #lost: Signal<ExpiredQueueEntry | null> = signal(null);
   readonly #quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>;
   readonly #parent: string;
   /** The owner of each entry, by path. */
@@ -54,7 +54,7 @@ export class Queue {
   constructor(quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>, parent: string) {
     this.#quorate = quorate;
     this.#parent = parent;
-    this.places = this.#places;
+    this.entries = this.#entries;
     this.own = this.#own;
     this.lost = this.#lost;
   }
@@ -107,7 +107,7 @@ export class Queue {
   }
 
   /** Sends the store a new session timeout, because its length in cluster time depends on the speed. */
-  async changePace(): Promise<void> {
+  async onSpeedChange(): Promise<void> {
     if (this.#isFollowing) await this.#read();
   }
 
@@ -116,7 +116,7 @@ export class Queue {
     this.#isFollowing = true;
     this.#watch += 1;
     const watch = this.#watch;
-    const told = ({ index }: WatchEvent): void => {
+    const onWatchEvent = ({ index }: WatchEvent): void => {
       // A null index means that the session expired, which deletes all of this tab's entries.
       if (index === null) this.#forget();
       else if (watch === this.#watch) this.#read().catch(() => this.#forget());
@@ -124,14 +124,14 @@ export class Queue {
     // A tab without an entry blocks no one, so use the default session timeout, which needs fewer renewals in
     // the log.
     const session = this.#own.value === null ? {} : { sessionMs: this.#sessionMs() };
-    const found = await this.#quorate.watch(this.#parent, told, { of: 'children', ...session });
+    const found = await this.#quorate.watch(this.#parent, onWatchEvent, { of: 'children', ...session });
     if (!found.ok || !('paths' in found)) return;
     const { paths } = found;
     for (const path of paths) if (!this.#owners.has(path)) this.#owners.set(path, await this.#ownerOf(path));
     // Discard this result if a newer read has started.
     if (watch !== this.#watch) return;
     for (const path of this.#owners.keys()) if (!paths.includes(path)) this.#owners.delete(path);
-    this.#places.value = paths.map((path) => ({
+    this.#entries.value = paths.map((path) => ({
       path,
       number: numberOf(path),
       owner: this.#owners.get(path) ?? '',
@@ -146,7 +146,7 @@ export class Queue {
   }
 
   #sessionMs(): number {
-    return Math.max(sessionMsMin, Math.round(awayMs * this.#quorate.status().pace));
+    return Math.max(minSessionMs, Math.round(sessionTimeoutMs * this.#quorate.status().pace));
   }
 
   async #ownerOf(path: string): Promise<string> {
@@ -160,7 +160,7 @@ export class Queue {
     const own = this.#own.value;
     if (own !== null) this.#lost.value = { number: own.number, run: this.#run };
     this.#own.value = null;
-    this.#places.value = null;
+    this.#entries.value = null;
     this.#owners.clear();
   }
 }

@@ -1,28 +1,28 @@
 import { serverInstance } from '@quorate/shared/core';
-import { faultKinds, findSimulated, runSeed, simulatedRun } from '@quorate/shared/sim';
+import { faultKinds, findSimulatedProtocol, runSeed, simulatedRun } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
-import { withMessages } from './clock.js';
-import { Recording } from './recording.js';
-import { reduce } from './reduce.js';
-import { emptyView, type ViewState } from './state.js';
+import { refineOffsetsFromMessages } from './clock.js';
+import { TraceRecording } from './recording.js';
+import { reduceView } from './reduce.js';
+import { emptyViewState, type ViewState } from './state.js';
 
 /** Extracts the parts of a view state that the panels display. */
-const shownOf = ({ nodes, story, happened, landed }: ViewState) => ({
-  nodes: [...nodes.values()].map(({ id, lab, observation }) => ({ id, lab, observation })),
-  moments: story.moments,
-  happened: happened.map(({ node, code }) => ({ node, code })),
-  seen: landed.slice(-50).map(({ id, seenMs }) => ({ id, seenMs })),
+const shownOf = ({ nodes, narration, eventLog, completed }: ViewState) => ({
+  nodes: [...nodes.values()].map(({ id, nodeState, observation }) => ({ id, nodeState, observation })),
+  events: narration.events,
+  eventLog: eventLog.map(({ node, code }) => ({ node, code })),
+  seen: completed.slice(-50).map(({ id, seenMs }) => ({ id, seenMs })),
 });
 
 let events: readonly TraceEvent[] = [];
 
 beforeAll(() => {
-  const protocol = findSimulated('raft');
+  const protocol = findSimulatedProtocol('raft');
   if (protocol === null) throw new Error('The simulator has no protocol named raft.');
   const traced: TraceEvent[] = [];
   const faults = new Set(faultKinds);
-  runSeed({ protocol, nodes: 5, seed: 7, steps: 1_500, faults, onTrace: (news) => traced.push(...news) });
+  runSeed({ protocol, nodes: 5, seed: 7, steps: 1_500, faults, onTrace: (batch) => traced.push(...batch) });
   events = traced.toSorted((a, b) => a.wallMs - b.wallMs);
 });
 
@@ -30,14 +30,14 @@ beforeAll(() => {
 function live(): readonly { readonly atMs: number; readonly view: ViewState }[] {
   const endMs = events.at(-1)?.wallMs ?? 0;
   const shown: { atMs: number; view: ViewState }[] = [];
-  let view = emptyView(simulatedRun);
+  let view = emptyViewState(simulatedRun);
   let taken = 0;
   for (let tenth = 1; tenth <= 10; tenth++) {
     const atMs = (endMs * tenth) / 10;
     for (; (events[taken]?.wallMs ?? Number.POSITIVE_INFINITY) <= atMs; taken++) {
       const event = events[taken];
       if (event !== undefined)
-        view = reduce(view, { run: simulatedRun, events: [event], nowMs: event.wallMs });
+        view = reduceView(view, { run: simulatedRun, events: [event], nowMs: event.wallMs });
     }
     shown.push({ atMs, view });
   }
@@ -46,8 +46,8 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
 
 test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
   const shown = live();
-  const { clock } = shown.at(-1)?.view ?? emptyView(null);
-  const recording = new Recording(simulatedRun);
+  const { clock } = shown.at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRun);
   // Add the events as a late joiner receives them: one node's whole history after another's.
   for (const node of new Set(events.map((event) => event.node)))
     recording.add(
@@ -59,21 +59,21 @@ test('rebuilds the same view state as was shown live, in whichever order the nod
 });
 
 test('shows a node as running before it went down and as crashed afterwards', () => {
-  const { clock } = live().at(-1)?.view ?? emptyView(null);
-  const recording = new Recording(simulatedRun);
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRun);
   recording.add(clock, events);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events.at(-1)?.node ?? '';
   recording.addDown(clock, endMs + 1, new Set([node]));
-  expect(recording.viewAt(clock, endMs - 1).nodes.get(node)?.lab).toBe('running');
-  expect(recording.viewAt(clock, endMs + 2).nodes.get(node)?.lab).toBe('crashed');
+  expect(recording.viewAt(clock, endMs - 1).nodes.get(node)?.nodeState).toBe('running');
+  expect(recording.viewAt(clock, endMs + 2).nodes.get(node)?.nodeState).toBe('crashed');
   recording.addDown(clock, endMs + 5, new Set());
   expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
 });
 
 test('dates a crash at the node’s last event even if the crash is reported before the events', () => {
-  const { clock } = live().at(-1)?.view ?? emptyView(null);
-  const recording = new Recording(simulatedRun);
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRun);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events[0]?.node ?? '';
   const isBefore = (event: TraceEvent): boolean => event.node !== node || event.wallMs < endMs / 2;
@@ -83,18 +83,18 @@ test('dates a crash at the node’s last event even if the crash is reported bef
     events.filter((event) => event.node === node),
   ])
     recording.add(clock, half.filter(isBefore));
-  const { moments } = recording.viewAt(clock, endMs + 1).story;
-  const gone = moments.findLast((moment) => moment.kind === 'crashed' && moment.nodes.includes(node));
+  const { events: timelineEvents } = recording.viewAt(clock, endMs + 1).narration;
+  const gone = timelineEvents.findLast((timelineEvent) => timelineEvent.kind === 'crashed' && timelineEvent.nodes.includes(node));
   expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
 });
 
 test('records no second crash when a node’s restart arrives before the room reports its return', () => {
-  const { clock } = live().at(-1)?.view ?? emptyView(null);
-  const recording = new Recording(simulatedRun);
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRun);
   recording.add(clock, events);
   const last = events.at(-1);
   if (last === undefined) throw new Error('The simulation produced no events.');
-  const { node, wallMs, life } = last;
+  const { node, wallMs, incarnation } = last;
   recording.addDown(clock, wallMs + 1, new Set([node]));
   recording.add(clock, [
     {
@@ -102,19 +102,19 @@ test('records no second crash when a node’s restart arrives before the room re
       type: 'started',
       recovered: true,
       instance: serverInstance,
-      life: life + 1,
+      incarnation: incarnation + 1,
       wallMs: wallMs + 50,
     },
   ]);
   recording.addDown(clock, wallMs + 60, new Set());
-  const { members, moments } = recording.viewAt(clock, wallMs + 100).story;
+  const { members, events: timelineEvents } = recording.viewAt(clock, wallMs + 100).narration;
   expect(members.get(node)?.isUp).toBe(true);
-  expect(moments.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'back']);
+  expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'back']);
 });
 
 test('dates the crash of a quiet node at the time a peer lost its link, not at its last event', () => {
-  const { clock } = live().at(-1)?.view ?? emptyView(null);
-  const recording = new Recording(simulatedRun);
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRun);
   recording.add(clock, events);
   const last = events.at(-1);
   const other = events.findLast((event) => event.node !== last?.node);
@@ -122,7 +122,7 @@ test('dates the crash of a quiet node at the time a peer lost its link, not at i
   const { node: peer, wallMs } = last;
   recording.addDown(clock, wallMs + 2_000, new Set([peer]));
   recording.add(clock, [{ ...other, type: 'peer', peer, up: false, wallMs: wallMs + 1_000 }]);
-  expect(recording.viewAt(clock, wallMs + 3_000).story.moments.at(-1)).toMatchObject({
+  expect(recording.viewAt(clock, wallMs + 3_000).narration.events.at(-1)).toMatchObject({
     kind: 'crashed',
     nodes: [peer],
     seenMs: wallMs + 1_000,
@@ -130,7 +130,7 @@ test('dates the crash of a quiet node at the time a peer lost its link, not at i
 });
 
 test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
-  const recording = new Recording(simulatedRun);
+  const recording = new TraceRecording(simulatedRun);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const gone = events[0]?.node ?? '';
   const theirs = events.filter(({ node, wallMs }) => node === gone && wallMs < endMs / 2);
@@ -139,20 +139,20 @@ test('estimates a departed node’s clock offset from message timings when its e
   // old.
   const offsets = new Map(others.map(({ node }) => [node, 0]));
   offsets.set(gone, endMs - (theirs.at(-1)?.wallMs ?? 0));
-  const told = { ...(live().at(-1)?.view ?? emptyView(null)).clock, offsets };
-  recording.add(told, others);
-  const clock = recording.add(told, theirs);
+  const initialClock = { ...(live().at(-1)?.view ?? emptyViewState(null)).clock, offsets };
+  recording.add(initialClock, others);
+  const clock = recording.add(initialClock, theirs);
   expect(clock?.offsets.get(gone)).toBeLessThan(50);
 });
 
 test('keeps the other nodes’ offsets stable when one node’s clock was adjusted during the run', () => {
-  const { clock } = live().at(-1)?.view ?? emptyView(null);
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
   const halfMs = (events.at(-1)?.wallMs ?? 0) / 2;
   const node = events[0]?.node ?? '';
   const set = events.map((event) =>
     event.node === node && event.wallMs > halfMs ? { ...event, wallMs: event.wallMs - 2_000 } : event,
   );
-  const once = withMessages(clock, set);
-  expect(withMessages(once, set).offsets).toEqual(once.offsets);
+  const once = refineOffsetsFromMessages(clock, set);
+  expect(refineOffsetsFromMessages(once, set).offsets).toEqual(once.offsets);
   for (const [other, ms] of once.offsets) if (other !== node) expect(ms).toBe(clock.offsets.get(other));
 });

@@ -1,15 +1,15 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { reduce } from './reduce.js';
-import { othersMax, type RunViews, reduceRuns } from './reduce-runs.js';
-import { emptyView } from './state.js';
+import { reduceView } from './reduce.js';
+import { maxUnlistedRuns, type RunViews, reduceRuns } from './reduce-runs.js';
+import { emptyViewState } from './state.js';
 
 /** Builds a trace event for a node of `run`. `step` selects the type of event. */
 function event(run: string, node: string, step: number, seq: number): TraceEvent {
   const envelope = {
     node,
-    life: 1,
+    incarnation: 1,
     seq,
     count: seq,
     run,
@@ -23,17 +23,17 @@ function event(run: string, node: string, step: number, seq: number): TraceEvent
     case 0:
       return { ...envelope, type: 'started', recovered: false };
     case 1:
-      return { ...envelope, type: 'pace', pace: 1 / (1 + step), paused: step % 2 === 0 };
+      return { ...envelope, type: 'pace', timeScale: 1 / (1 + step), paused: step % 2 === 0 };
     case 2:
       return { ...envelope, type: 'crashed', why: 'a test' };
     case 3:
       return { ...envelope, type: 'lost', message, from: node, to: 'c', reason: 'cut' };
     default:
-      return { ...envelope, type: 'role', role: 'leader', reign: step, leader: node };
+      return { ...envelope, type: 'role', role: 'leader', epoch: step, leader: node };
   }
 }
 
-const told = fc.array(
+const arbitrarySteps = fc.array(
   fc.record({
     run: fc.constantFrom('one', 'two'),
     // The same node can appear in both runs, as when it moves from one group to another.
@@ -47,16 +47,16 @@ const cut = fc.array(fc.nat({ max: 5 }), { maxLength: 20 });
 describe('reduceRuns', () => {
   it('gives each run the state that its own events produce, however the events are interleaved', () => {
     fc.assert(
-      fc.property(told, cut, (steps, sizes) => {
+      fc.property(arbitrarySteps, cut, (steps, sizes) => {
         const events = steps.map(({ run, node, step }, i) => event(run, node, step, i + 1));
         const batches = [...sizes.map((size) => events.splice(0, size)), events];
         let views: RunViews = new Map();
-        const alone = { one: emptyView('one'), two: emptyView('two') };
+        const alone = { one: emptyViewState('one'), two: emptyViewState('two') };
         for (const [i, batch] of batches.entries()) {
           const at = { nowMs: 2000 + i, down: [] };
-          views = reduceRuns(views, { ...at, on: ['one', 'two'], events: batch });
+          views = reduceRuns(views, { ...at, activeRuns: ['one', 'two'], events: batch });
           for (const run of ['one', 'two'] as const)
-            alone[run] = reduce(alone[run], { ...at, run, events: batch.filter((each) => each.run === run) });
+            alone[run] = reduceView(alone[run], { ...at, run, events: batch.filter((each) => each.run === run) });
         }
         expect(views.get('one')).toEqual(alone.one);
         expect(views.get('two')).toEqual(alone.two);
@@ -65,7 +65,7 @@ describe('reduceRuns', () => {
   });
 
   it('reuses the state objects of runs that have not changed', () => {
-    const input = { on: ['one', 'two'], nowMs: 2000, down: [] };
+    const input = { activeRuns: ['one', 'two'], nowMs: 2000, down: [] };
     const before = reduceRuns(new Map(), {
       ...input,
       events: [event('one', 'a', 0, 1), event('two', 'b', 0, 1)],
@@ -78,12 +78,12 @@ describe('reduceRuns', () => {
 
   it('keeps events that arrive before their run is announced, but only for the latest unlisted runs', () => {
     const input = { nowMs: 2000, down: [] };
-    const early = reduceRuns(new Map(), { ...input, on: [], events: [event('one', 'a', 0, 1)] });
-    const known = reduceRuns(early, { ...input, on: ['one'], events: [] });
-    expect(known.get('one')?.nodes.get('a')).toMatchObject({ lab: 'running' });
+    const early = reduceRuns(new Map(), { ...input, activeRuns: [], events: [event('one', 'a', 0, 1)] });
+    const known = reduceRuns(early, { ...input, activeRuns: ['one'], events: [] });
+    expect(known.get('one')?.nodes.get('a')).toMatchObject({ nodeState: 'running' });
     const strange = Array.from({ length: 50 }, (_, i) => event(`made up ${i}`, 'x', 0, i + 1));
-    const after = reduceRuns(known, { ...input, on: ['one'], events: strange });
-    expect(after.size).toBe(1 + othersMax);
+    const after = reduceRuns(known, { ...input, activeRuns: ['one'], events: strange });
+    expect(after.size).toBe(1 + maxUnlistedRuns);
     expect(after.get('one')).toBe(known.get('one'));
     expect(after.has('made up 49')).toBe(true);
   });

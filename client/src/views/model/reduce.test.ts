@@ -1,31 +1,31 @@
-import type { Observation, SlotShown } from '@quorate/shared/core';
+import type { Observation, ObservedSlot } from '@quorate/shared/core';
 import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
-import { labAt } from './clock.js';
-import { firstApart } from './contents.js';
-import { inboxOf, reduce } from './reduce.js';
-import { emptyView, flightsMax, happenedMax, landedMax, type ViewState } from './state.js';
-import { notShown } from './tallies.js';
+import { clusterTimeAt } from './clock.js';
+import { findFirstDivergence } from './contents.js';
+import { inboxOf, reduceView } from './reduce.js';
+import { emptyViewState, maxInFlight, maxEventLogItems, maxCompleted, type ViewState } from './state.js';
+import { countMissingEvents } from './tallies.js';
 
 const observation: Observation = {
   role: 'follower',
-  reign: 3,
+  epoch: 3,
   leader: 'b',
   firstIndex: 1,
   lastIndex: 5,
   commitIndex: 4,
   appliedIndex: 4,
-  logReigns: [[1, 3]],
+  logEpochs: [[1, 3]],
   detail: {},
 };
-const info = { kind: 'AppendEntries', reign: 3, entries: 1, summary: {} };
+const info = { kind: 'AppendEntries', epoch: 3, entries: 1, summary: {} };
 
 let seq = 0;
 function event(node: string, body: TraceBody, at: Partial<TraceEvent> = {}): TraceEvent {
   seq += 1;
   const where = {
     node,
-    life: 1,
+    incarnation: 1,
     seq,
     count: seq,
     run: 'r1',
@@ -38,21 +38,21 @@ function event(node: string, body: TraceBody, at: Partial<TraceEvent> = {}): Tra
 }
 
 function feed(state: ViewState, events: readonly TraceEvent[], nowMs = 1000): ViewState {
-  return reduce(state, { run: 'r1', events, nowMs });
+  return reduceView(state, { run: 'r1', events, nowMs });
 }
 
-const keyframe = (pace: number, paused = false): TraceBody => ({
+const keyframe = (timeScale: number, paused = false): TraceBody => ({
   type: 'keyframe',
   observation,
   digest: 'd',
   timers: {},
-  pace,
+  timeScale,
   paused,
 });
 
 describe('reduceView', () => {
   it('returns equal states for equal inputs and does not modify the previous state', () => {
-    const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
+    const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     const frozen = structuredClone(start);
     const next = [event('a', { type: 'sent', message: 'a:1:1', to: 'b', info, bytes: 9 })];
     expect(feed(start, next)).toEqual(feed(start, next));
@@ -60,28 +60,28 @@ describe('reduceView', () => {
   });
 
   it('reuses the objects of nodes that have not changed', () => {
-    const start = feed(emptyView('r1'), [event('a', keyframe(1)), event('b', keyframe(1))]);
+    const start = feed(emptyViewState('r1'), [event('a', keyframe(1)), event('b', keyframe(1))]);
     const after = feed(start, [event('a', { type: 'state', observation, timers: {} })]);
     expect(after.nodes.get('b')).toBe(start.nodes.get('b'));
     expect(after.nodes.get('a')).not.toBe(start.nodes.get('a'));
   });
 
   it('ignores events of another run and resets the state when a new run starts', () => {
-    const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
+    const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     expect(feed(start, [event('c', keyframe(1), { run: 'r0' })]).nodes.has('c')).toBe(false);
-    expect(reduce(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
+    expect(reduceView(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
   });
 
   it('tracks a message from sent through queued to delivered', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 }, { atMs: 10 });
     const delivered = event('b', { type: 'delivered', message: 'm', from: 'a', info }, { wallMs: 1040 });
-    const waiting = feed(feed(emptyView('r1'), [event('a', keyframe(1)), sent]), [arrived]);
+    const waiting = feed(feed(emptyViewState('r1'), [event('a', keyframe(1)), sent]), [arrived]);
     expect(inboxOf(waiting, 'b').map((flight) => flight.id)).toEqual(['m']);
     expect(waiting.flights.get('m')?.endMs).toBe(30);
     const done = feed(waiting, [delivered]);
     expect(done.flights.size).toBe(0);
-    expect(done.landed.map((flight) => [flight.end, flight.from, flight.to])).toEqual([
+    expect(done.completed.map((flight) => [flight.end, flight.from, flight.to])).toEqual([
       ['delivered', 'a', 'b'],
     ]);
   });
@@ -89,9 +89,9 @@ describe('reduceView', () => {
   it('does not show a message as in flight if its delivery was reported before its sending', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 });
     const delivered = event('b', { type: 'delivered', message: 'm', from: 'a', info });
-    const state = feed(feed(emptyView('r1'), [delivered]), [sent]);
+    const state = feed(feed(emptyViewState('r1'), [delivered]), [sent]);
     expect(state.flights.size).toBe(0);
-    expect(state.landed).toMatchObject([{ id: 'm', from: 'a', to: 'b', end: 'delivered' }]);
+    expect(state.completed).toMatchObject([{ id: 'm', from: 'a', to: 'b', end: 'delivered' }]);
   });
 
   it('records why a message was lost and never dates the loss before the sending', () => {
@@ -101,75 +101,75 @@ describe('reduceView', () => {
       { type: 'lost', message: 'm', from: 'a', to: 'b', reason: 'cut' },
       { wallMs: 990 },
     );
-    const [flight] = feed(emptyView('r1'), [sent, lost]).landed;
+    const [flight] = feed(emptyViewState('r1'), [sent, lost]).completed;
     expect(flight?.reason).toBe('cut');
     expect(flight?.endMs).toBeGreaterThanOrEqual(flight?.sentMs ?? Number.POSITIVE_INFINITY);
   });
 
   it('marks the messages queued at a node as lost when it crashes', () => {
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 40 });
-    const view = feed(emptyView('r1'), [arrived, event('b', { type: 'crashed', why: 'closed' })]);
+    const view = feed(emptyViewState('r1'), [arrived, event('b', { type: 'crashed', why: 'closed' })]);
     expect(inboxOf(view, 'b')).toEqual([]);
-    expect(view.landed[0]?.reason).toBe('crashed');
-    expect(view.nodes.get('b')?.lab).toBe('crashed');
+    expect(view.completed[0]?.reason).toBe('crashed');
+    expect(view.nodes.get('b')?.nodeState).toBe('crashed');
   });
 
   it('keeps a node crashed when a late event from an earlier incarnation arrives', () => {
-    const later = { life: 2 };
+    const later = { incarnation: 2 };
     const crashed = event('a', { type: 'crashed', why: 'closed' }, later);
-    const view = feed(emptyView('r1'), [event('a', keyframe(1), later), crashed]);
+    const view = feed(emptyViewState('r1'), [event('a', keyframe(1), later), crashed]);
     const after = feed(view, [event('a', { type: 'state', observation, timers: {} })]);
-    expect(after.nodes.get('a')?.lab).toBe('crashed');
+    expect(after.nodes.get('a')?.nodeState).toBe('crashed');
   });
 
   it('logs a crash once when both the room and the node’s trace report it', () => {
     const timers = { election: { setAtMs: 0, dueAtMs: 200 } };
-    const start = feed(emptyView('r1'), [event('a', { ...keyframe(1), timers } as TraceBody)]);
-    const gone = reduce(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
-    expect(gone.nodes.get('a')).toMatchObject({ lab: 'crashed', timers: {}, sinceMs: 500 });
-    const told = event('a', { type: 'crashed', why: 'closed' }, { wallMs: 1600 });
-    const again = reduce(gone, { run: 'r1', events: [told], nowMs: 1600, down: ['a'] });
-    expect(again.happened.filter((item) => item.code === 'crashed')).toHaveLength(1);
-    const back = event('a', { type: 'started', recovered: true }, { life: 2, wallMs: 1700 });
-    const up = reduce(again, { run: 'r1', events: [back], nowMs: 1700, down: ['a'] });
-    expect(up.nodes.get('a')?.lab).toBe('running');
+    const start = feed(emptyViewState('r1'), [event('a', { ...keyframe(1), timers } as TraceBody)]);
+    const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    expect(gone.nodes.get('a')).toMatchObject({ nodeState: 'crashed', timers: {}, sinceMs: 500 });
+    const reported = event('a', { type: 'crashed', why: 'closed' }, { wallMs: 1600 });
+    const again = reduceView(gone, { run: 'r1', events: [reported], nowMs: 1600, down: ['a'] });
+    expect(again.eventLog.filter((item) => item.code === 'crashed')).toHaveLength(1);
+    const back = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
+    const up = reduceView(again, { run: 'r1', events: [back], nowMs: 1700, down: ['a'] });
+    expect(up.nodes.get('a')?.nodeState).toBe('running');
   });
 
   it('records a node’s return once, even if a new incarnation also reports its start', () => {
-    const start = feed(emptyView('r1'), [event('a', keyframe(1))]);
-    const told = ({ story }: ViewState) => story.moments.map(({ kind }) => kind);
-    const gone = reduce(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
-    expect(gone.story.members.get('a')?.isUp).toBe(false);
-    const again = reduce(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
-    expect(again.story.members.get('a')?.isUp).toBe(true);
-    expect(told(again)).toEqual(['crashed', 'back']);
-    const begun = event('a', { type: 'started', recovered: true }, { life: 2, wallMs: 1700 });
-    expect(told(feed(again, [begun], 1700))).toEqual(['crashed', 'back']);
+    const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
+    const reported = ({ narration }: ViewState) => narration.events.map(({ kind }) => kind);
+    const gone = reduceView(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    expect(gone.narration.members.get('a')?.isUp).toBe(false);
+    const again = reduceView(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
+    expect(again.narration.members.get('a')?.isUp).toBe(true);
+    expect(reported(again)).toEqual(['crashed', 'back']);
+    const begun = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
+    expect(reported(feed(again, [begun], 1700))).toEqual(['crashed', 'back']);
   });
 
   it('ignores observations from instances other than the server', () => {
     const client = event('a', keyframe(1), { instance: 'client' });
-    expect(feed(emptyView('r1'), [client]).nodes.get('a')?.observation ?? null).toBeNull();
+    expect(feed(emptyViewState('r1'), [client]).nodes.get('a')?.observation ?? null).toBeNull();
   });
 
   it('scales cluster time by the speed and stops it while paused', () => {
-    const slow = feed(emptyView('r1'), [event('a', keyframe(0.1))]);
-    expect(labAt(slow.clock, 1500) - labAt(slow.clock, 1000)).toBeCloseTo(50);
-    const pause = event('a', { type: 'pace', pace: 0.1, paused: true }, { wallMs: 2000 });
+    const slow = feed(emptyViewState('r1'), [event('a', keyframe(0.1))]);
+    expect(clusterTimeAt(slow.clock, 1500) - clusterTimeAt(slow.clock, 1000)).toBeCloseTo(50);
+    const pause = event('a', { type: 'pace', timeScale: 0.1, paused: true }, { wallMs: 2000 });
     const paused = feed(slow, [pause], 2000);
-    expect(labAt(paused.clock, 9000)).toBe(labAt(paused.clock, 2000));
+    expect(clusterTimeAt(paused.clock, 9000)).toBe(clusterTimeAt(paused.clock, 2000));
   });
 
   it('converts a node’s timers to the shared view clock', () => {
     const timers = { election: { setAtMs: 500, dueAtMs: 700 } };
     const state = event('a', { type: 'state', observation, timers }, { atMs: 600, wallMs: 1000 });
-    const view = feed(feed(emptyView('r1'), [event('a', keyframe(1))]), [state]);
-    const now = labAt(view.clock, 1000);
+    const view = feed(feed(emptyViewState('r1'), [event('a', keyframe(1))]), [state]);
+    const now = clusterTimeAt(view.clock, 1000);
     expect(view.nodes.get('a')?.timers['election']).toEqual({ setMs: now - 100, dueMs: now + 100 });
   });
 
   it('maps events from machines with different wall clocks onto one clock', () => {
-    const view = feed(emptyView('r1'), [
+    const view = feed(emptyViewState('r1'), [
       event('a', keyframe(1), { wallMs: 1000 }),
       event('b', keyframe(1), { wallMs: 900_000 }),
     ]);
@@ -181,34 +181,34 @@ describe('reduceView', () => {
   });
 
   it('merges the followers of one leader into one log item and counts repeated notes', () => {
-    const follows: TraceBody = { type: 'role', role: 'follower', reign: 3, leader: 'c' };
+    const follows: TraceBody = { type: 'role', role: 'follower', epoch: 3, leader: 'c' };
     const note: TraceBody = { type: 'note', code: 'vote-refused', data: { to: 'c' } };
-    const view = feed(emptyView('r1'), [
+    const view = feed(emptyViewState('r1'), [
       event('a', follows),
       event('b', follows),
       event('a', note),
       event('a', note),
     ]);
-    expect(view.happened.map((item) => [item.code, item.count])).toEqual([
+    expect(view.eventLog.map((item) => [item.code, item.count])).toEqual([
       ['role:follower', 2],
       ['note:vote-refused', 2],
     ]);
-    expect(view.happened[0]?.data['nodes']).toBe('a b');
+    expect(view.eventLog[0]?.data['nodes']).toBe('a b');
   });
 
   it('never logs a node as following a leader that has already crashed, in either order of arrival', () => {
     const follows = event(
       'a',
-      { type: 'role', role: 'follower', reign: 3, leader: 'c' },
+      { type: 'role', role: 'follower', epoch: 3, leader: 'c' },
       { atMs: 1_000, wallMs: 2_000 },
     );
     const crashed = event('c', { type: 'crashed', why: 'closed' }, { atMs: 900, wallMs: 1_900 });
-    const begun = feed(emptyView('r1'), [event('a', keyframe(1)), event('c', keyframe(1))]);
-    const told = (...events: readonly TraceEvent[]) =>
-      events.reduce((view, each) => feed(view, [each], 3_000), begun).happened.map(({ code }) => code);
-    expect(told(crashed, follows)).toEqual(['crashed']);
-    expect(told(follows, crashed)).toEqual(['crashed']);
-    expect(told({ ...follows, atMs: 100, wallMs: 1_100 }, crashed)).toEqual(['role:follower', 'crashed']);
+    const begun = feed(emptyViewState('r1'), [event('a', keyframe(1)), event('c', keyframe(1))]);
+    const reported = (...events: readonly TraceEvent[]) =>
+      events.reduce((view, each) => feed(view, [each], 3_000), begun).eventLog.map(({ code }) => code);
+    expect(reported(crashed, follows)).toEqual(['crashed']);
+    expect(reported(follows, crashed)).toEqual(['crashed']);
+    expect(reported({ ...follows, atMs: 100, wallMs: 1_100 }, crashed)).toEqual(['role:follower', 'crashed']);
   });
 
   it('merges the vote refusals of one election, and a candidate’s repeated attempts, into single log items', () => {
@@ -217,17 +217,17 @@ describe('reduceView', () => {
       code: 'pre-vote-refused',
       data: { to: 'c', term: 4, reason },
     });
-    const tries: TraceBody = { type: 'role', role: 'pre-candidate', reign: 3, leader: null };
+    const tries: TraceBody = { type: 'role', role: 'pre-candidate', epoch: 3, leader: null };
     const lost: TraceBody = { type: 'note', code: 'pre-vote-not-won', data: { term: 3, yes: 1, no: 2 } };
     const round = (wallMs: number) => [
       event('c', tries, { wallMs }),
       event('a', refused('log-older'), { wallMs }),
       event('b', refused('log-older'), { wallMs }),
-      event('d', refused('leader-heard'), { wallMs }),
+      event('d', refused('leader-active'), { wallMs }),
       event('c', lost, { wallMs }),
     ];
-    const view = feed(emptyView('r1'), [1000, 5000, 9000].flatMap(round), 9000);
-    expect(view.happened.map((item) => [item.code, item.count, item.data['nodes']])).toEqual([
+    const view = feed(emptyViewState('r1'), [1000, 5000, 9000].flatMap(round), 9000);
+    expect(view.eventLog.map((item) => [item.code, item.count, item.data['nodes']])).toEqual([
       ['role:pre-candidate', 3, 'c'],
       ['note:pre-vote-refused', 6, 'a b'],
       ['note:pre-vote-refused', 3, 'd'],
@@ -239,10 +239,10 @@ describe('reduceView', () => {
     const suspects: TraceBody = {
       type: 'note',
       code: 'node-suspected',
-      data: { node: 'd', incarnation: 1, hearsay: false },
+      data: { node: 'd', originIncarnation: 1, unsignedClaims: false },
     };
     const start = ['a', 'b', 'c'].map((node) => event(node, keyframe(1)));
-    const said = (
+    const notes = (
       [
         ['a', 1_000],
         ['b', 2_000],
@@ -251,11 +251,11 @@ describe('reduceView', () => {
         ['b', 20_000],
       ] as const
     ).map(([node, wallMs]) => event(node, suspects, { instance: 'detector', wallMs }));
-    const view = said.reduce(
+    const view = notes.reduce(
       (state, one) => feed(state, [one], one.wallMs),
-      feed(emptyView('r1'), start, 1_000),
+      feed(emptyViewState('r1'), start, 1_000),
     );
-    expect(view.happened.map((item) => [item.code, item.data['nodes']])).toEqual([
+    expect(view.eventLog.map((item) => [item.code, item.data['nodes']])).toEqual([
       ['note:node-suspected', 'a b c'],
       ['note:node-suspected', 'a'],
       ['note:node-suspected', 'b'],
@@ -263,29 +263,29 @@ describe('reduceView', () => {
   });
 
   it('does not log the start, role or stop of an auxiliary instance', () => {
-    const role: TraceBody = { type: 'role', role: 'detector', reign: 0, leader: null };
+    const role: TraceBody = { type: 'role', role: 'detector', epoch: 0, leader: null };
     const bodies: readonly TraceBody[] = [{ type: 'started', recovered: false }, role, { type: 'stopped' }];
     const events = bodies.map((body) => event('a', body, { instance: 'detector' }));
-    expect(feed(emptyView('r1'), events).happened).toEqual([]);
+    expect(feed(emptyViewState('r1'), events).eventLog).toEqual([]);
   });
 
   it('excludes the failure detector’s heartbeats from the message rate', () => {
     const sent = (instance: string, message: string) =>
       event('a', { type: 'sent', message, to: 'b', info, bytes: 9 }, { instance });
     const all = [sent('server', 'm'), sent('detector', 'p'), sent('detector', 'q')];
-    expect(feed(emptyView('r1'), all, 1_000).traffic.perSecond).toBe(1);
+    expect(feed(emptyViewState('r1'), all, 1_000).traffic.perSecond).toBe(1);
   });
 
   it('assigns a queued message to the inbox of the receiving instance', () => {
     const sent = event('a', { type: 'sent', message: 'm', to: 'b', info, bytes: 9 }, { instance: 'client' });
     const arrived = event('b', { type: 'arrived', message: 'm', from: 'a', info, dueAtMs: 30 });
-    const view = feed(emptyView('r1'), [sent, arrived]);
+    const view = feed(emptyViewState('r1'), [sent, arrived]);
     expect(inboxOf(view, 'b').map(({ instance }) => instance)).toEqual(['server']);
   });
 
   it('does not log the role changes of clients', () => {
-    const role: TraceBody = { type: 'role', role: 'client', reign: 0, leader: 'b' };
-    expect(feed(emptyView('r1'), [event('a', role, { instance: 'client' })]).happened).toEqual([]);
+    const role: TraceBody = { type: 'role', role: 'client', epoch: 0, leader: 'b' };
+    expect(feed(emptyViewState('r1'), [event('a', role, { instance: 'client' })]).eventLog).toEqual([]);
   });
 
   it('limits the numbers of in-flight messages, completed messages and log items', () => {
@@ -295,15 +295,15 @@ describe('reduceView', () => {
       event('b', { type: 'delivered', message: `d${i}`, from: 'a', info }),
       event('a', { type: 'note', code: `code-${i}`, data: {} }),
     ]).flat();
-    const view = feed(emptyView('r1'), many);
-    expect(view.flights.size).toBe(flightsMax);
-    expect(view.landed.length).toBe(landedMax);
-    expect(view.happened.length).toBe(happenedMax);
+    const view = feed(emptyViewState('r1'), many);
+    expect(view.flights.size).toBe(maxInFlight);
+    expect(view.completed.length).toBe(maxCompleted);
+    expect(view.eventLog.length).toBe(maxEventLogItems);
   });
 
   it('expires an in-flight message whose end was never reported, even while paused, but keeps queued ones', () => {
     const arrived: TraceBody = { type: 'arrived', message: 'm2', from: 'a', info, dueAtMs: 50 };
-    const view = feed(emptyView('r1'), [
+    const view = feed(emptyViewState('r1'), [
       event('a', keyframe(1, true)),
       event('a', { type: 'sent', message: 'm1', to: 'b', info, bytes: 1 }),
       event('b', arrived),
@@ -313,70 +313,70 @@ describe('reduceView', () => {
   });
 
   it('counts the missing events of each incarnation, and lowers the count when they arrive late', () => {
-    const role: TraceBody = { type: 'role', role: 'leader', reign: 1, leader: 'a' };
-    const view = feed(emptyView('r1'), [
+    const role: TraceBody = { type: 'role', role: 'leader', epoch: 1, leader: 'a' };
+    const view = feed(emptyViewState('r1'), [
       // The keyframe's count shows a late joiner how many events it has missed.
       event('a', keyframe(1), { count: 40 }),
       event('a', { type: 'gap', missing: 6, reports: 0 }, { count: 50 }),
       event('a', { type: 'timerFired', timer: 'election' }, { count: 51 }),
-      event('b', { type: 'timerFired', timer: 'election' }, { count: 3, life: 7 }),
-      event('b', { type: 'timerFired', timer: 'election' }, { count: 1, life: 8 }),
+      event('b', { type: 'timerFired', timer: 'election' }, { count: 3, incarnation: 7 }),
+      event('b', { type: 'timerFired', timer: 'election' }, { count: 1, incarnation: 8 }),
     ]);
-    expect(notShown(view.tallies)).toEqual({ events: 52, reports: 0 });
+    expect(countMissingEvents(view.tallies)).toEqual({ events: 52, reports: 0 });
     const later = feed(view, [
       event('a', role, { count: 2, report: 1 }),
-      event('b', role, { count: 2, report: 1, life: 7 }),
+      event('b', role, { count: 2, report: 1, incarnation: 7 }),
     ]);
-    expect(notShown(later.tallies)).toEqual({ events: 50, reports: 0 });
+    expect(countMissingEvents(later.tallies)).toEqual({ events: 50, reports: 0 });
   });
 
   it('counts the invariant reports that were lost in transit or dropped by their node', () => {
     const applied: TraceBody = { type: 'applied', first: 1, last: 1, digest: 'd' };
-    const view = feed(emptyView('r1'), [
+    const view = feed(emptyViewState('r1'), [
       event('a', applied, { count: 1, report: 1 }),
       event('a', applied, { count: 5, report: 5 }),
       event('a', { type: 'gap', missing: 2, reports: 2 }, { count: 7, report: 6 }),
     ]);
-    expect(notShown(view.tallies)).toEqual({ events: 5, reports: 5 });
+    expect(countMissingEvents(view.tallies)).toEqual({ events: 5, reports: 5 });
   });
 
   it('orders late deliveries from an earlier incarnation correctly and ignores that incarnation’s crash', () => {
-    const delivery = { type: 'delivery', origin: 'b', incarnation: 1, bytes: 1, digest: 'd' } as const;
-    const told = (sequence: number, isRecovered: boolean): TraceBody => ({
+    const delivery = { type: 'delivery', origin: 'b', originIncarnation: 1, bytes: 1, digest: 'd' } as const;
+    const reported = (sequence: number, isRecovered: boolean): TraceBody => ({
       ...delivery,
       sequence,
       preview: `${sequence}`,
       isRecovered,
     });
-    const view = feed(emptyView('r1'), [
-      event('a', { type: 'started', recovered: true }, { life: 2 }),
-      event('a', told(1, true), { life: 2 }),
-      event('a', told(3, false), { life: 2 }),
-      event('a', told(1, false)),
-      event('a', told(2, false)),
+    const view = feed(emptyViewState('r1'), [
+      event('a', { type: 'started', recovered: true }, { incarnation: 2 }),
+      event('a', reported(1, true), { incarnation: 2 }),
+      event('a', reported(3, false), { incarnation: 2 }),
+      event('a', reported(1, false)),
+      event('a', reported(2, false)),
       event('a', { type: 'crashed', why: 'an internal assertion failed' }),
     ]);
-    expect(view.nodes.get('a')?.lab).toBe('running');
+    expect(view.nodes.get('a')?.nodeState).toBe('running');
     expect(view.deliveries.get('a')?.shown.map(({ preview }) => preview)).toEqual(['1', '2', '3']);
   });
 
   it('does not show a node as running when its start is reported after its tab has closed', () => {
     const down = { run: 'r1', nowMs: 1000, down: ['a'] };
-    const start = reduce(emptyView('r1'), { ...down, events: [] });
-    const view = reduce(start, { ...down, events: [event('a', { type: 'started', recovered: false })] });
-    expect(view.nodes.get('a')?.lab).toBe('crashed');
+    const start = reduceView(emptyViewState('r1'), { ...down, events: [] });
+    const view = reduceView(start, { ...down, events: [event('a', { type: 'started', recovered: false })] });
+    expect(view.nodes.get('a')?.nodeState).toBe('crashed');
   });
 
   it('inserts a late log item at its chronological position', () => {
-    const role = (reign: number): TraceBody => ({ type: 'role', role: 'leader', reign, leader: 'a' });
-    const view = feed(emptyView('r1'), [
+    const role = (epoch: number): TraceBody => ({ type: 'role', role: 'leader', epoch, leader: 'a' });
+    const view = feed(emptyViewState('r1'), [
       event('a', role(3), { wallMs: 60_000 }),
       event('a', role(4), { wallMs: 90_000 }),
       event('a', role(1), { wallMs: 20_000 }),
       event('a', role(2), { wallMs: 40_000 }),
     ]);
-    expect(view.happened.map(({ reign }) => reign)).toEqual([1, 2, 3, 4]);
-    expect(new Set(view.happened.map(({ key }) => key)).size).toBe(4);
+    expect(view.eventLog.map(({ epoch }) => epoch)).toEqual([1, 2, 3, 4]);
+    expect(new Set(view.eventLog.map(({ key }) => key)).size).toBe(4);
   });
 
   it('keeps log items in time order and extends a commit range only while no other event intervenes', () => {
@@ -387,17 +387,17 @@ describe('reduceView', () => {
     });
     const crashed: TraceBody = { type: 'crashed', why: 'closed' };
     const clocks = ['a', 'b', 'c'].map((node) => event(node, keyframe(1)));
-    const said = [
+    const notes = [
       event('a', committed(1, 1), { wallMs: 1_000 }),
       event('a', committed(2, 3), { wallMs: 1_100 }),
       event('b', crashed, { wallMs: 1_200 }),
       event('a', committed(4, 4), { wallMs: 1_300 }),
       event('c', crashed, { wallMs: 1_250 }),
     ];
-    const begun = feed(emptyView('r1'), clocks);
-    const view = said.reduce((state, one, i) => feed(state, [one], 1_000 + 100 * i), begun);
-    const told = view.happened.map(({ code, node, data }) => [code, node, data['first'], data['last']]);
-    expect(told).toEqual([
+    const begun = feed(emptyViewState('r1'), clocks);
+    const view = notes.reduce((state, one, i) => feed(state, [one], 1_000 + 100 * i), begun);
+    const reported = view.eventLog.map(({ code, node, data }) => [code, node, data['first'], data['last']]);
+    expect(reported).toEqual([
       ['note:committed', 'a', 1, 3],
       ['crashed', 'b', undefined, undefined],
       ['crashed', 'c', undefined, undefined],
@@ -411,17 +411,17 @@ describe('reduceView', () => {
  * `commits` commits.
  */
 const replica = (executed: number, batches: Readonly<Record<number, string>>, commits = 3): TraceBody => {
-  const shown = Object.entries(batches).map(([place, digest]): SlotShown => {
-    const sequence = Number(place);
+  const shown = Object.entries(batches).map(([position, digest]): ObservedSlot => {
+    const sequence = Number(position);
     const phase = sequence > executed ? 'pre-prepared' : 'executed';
-    return { sequence, phase, reign: 0, prepares: 3, commits, digest, isNull: false };
+    return { sequence, phase, epoch: 0, prepares: 3, commits, digest, isNull: false };
   });
   const slots = { low: 0, high: 32, executed, last: executed, quorum: 3, shown };
   return { type: 'state', observation: { ...observation, slots }, timers: {} };
 };
 
 test('records each node’s store and batch digests by position for comparison with other nodes', () => {
-  const state = feed(emptyView('r1'), [
+  const state = feed(emptyViewState('r1'), [
     event('a', { type: 'applied', first: 1, last: 3, digest: 'z', earlier: [[2, 'y']] }),
     event('a', replica(1, { 1: 'p' })),
     event('a', replica(2, { 2: 'q' })),
@@ -438,25 +438,25 @@ test('records each node’s store and batch digests by position for comparison w
 
 test('shows a replica with a conflicting batch as divergent until a state transfer skips that sequence number', () => {
   const nodes = ['a', 'b', 'd'];
-  const apart = { place: 7, nodes: ['d'] };
-  const told = feed(emptyView('r1'), [
+  const divergence = { position: 7, nodes: ['d'] };
+  const reported = feed(emptyViewState('r1'), [
     event('d', replica(6, { 7: 'another' }, 0)),
     ...['a', 'b'].map((node) => event(node, replica(7, { 7: 'batch' }))),
     ...['a', 'b'].map((node) => event(node, replica(16, { 16: 'last' }))),
   ]);
-  expect(firstApart(told.batches, nodes)).toEqual(apart);
+  expect(findFirstDivergence(reported.batches, nodes)).toEqual(divergence);
   // The replica has discarded its batches for a stable checkpoint but has not fetched the state yet.
-  const fetching = feed(told, [event('d', replica(6, {}))]);
-  expect(firstApart(fetching.batches, nodes)).toEqual(apart);
+  const fetching = feed(reported, [event('d', replica(6, {}))]);
+  expect(findFirstDivergence(fetching.batches, nodes)).toEqual(divergence);
   const installed = { type: 'snapshot', phase: 'installed', index: 16, peer: null, bytes: 1 } as const;
   // If the checkpoint is not stable yet, the replica still holds its old batches.
   for (const left of [{}, { 7: 'another', 16: 'another' }]) {
     const caughtUp = feed(fetching, [event('d', installed), event('d', replica(16, left, 0))]);
-    expect(firstApart(caughtUp.batches, nodes)).toBeNull();
+    expect(findFirstDivergence(caughtUp.batches, nodes)).toBeNull();
     expect([...(caughtUp.batches.get('a')?.keys() ?? [])]).toEqual([7, 16]);
   }
   // A replica that executes faster than it reports has skipped nothing, so its earlier digests remain.
-  const faster = feed(told, [event('a', replica(40, { 40: 'later' }))]);
+  const faster = feed(reported, [event('a', replica(40, { 40: 'later' }))]);
   expect([...(faster.batches.get('a')?.keys() ?? [])]).toEqual([7, 16, 40]);
-  expect(firstApart(faster.batches, nodes)).toEqual(apart);
+  expect(findFirstDivergence(faster.batches, nodes)).toEqual(divergence);
 });

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { simulatedCost } from './simulated-costs.js';
 
 /** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */
-const bytesOffMax = 0.03;
+const byteTolerance = 0.03;
 
 describe.each(runnableProtocols('log'))(
   'the table of simulated costs for %s',
@@ -16,9 +16,9 @@ describe.each(runnableProtocols('log'))(
       [9, 'other'],
     ] as const)('matches the simulator’s measurement with %i nodes and the client at the %s node', async (nodes, client) => {
       const { messages, bytes, writes, delays } = await measureCost(protocol, nodes, client);
-      const said = simulatedCost(protocol, nodes, client === 'other');
-      expect(said).toMatchObject({ messages, writes, delays });
-      expect(Math.abs((said?.bytes ?? 0) / bytes - 1)).toBeLessThan(bytesOffMax);
+      const tabulated = simulatedCost(protocol, nodes, client === 'other');
+      expect(tabulated).toMatchObject({ messages, writes, delays });
+      expect(Math.abs((tabulated?.bytes ?? 0) / bytes - 1)).toBeLessThan(byteTolerance);
     });
   },
 );

@@ -1,18 +1,18 @@
-import type { SlotShown, SlotsShown } from '@quorate/shared/core';
+import type { ObservedSlot, ObservedSlots } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { lackedBy, slotCellAt, slotRange } from './slots.js';
+import { missingSequenceOf, slotCellAt, slotRange } from './slots.js';
 
-const slot = (sequence: number, phase: SlotShown['phase'], prepares: number, commits: number): SlotShown => ({
+const slot = (sequence: number, phase: ObservedSlot['phase'], prepares: number, commits: number): ObservedSlot => ({
   sequence,
   phase,
-  reign: 3,
+  epoch: 3,
   prepares,
   commits,
   digest: 'a41f09c2',
   isNull: false,
 });
 
-const slots: SlotsShown = {
+const slots: ObservedSlots = {
   low: 8,
   high: 24,
   executed: 12,
@@ -48,7 +48,7 @@ describe('slotCellAt', () => {
 });
 
 describe('missingSequenceOf', () => {
-  const after = (...shown: readonly SlotShown[]) => lackedBy({ ...slots, shown });
+  const after = (...shown: readonly ObservedSlot[]) => missingSequenceOf({ ...slots, shown });
 
   it('returns the next sequence number if it is uncommitted while a later one is committed', () => {
     expect(after(slot(13, 'pre-prepared', 2, 0), slot(14, 'committed', 4, 4))).toBe(13);
@@ -56,7 +56,7 @@ describe('missingSequenceOf', () => {
   });
 
   it('returns null while sequence numbers commit in order', () => {
-    expect(lackedBy(slots)).toBeNull();
+    expect(missingSequenceOf(slots)).toBeNull();
     expect(after(slot(13, 'prepared', 3, 1), slot(14, 'pre-prepared', 1, 0))).toBeNull();
     expect(after(slot(12, 'executed', 4, 4))).toBeNull();
   });

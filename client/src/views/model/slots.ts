@@ -1,4 +1,4 @@
-import type { SlotPhase, SlotShown, SlotsShown } from '@quorate/shared/core';
+import type { SlotPhase, ObservedSlot, ObservedSlots } from '@quorate/shared/core';
 
 /** The display state of one PBFT sequence number at one replica. */
 export type SlotCell =
@@ -14,7 +14,7 @@ export type SlotCell =
   | { readonly kind: 'untold' }
   | {
       readonly kind: 'slot';
-      readonly slot: SlotShown;
+      readonly slot: ObservedSlot;
       /**
        * The numbers of prepares and commits, capped at the quorum size. They set the lengths of the upper and
        * lower bars.
@@ -26,7 +26,7 @@ export type SlotCell =
 
 const solid: ReadonlySet<SlotPhase> = new Set(['committed', 'executed']);
 
-export function slotCellAt(slots: SlotsShown, sequence: number): SlotCell {
+export function slotCellAt(slots: ObservedSlots, sequence: number): SlotCell {
   if (sequence > slots.high) return { kind: 'outside' };
   if (sequence <= slots.low) return { kind: 'stable' };
   const slot = slots.shown.find((each) => each.sequence === sequence);
@@ -37,8 +37,8 @@ export function slotCellAt(slots: SlotsShown, sequence: number): SlotCell {
     return { kind: 'slot', slot, prepares, commits, isSolid: solid.has(slot.phase) };
   }
   if (sequence <= slots.executed) return { kind: 'executed' };
-  const told = slots.shown.at(-1)?.sequence ?? 0;
-  return { kind: sequence > told && sequence <= slots.last ? 'untold' : 'free' };
+  const lastReported = slots.shown.at(-1)?.sequence ?? 0;
+  return { kind: sequence > lastReported && sequence <= slots.last ? 'untold' : 'free' };
 }
 
 /**
@@ -46,7 +46,7 @@ export function slotCellAt(slots: SlotsShown, sequence: number): SlotCell {
  * otherwise. A replica that received a different batch from a Byzantine primary is blocked there until a
  * checkpoint or view change.
  */
-export function lackedBy({ executed, shown }: SlotsShown): number | null {
+export function missingSequenceOf({ executed, shown }: ObservedSlots): number | null {
   const next = executed + 1;
   const isReady = (sequence: number): boolean =>
     shown.some((slot) => slot.sequence === sequence && solid.has(slot.phase));
@@ -63,14 +63,14 @@ const columnsPerFree = 4;
  * watermark to a few after the highest proposal. The range is empty before the first proposal.
  */
 export function slotRange(
-  all: readonly SlotsShown[],
-  columnsMax: number,
+  all: readonly ObservedSlots[],
+  maxColumns: number,
 ): { readonly first: number; readonly last: number } {
   const last = Math.max(0, ...all.map((slots) => Math.max(slots.last, slots.low)));
   if (last === 0) return { first: 1, last: 0 };
   const first = Math.max(1, Math.min(...all.map(({ low }) => low)) - 1);
   return {
     first,
-    last: Math.min(last + Math.floor(columnsMax / columnsPerFree), Math.max(...all.map(({ high }) => high))),
+    last: Math.min(last + Math.floor(maxColumns / columnsPerFree), Math.max(...all.map(({ high }) => high))),
   };
 }

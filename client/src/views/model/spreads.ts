@@ -1,10 +1,10 @@
-import { forgetOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
 /**
  * How one broadcast spread through an overlay: the total number of copies received and the largest hop count.
  */
-export type Spread = {
+export type GossipStats = {
   readonly copies: number;
   readonly hops: number;
   /**
@@ -16,25 +16,25 @@ export type Spread = {
   readonly missedBefore: number;
 };
 /** Gossip statistics keyed by broadcast name, oldest first. */
-export type Spreads = ReadonlyMap<string, Spread>;
+export type GossipStatsByMessage = ReadonlyMap<string, GossipStats>;
 
-const spreadsMax = 100;
+const maxTrackedBroadcasts = 100;
 
 /**
  * Updates the statistics for a delivered message. Only payloads that name their broadcast and round are
  * counted. `missed` returns the number of trace events that this tab is missing.
  */
-export function withCopy(
-  all: Spreads,
+export function countReceivedCopy(
+  all: GossipStatsByMessage,
   { info }: TraceEvent & { readonly type: 'delivered' },
   missed: () => number,
-): Spreads {
+): GossipStatsByMessage {
   const { message, round } = info.summary;
   if (info.entries === 0) return all;
   if (typeof message !== 'string' || typeof round !== 'number')
     return all.size === 0
       ? all
-      : new Map([...all].map(([id, spread]) => [id, { ...spread, isUnsure: true }]));
+      : new Map([...all].map(([id, stats]) => [id, { ...stats, isUnsure: true }]));
   const known = all.get(message) ?? { copies: 0, hops: 0, isUnsure: false, missedBefore: missed() };
   const next = new Map(all).set(message, {
     ...known,
@@ -42,7 +42,7 @@ export function withCopy(
     // The sender's own copies are round 0, and have travelled one hop on arrival.
     hops: Math.max(known.hops, round + 1),
   });
-  forgetOldest(next, spreadsMax);
+  evictOldest(next, maxTrackedBroadcasts);
   return next;
 }
 
@@ -51,8 +51,8 @@ export function withCopy(
  * null if the broadcast reached no other node or some copies may be uncounted. `missed` is the number of
  * trace events that this tab is missing now.
  */
-export function redundancy(spread: Spread, reached: number, missed: number): number | null {
-  const { copies, isUnsure, missedBefore } = spread;
+export function relativeMessageRedundancy(stats: GossipStats, reached: number, missed: number): number | null {
+  const { copies, isUnsure, missedBefore } = stats;
   const isWhole = missed <= missedBefore && !isUnsure && copies >= reached - 1;
   return reached < 2 || !isWhole ? null : copies / (reached - 1) - 1;
 }

@@ -1,12 +1,12 @@
 import type { InstanceName, MessageInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
-import type { LossReason, MessageId, TouchedBy } from '@quorate/shared/trace';
-import { noStory, type Story } from '../../story/index.js';
-import { newClock, type ViewClock } from './clock.js';
-import type { Contents } from './contents.js';
-import type { Deliveries } from './deliveries.js';
+import type { LossReason, MessageId, MessageFaultKind } from '@quorate/shared/trace';
+import { emptyNarration, type Narration } from '../../story/index.js';
+import { newViewClock, type ViewClock } from './clock.js';
+import type { NodeDigests } from './contents.js';
+import type { DeliveriesByNode } from './deliveries.js';
 import type { LeaseSpans } from './lease-spans.js';
-import type { Spreads } from './spreads.js';
-import type { Tallies } from './tallies.js';
+import type { GossipStatsByMessage } from './spreads.js';
+import type { TraceCounts } from './tallies.js';
 
 /** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
@@ -15,19 +15,19 @@ export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
  * A node's epoch from `atMs` onwards, or null while it is down. It colours the node's column in the
  * space-time diagram.
  */
-export type ReignSpan = { readonly atMs: number; readonly reign: number | null };
+export type EpochSpan = { readonly atMs: number; readonly epoch: number | null };
 
 /** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
 export type NodeView = {
   readonly id: NodeId;
-  readonly life: number;
-  readonly lab: 'running' | 'crashed' | 'stopped';
+  readonly incarnation: number;
+  readonly nodeState: 'running' | 'crashed' | 'stopped';
   /** When the node last started, stopped or crashed. */
   readonly sinceMs: number;
   readonly observation: Observation | null;
   readonly digest: string | null;
   readonly timers: { readonly [timer: string]: ViewTimer };
-  readonly reigns: readonly ReignSpan[];
+  readonly epochs: readonly EpochSpan[];
   readonly leases: LeaseSpans;
 };
 
@@ -36,7 +36,7 @@ export type NodeView = {
  * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
  * tab's own clock.
  */
-export type Flight = {
+export type TrackedMessage = {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -50,7 +50,7 @@ export type Flight = {
   readonly endMs: number | null;
   readonly end: 'flying' | 'waiting' | 'delivered' | 'lost';
   readonly reason: LossReason | null;
-  readonly touched: readonly TouchedBy[];
+  readonly touched: readonly MessageFaultKind[];
   readonly seenMs: number;
 };
 
@@ -60,7 +60,7 @@ type Scalars = { readonly [key: string]: string | number | boolean | null };
  * One line of the event log. `code` is `note:CODE` for a protocol's note, and `count` is the number of merged
  * repetitions.
  */
-export type Happening = {
+export type EventLogItem = {
   readonly key: number;
   /** The cluster times of the first and the last repetition. */
   readonly atMs: number;
@@ -68,7 +68,7 @@ export type Happening = {
   readonly node: NodeId;
   readonly code: string;
   readonly data: Scalars;
-  readonly reign: number;
+  readonly epoch: number;
   readonly count: number;
 };
 
@@ -76,7 +76,7 @@ export type Happening = {
  * The number of messages sent per second of this tab's clock, excluding auxiliary layers such as the failure
  * detector.
  */
-export type Traffic = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
+export type TrafficRate = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
 
 /** The state from which the cluster view is drawn, derived from the trace events of one run. */
 export type ViewState = {
@@ -84,48 +84,48 @@ export type ViewState = {
   readonly clock: ViewClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
   /** The messages that are in transit or in an inbox, oldest first. */
-  readonly flights: ReadonlyMap<MessageId, Flight>;
+  readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
   /** The messages that were delivered or lost, oldest first. */
-  readonly landed: readonly Flight[];
-  readonly deliveries: Deliveries;
+  readonly completed: readonly TrackedMessage[];
+  readonly deliveries: DeliveriesByNode;
   /** Each node's store digest after each log entry, and its batch digest at each PBFT sequence number. */
-  readonly stores: Contents;
-  readonly batches: Contents;
-  readonly spreads: Spreads;
-  readonly story: Story;
+  readonly stores: NodeDigests;
+  readonly batches: NodeDigests;
+  readonly gossipStats: GossipStatsByMessage;
+  readonly narration: Narration;
   /** The event log, oldest first. */
-  readonly happened: readonly Happening[];
-  readonly traffic: Traffic;
+  readonly eventLog: readonly EventLogItem[];
+  readonly traffic: TrafficRate;
   /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */
   readonly down: ReadonlySet<NodeId>;
   /** Counts of the trace events that the nodes emitted and of those that reached this tab. */
-  readonly tallies: Tallies;
+  readonly tallies: TraceCounts;
 };
 
 /** Limits on the size of the view state's collections. */
-export const flightsMax = 2000;
-export const landedMax = 1500;
-export const happenedMax = 120;
-export const reignSpansMax = 40;
+export const maxInFlight = 2000;
+export const maxCompleted = 1500;
+export const maxEventLogItems = 120;
+export const maxEpochSpans = 40;
 /**
  * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
  * per ten minutes.
  */
-export const heardMax = 170_000;
+export const maxRecordedItems = 170_000;
 
-export function emptyView(run: RunId | null): ViewState {
+export function emptyViewState(run: RunId | null): ViewState {
   return {
     run,
-    clock: newClock(),
+    clock: newViewClock(),
     nodes: new Map(),
     flights: new Map(),
-    landed: [],
+    completed: [],
     deliveries: new Map(),
     stores: new Map(),
     batches: new Map(),
-    spreads: new Map(),
-    story: noStory,
-    happened: [],
+    gossipStats: new Map(),
+    narration: emptyNarration,
+    eventLog: [],
     traffic: { sinceMs: 0, counted: 0, perSecond: 0 },
     down: new Set(),
     tallies: new Map(),

@@ -1,18 +1,18 @@
 import type { Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import type { NodeSummary } from '../../api/types.js';
-import { holdersIn, tallyIn } from './summaries.js';
+import { countVotersWithEntry, latestTallyOf } from './summaries.js';
 
 function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] = []): NodeSummary {
   const seen: Observation = {
     role: 'follower',
-    reign: 2,
+    epoch: 2,
     leader: null,
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [[1, 1]],
+    logEpochs: [[1, 1]],
     detail: {},
     ...observation,
   };
@@ -22,28 +22,28 @@ function summary(observation: Partial<Observation>, tally: NodeSummary['tally'] 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 
 test('counts the voters that have committed an index or store its entry from the same epoch', () => {
-  const of2: Observation['logReigns'] = [
+  const of2: Observation['logEpochs'] = [
     [1, 1],
     [5, 2],
   ];
   const nodes = {
-    a: summary({ lastIndex: 6, commitIndex: 5, logReigns: of2 }),
-    b: summary({ lastIndex: 5, commitIndex: 4, logReigns: of2 }),
+    a: summary({ lastIndex: 6, commitIndex: 5, logEpochs: of2 }),
+    b: summary({ lastIndex: 5, commitIndex: 4, logEpochs: of2 }),
     // This node holds a different entry from an old leader at that index.
     c: summary({ lastIndex: 7, commitIndex: 4 }),
     d: summary({ lastIndex: 4, commitIndex: 4 }),
-    client: summary({ lastIndex: 6, commitIndex: 6, logReigns: of2 }),
+    client: summary({ lastIndex: 6, commitIndex: 6, logEpochs: of2 }),
   };
-  expect(holdersIn(nodes, voters, 5)).toBe(2);
-  expect(holdersIn(nodes, voters, 4)).toBe(4);
-  expect(holdersIn(nodes, voters, 9)).toBe(0);
+  expect(countVotersWithEntry(nodes, voters, 5)).toBe(2);
+  expect(countVotersWithEntry(nodes, voters, 4)).toBe(4);
+  expect(countVotersWithEntry(nodes, voters, 9)).toBe(0);
 });
 
 test('takes the tally from the node with the highest commit index, preferring a running node', () => {
   const old = summary({ commitIndex: 3 }, [['tea', 1]]);
   const newest = summary({ commitIndex: 7 }, [['bulgogi', 2]]);
-  expect(tallyIn({ a: old, b: newest })).toEqual({ teller: 'b', tally: [['bulgogi', 2]] });
-  expect(tallyIn({ a: old, b: newest, c: newest }, (node) => node !== 'b')?.teller).toBe('c');
-  expect(tallyIn({ a: old })).toEqual({ teller: 'a', tally: [['tea', 1]] });
-  expect(tallyIn({})).toBeNull();
+  expect(latestTallyOf({ a: old, b: newest })).toEqual({ reporter: 'b', tally: [['bulgogi', 2]] });
+  expect(latestTallyOf({ a: old, b: newest, c: newest }, (node) => node !== 'b')?.reporter).toBe('c');
+  expect(latestTallyOf({ a: old })).toEqual({ reporter: 'a', tally: [['tea', 1]] });
+  expect(latestTallyOf({})).toBeNull();
 });

@@ -1,18 +1,18 @@
-import { noLog, type Observation, type SlotPhase } from '@quorate/shared/core';
+import { emptyLogObservation, type Observation, type SlotPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { messageTint, profileOf, tintOf } from '../protocols.js';
-import { leaderOf, lookOf, nextTimer } from './looks.js';
-import { newNode, reduce } from './reduce.js';
-import { emptyView } from './state.js';
+import { messageColourIndex, profileOf, epochColourIndex } from '../protocols.js';
+import { leaderOf, appearanceOf, nextTimer } from './looks.js';
+import { newNodeView, reduceView } from './reduce.js';
+import { emptyViewState } from './state.js';
 
 type Given = Partial<Observation> & { readonly phase?: SlotPhase };
 
 function seen({ phase, ...given }: Given): Observation {
-  const slot = { sequence: 1, reign: 0, prepares: 3, commits: 0, digest: 'a41f09c2', isNull: false };
+  const slot = { sequence: 1, epoch: 0, prepares: 3, commits: 0, digest: 'a41f09c2', isNull: false };
   const shown = phase === undefined ? [] : [{ ...slot, phase }];
   const slots = { low: 0, high: 16, executed: 0, last: 1, quorum: 3, shown };
-  return { ...noLog, role: 'backup', leader: 'a', slots, detail: {}, ...given };
+  return { ...emptyLogObservation, role: 'backup', leader: 'a', slots, detail: {}, ...given };
 }
 
 let events = 0;
@@ -20,19 +20,19 @@ let events = 0;
 function state(node: string, given: Given): TraceEvent {
   events += 1;
   const when = { clock: events, atMs: events, wallMs: 1_000 + events };
-  const envelope = { node, life: 1, seq: events, count: events, run: 'run', instance: 'server', ...when };
+  const envelope = { node, incarnation: 1, seq: events, count: events, run: 'run', instance: 'server', ...when };
   return { type: 'state', observation: seen(given), timers: {}, ...envelope };
 }
 
-function viewOf(...told: readonly TraceEvent[]) {
-  return reduce(emptyView('run'), { run: 'run', events: told, nowMs: 2_000 });
+function viewOf(...traceEvents: readonly TraceEvent[]) {
+  return reduceView(emptyViewState('run'), { run: 'run', events: traceEvents, nowMs: 2_000 });
 }
 
 describe('display of PBFT views', () => {
   it('keeps the primary as leader while a requested view change has not completed', () => {
     const asks = {
       role: 'view-change',
-      reign: 1,
+      epoch: 1,
       leader: null,
       votesNeeded: 3,
       votes: { b: 'yes' },
@@ -40,21 +40,21 @@ describe('display of PBFT views', () => {
     const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
     expect(leaderOf(view)).toBe('a');
     const known = { tab: undefined, isCut: false, leader: leaderOf(view) };
-    expect(lookOf({ ...known, node: view.nodes.get('a') })).toBe('leader');
-    expect(lookOf({ ...known, node: view.nodes.get('b') })).toBe('candidate');
+    expect(appearanceOf({ ...known, node: view.nodes.get('a') })).toBe('leader');
+    expect(appearanceOf({ ...known, node: view.nodes.get('b') })).toBe('candidate');
   });
 
   it('gives view 0 the first colour and gives no colour to messages without a view', () => {
     const pbft = profileOf('pbft');
-    const message = { reign: 0, entries: 0, summary: {} };
-    expect([tintOf(pbft, 0), tintOf(profileOf('raft'), 0), tintOf(profileOf('raft'), 1)]).toEqual([1, 0, 1]);
-    expect(messageTint(pbft, { ...message, kind: 'Prepare' })).toBe(1);
-    expect(messageTint(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
+    const message = { epoch: 0, entries: 0, summary: {} };
+    expect([epochColourIndex(pbft, 0), epochColourIndex(profileOf('raft'), 0), epochColourIndex(profileOf('raft'), 1)]).toEqual([1, 0, 1]);
+    expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
+    expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
   });
 
   it('draws the view timer as the arc even if another timer expires sooner', () => {
     const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
-    const node = { ...newNode('a', 1), timers };
+    const node = { ...newNodeView('a', 1), timers };
     expect(nextTimer(node, profileOf('pbft').arcTimer)?.name).toBe('view');
     expect(nextTimer(node, profileOf('raft').arcTimer)?.name).toBe('status');
   });
@@ -67,7 +67,7 @@ describe('event log for PBFT sequence numbers', () => {
       ...['a', 'b'].map((node) => state(node, { phase: 'prepared' })),
       ...['a', 'b'].map((node) => state(node, { phase: 'prepared' })),
     );
-    expect(view.happened).toMatchObject([
+    expect(view.eventLog).toMatchObject([
       { code: 'slot:prepared', data: { sequence: 1, digest: 'a41f', quorum: 3, nodes: 'a b' } },
     ]);
   });
@@ -75,14 +75,14 @@ describe('event log for PBFT sequence numbers', () => {
 
 describe('a batch that contains the history of a simulated cluster', () => {
   it('does not present old messages as just seen, which would animate their loss again', () => {
-    const info = { kind: 'ping', reign: 1, entries: 0, summary: {} };
+    const info = { kind: 'ping', epoch: 1, entries: 0, summary: {} };
     const sentAt = (wallMs: number): TraceEvent => {
-      const envelope = { node: 'a', life: 1, seq: wallMs, count: wallMs, run: 'run', instance: 'server' };
+      const envelope = { node: 'a', incarnation: 1, seq: wallMs, count: wallMs, run: 'run', instance: 'server' };
       const when = { clock: wallMs, atMs: wallMs, wallMs };
       return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
     };
     const events = [sentAt(8_000), sentAt(9_900)];
-    const { flights } = reduce(emptyView('run'), { run: 'run', events, nowMs: 10_000, isOneClock: true });
+    const { flights } = reduceView(emptyViewState('run'), { run: 'run', events, nowMs: 10_000, hasSharedClock: true });
     expect([...flights.values()].map(({ seenMs }) => seenMs)).toEqual([8_000, 10_000]);
   });
 });

@@ -1,34 +1,34 @@
 import { crashesTolerated } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/facts';
 import type { TabInfo } from '../../api/types.js';
 
-export const votersMin = 3;
-export const votersMax = 9;
+export const minVoters = 3;
+export const maxVoters = 9;
 /** Maximum number of voters to suggest. More than five are hard to follow on screen. */
-const suggestedMax = 5;
+const maxSuggestedVoters = 5;
 
 /**
  * The number of crashed nodes and, separately, of Byzantine nodes that a cluster tolerates. `byzantineNodes`
  * is null if the protocol assumes that all nodes are correct.
  */
-export type Borne = { readonly crashes: number; readonly liars: number | null };
+export type FaultTolerance = { readonly crashes: number; readonly byzantineNodes: number | null };
 
-export function borneBy(protocol: string, voters: number): Borne {
-  const found = findFacts(protocol);
+export function faultToleranceOf(protocol: string, voters: number): FaultTolerance {
+  const found = findManifest(protocol);
   const options = found?.parseOptions({});
   return {
-    crashes: found?.bears.crashes?.(voters, options) ?? crashesTolerated(voters),
-    liars: found?.bears.liars?.(voters, options) ?? null,
+    crashes: found?.faultModel.maxCrashes?.(voters, options) ?? crashesTolerated(voters),
+    byzantineNodes: found?.faultModel.maxByzantineNodes?.(voters, options) ?? null,
   };
 }
 
 /** Returns the minimum number of voters for a protocol. A single-node run is allowed as an exception. */
-export function fewestOf(protocol: string): number {
-  return Math.max(votersMin, findFacts(protocol)?.voters.min ?? votersMin);
+export function minVotersFor(protocol: string): number {
+  return Math.max(minVoters, findManifest(protocol)?.voters.min ?? minVoters);
 }
 
 /** Returns the tabs that can become voters: those that are present and are not spectators. */
-export function eligible(tabs: readonly TabInfo[]): readonly TabInfo[] {
+export function eligibleTabs(tabs: readonly TabInfo[]): readonly TabInfo[] {
   return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
 }
 
@@ -40,14 +40,14 @@ const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] 
  * there are too few tabs for the protocol.
  */
 export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
-  const all = eligible(tabs);
+  const all = eligibleTabs(tabs);
   const good = all.filter((tab) => !hardToReach.has(tab.link));
-  const fewest = fewestOf(protocol);
+  const fewest = minVotersFor(protocol);
   // For a Byzantine protocol, prefer a size that tolerates at least one Byzantine node.
-  const wanted = borneBy(protocol, fewest).liars === 0 ? fewest + 1 : fewest;
+  const wanted = faultToleranceOf(protocol, fewest).byzantineNodes === 0 ? fewest + 1 : fewest;
   const isEnough = good.length >= wanted;
   const pool = isEnough ? good : [...good, ...all.filter((tab) => !good.includes(tab))];
-  let count = Math.min(pool.length, isEnough ? suggestedMax : wanted);
+  let count = Math.min(pool.length, isEnough ? maxSuggestedVoters : wanted);
   while (count > fewest && isOneTooMany(protocol, count)) count -= 1;
   return pool.slice(0, count < fewest ? 1 : count).map((tab) => tab.id);
 }
@@ -57,7 +57,7 @@ export function suggestVoters(tabs: readonly TabInfo[], protocol: string): reado
  * that every tab gets a turn. Returns null if every tab already votes.
  */
 export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
-  const ids = eligible(tabs).map(({ id }) => id);
+  const ids = eligibleTabs(tabs).map(({ id }) => id);
   const votes = (at: number): boolean => voters.includes(ids[at % ids.length] ?? '');
   const first = ids.findIndex((_, at) => !votes(at) && votes(at + ids.length - 1));
   if (first < 0) return null;
@@ -66,21 +66,21 @@ export function nextVoters(tabs: readonly TabInfo[], voters: readonly string[]):
 
 /** Returns whether one voter fewer would tolerate the same faults. */
 function isOneTooMany(protocol: string, voters: number): boolean {
-  const [all, less] = [borneBy(protocol, voters), borneBy(protocol, voters - 1)];
-  return all.crashes === less.crashes && all.liars === less.liars;
+  const [all, less] = [faultToleranceOf(protocol, voters), faultToleranceOf(protocol, voters - 1)];
+  return all.crashes === less.crashes && all.byzantineNodes === less.byzantineNodes;
 }
 
 /** Returns why a run cannot start with these voters, or null if it can. A single voter is always allowed. */
-export function votersProblem(voters: readonly string[], protocol: string): 'none' | 'few' | 'many' | null {
+export function findVotersProblem(voters: readonly string[], protocol: string): 'none' | 'few' | 'many' | null {
   if (voters.length === 0) return 'none';
-  if (voters.length > 1 && voters.length < fewestOf(protocol)) return 'few';
-  return voters.length > votersMax ? 'many' : null;
+  if (voters.length > 1 && voters.length < minVotersFor(protocol)) return 'few';
+  return voters.length > maxVoters ? 'many' : null;
 }
 
 /**
  * Moves this tab to the end of the voters. Where leadership rotates, the secret Byzantine node is the leader,
  * which would otherwise usually be the host's own tab.
  */
-export function inTurn(voters: readonly string[], own: string | undefined): readonly string[] {
+export function withOwnTabLast(voters: readonly string[], own: string | undefined): readonly string[] {
   return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
 }

@@ -5,10 +5,10 @@ import { Button } from './Button.js';
 /** Shows why the last action failed, above whichever screen is open, until it is dismissed or another action starts. */
 export function ActionError() {
   const screen = useScreen();
-  const message = screen.trouble.value;
+  const message = screen.actionError.value;
   if (message === null) return null;
   const dismiss = (): void => {
-    screen.trouble.value = null;
+    screen.actionError.value = null;
   };
   return (
     <div class="action-error">

@@ -7,7 +7,7 @@ import { ProposeBox } from './ProposeBox.js';
  * Renders the text input that suits the running protocol: a chat message, a Paxos proposal or a store
  * command. `title` labels the command input.
  */
-export function AskBox(props: { readonly title: string }) {
+export function ProtocolInput(props: { readonly title: string }) {
   switch (useScreen().kind) {
     case 'broadcast':
       return <ChatBox />;

@@ -7,7 +7,7 @@ type Props = {
   readonly children: ComponentChildren;
   readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';
   /** The reason why the button is disabled. Null or absent if it is enabled. */
-  readonly off?: string | null | undefined;
+  readonly disabledReason?: string | null | undefined;
   readonly title?: string;
   readonly pressed?: boolean;
   readonly label?: string;
@@ -19,25 +19,25 @@ type Props = {
  */
 export function Button(props: Props) {
   const id = useId();
-  const { off = null, kind = 'plain' } = props;
-  const isOff = off !== null;
+  const { disabledReason = null, kind = 'plain' } = props;
+  const isDisabled = disabledReason !== null;
   return (
     <button
       type={props.onClick === undefined ? 'submit' : 'button'}
       class={`button ${kind}`}
-      title={off ?? props.title}
-      aria-disabled={isOff}
-      aria-describedby={isOff ? id : undefined}
+      title={disabledReason ?? props.title}
+      aria-disabled={isDisabled}
+      aria-describedby={isDisabled ? id : undefined}
       aria-pressed={props.pressed}
       aria-label={props.label}
       onClick={() => {
-        if (!isOff) props.onClick?.();
+        if (!isDisabled) props.onClick?.();
       }}
     >
       {props.children}
-      {isOff && (
+      {isDisabled && (
         <span id={id} class="unseen">
-          {off}
+          {disabledReason}
         </span>
       )}
     </button>

@@ -1,13 +1,13 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useScreen } from '../screen.js';
-import type { Frame } from '../store.js';
+import type { RenderFrame } from '../store.js';
 import type { Size } from './useSize.js';
 
 type Props = {
   readonly size: Size;
   readonly class: string;
   /** Draws one frame onto the cleared canvas, in CSS pixels. */
-  readonly paint: (context: CanvasRenderingContext2D, frame: Frame) => void;
+  readonly paint: (context: CanvasRenderingContext2D, frame: RenderFrame) => void;
 };
 
 /**
@@ -20,7 +20,7 @@ export function Canvas(props: Props) {
   const paint = useRef(props.paint);
   paint.current = props.paint;
   const { width, height } = props.size;
-  useEffect(() => store.stir());
+  useEffect(() => store.requestRedraw());
   useEffect(() => {
     const canvas = ref.current;
     const context = canvas?.getContext('2d') ?? null;

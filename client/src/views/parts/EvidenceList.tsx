@@ -1,15 +1,15 @@
 import { useSignal } from '@preact/signals';
 import type { Evidence as Piece } from '../../api/types.js';
-import { commandsOf } from '../../story/index.js';
+import { commandsOfProposal } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { type EvidenceRow, placeOf, rowsOf } from '../model/evidence.js';
+import { redact } from '../cover/written.js';
+import { type EvidenceRow, parseEvidenceSlot, evidenceRowsOf } from '../model/evidence.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { saveJson } from './save.js';
 
 /** The number of digits of a digest or signature to display, enough to distinguish it from others. */
-const shownMax = 12;
+const shownDigits = 12;
 
 /** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
 export function EvidenceList() {
@@ -28,12 +28,12 @@ export function EvidenceList() {
         <h2>{text.title}</h2>
         {pieces.length > 1 && (
           <div class="evidence-steps">
-            <Step text="‹" label={text.earlier} isOff={at === 0} go={() => (chosen.value = at - 1)} />
+            <Step text="‹" label={text.earlier} isDisabled={at === 0} go={() => (chosen.value = at - 1)} />
             <span>{text.of(at + 1, pieces.length)}</span>
             <Step
               text="›"
               label={text.later}
-              isOff={at === last}
+              isDisabled={at === last}
               go={() => (chosen.value = at + 1 === last ? null : at + 1)}
             />
           </div>
@@ -56,12 +56,12 @@ export function EvidenceList() {
 function Step(props: {
   readonly text: string;
   readonly label: string;
-  readonly isOff: boolean;
+  readonly isDisabled: boolean;
   readonly go: () => void;
 }) {
-  const { text, label, isOff, go } = props;
+  const { text, label, isDisabled, go } = props;
   return (
-    <button type="button" class="button quiet" aria-label={label} disabled={isOff} onClick={go}>
+    <button type="button" class="button quiet" aria-label={label} disabled={isDisabled} onClick={go}>
       {text}
     </button>
   );
@@ -71,13 +71,13 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
   const screen = useScreen();
   const text = runStrings.value.evidence;
   const sender = screen.nameOf(piece.sender);
-  const { kind, a, b } = placeOf(piece.slot);
+  const { kind, a, b } = parseEvidenceSlot(piece.slot);
   return (
     <>
       <p class="evidence-says" role="status">
         {kind === 'pre-prepare' || kind === 'prepare'
           ? text.conflicting(sender, kind.toUpperCase(), a, b)
-          : text.says(sender, text.place(kind, a, b))}
+          : text.equivocates(sender, text.place(kind, a, b))}
       </p>
       <p class="evidence-verdict">
         {piece.kind === 'signed' ? (
@@ -104,7 +104,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
         </thead>
         <tbody>
           <RequestRow piece={piece} />
-          {rowsOf(piece).map((row) => (
+          {evidenceRowsOf(piece).map((row) => (
             <Row key={row.name} row={row} />
           ))}
           {piece.kind === 'signed' && (
@@ -128,13 +128,13 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
 
 /** Shows the commands behind two conflicting digests, if this tab has seen both proposals. */
 function RequestRow({ piece }: { readonly piece: Piece }) {
-  const { proposals } = useScreen().store.panels.value.story;
+  const { proposals } = useScreen().store.panels.value.narration;
   const text = runStrings.value.evidence;
-  const { a: view, b: sequence } = placeOf(piece.slot);
-  const digests = rowsOf(piece).find(({ name }) => name === 'digest')?.values ?? [];
+  const { a: view, b: sequence } = parseEvidenceSlot(piece.slot);
+  const digests = evidenceRowsOf(piece).find(({ name }) => name === 'digest')?.values ?? [];
   const requests = digests.flatMap((digest) => {
-    const commands = commandsOf(proposals, view, sequence, digest);
-    return commands === null ? [] : [text.commands(commands.map(written))];
+    const commands = commandsOfProposal(proposals, view, sequence, digest);
+    return commands === null ? [] : [text.commands(commands.map(redact))];
   });
   if (requests.length < 2) return null;
   return (
@@ -152,7 +152,7 @@ function RequestRow({ piece }: { readonly piece: Piece }) {
 function headsOf(piece: Piece, nameOf: (node: string) => string): { title: string; note: string | null }[] {
   const text = runStrings.value.evidence;
   if (piece.kind === 'unsigned')
-    return piece.hearings.map(({ by }) => ({ title: text.wasTold(nameOf(by)), note: null }));
+    return piece.claims.map(({ reportedBy }) => ({ title: text.receivedBy(nameOf(reportedBy)), note: null }));
   return piece.statements.map(({ from }, i) => ({
     title: text.statement(i + 1),
     note: text.passedOn(nameOf(from)),
@@ -174,8 +174,8 @@ function Row({ row }: { readonly row: EvidenceRow }) {
         )}
       </th>
       {values.map((value, i) => (
-        <td key={`${i}`} title={written(value)}>
-          {screen.nodes.value.includes(value) ? screen.nameOf(value) : shortened(written(value))}
+        <td key={`${i}`} title={redact(value)}>
+          {screen.nodes.value.includes(value) ? screen.nameOf(value) : shortened(redact(value))}
         </td>
       ))}
     </tr>
@@ -183,5 +183,5 @@ function Row({ row }: { readonly row: EvidenceRow }) {
 }
 
 function shortened(value: string): string {
-  return value.length > shownMax + 2 ? `${value.slice(0, shownMax)}…` : value;
+  return value.length > shownDigits + 2 ? `${value.slice(0, shownDigits)}…` : value;
 }

@@ -6,17 +6,17 @@ import { Button } from './Button.js';
  * A button with which the host stops or resumes signaling. While signaling is stopped, the server only serves
  * pages.
  */
-export function IntroductionsButton() {
+export function SignalingButton() {
   const screen = useScreen();
-  const text = strings.value.introductions;
-  const isStopped = screen.app.room.value?.introductions === false;
+  const text = strings.value.signaling;
+  const isStopped = screen.app.room.value?.signalingEnabled === false;
   const { quorate } = screen.app;
   return (
     <Button
-      off={screen.hostOnly()}
+      disabledReason={screen.hostOnlyReason()}
       title={text.title}
       onClick={() =>
-        screen.act(() => (isStopped ? quorate.resumeIntroductions() : quorate.stopIntroductions()))
+        screen.act(() => (isStopped ? quorate.resumeSignaling() : quorate.stopSignaling()))
       }
     >
       {isStopped ? text.resume : text.stop}

@@ -2,13 +2,13 @@ import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
 /** The shortcuts that need a live room and are therefore hidden for a recording. */
-const ofRoom: ReadonlySet<string> = new Set(['space', 'c', 'z', 'w', '1 2 3', 'g', 'q']);
+const liveOnlyKeys: ReadonlySet<string> = new Set(['space', 'c', 'z', 'w', '1 2 3', 'g', 'q']);
 
 /** Lists the keyboard shortcuts. */
-export function Keys() {
+export function ShortcutList() {
   const text = runStrings.value.overlay.keysHelp;
-  const isOver = useScreen().app.recorded !== undefined;
-  const list = isOver ? text.list.filter(([key = '']) => !ofRoom.has(key)) : text.list;
+  const isRecording = useScreen().app.recorded !== undefined;
+  const list = isRecording ? text.list.filter(([key = '']) => !liveOnlyKeys.has(key)) : text.list;
   return (
     <>
       <h2>{text.title}</h2>

@@ -6,7 +6,7 @@ import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
 /** Maximum length of a line. Longer ones would be truncated and indistinguishable in the cluster view. */
-const lineLengthMax = 200;
+const maxLineLength = 200;
 
 type Props = {
   readonly title: string;
@@ -16,16 +16,16 @@ type Props = {
 };
 
 /** A one-line input whose text is sent to the cluster without being parsed. */
-export function LineBox(props: Props) {
+export function TextLineInput(props: Props) {
   const screen = useScreen();
   const [line, setLine] = useState('');
-  const off = screen.sendOff();
+  const disabledReason = screen.sendDisabledReason();
   return (
     <form
       class="command"
       onSubmit={(event) => {
         event.preventDefault();
-        if (off !== null || line.trim() === '') return;
+        if (disabledReason !== null || line.trim() === '') return;
         props.send(line.trim());
         setLine('');
       }}
@@ -35,15 +35,15 @@ export function LineBox(props: Props) {
         <input
           id={commandFieldId}
           value={line}
-          maxLength={lineLengthMax}
+          maxLength={maxLineLength}
           placeholder={props.placeholder}
           autocomplete="off"
           onInput={(event) => setLine(event.currentTarget.value)}
         />
-        <Button off={off}>{runStrings.value.command.send}</Button>
+        <Button disabledReason={disabledReason}>{runStrings.value.command.send}</Button>
       </div>
       <p class="why" role="status">
-        {off ?? props.help}
+        {disabledReason ?? props.help}
       </p>
     </form>
   );

@@ -1,9 +1,9 @@
 import type { MessageInfo } from '@quorate/shared/core';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { paintMark } from '../draw/marks.js';
-import { messageTint, shapeOf } from '../protocols.js';
+import { paintMessageMarker } from '../draw/marks.js';
+import { messageColourIndex, messageShapeOf } from '../protocols.js';
 import { useScreen } from '../screen.js';
-import { palette, reignColour, theme } from '../theme.js';
+import { palette, epochColour, theme } from '../theme.js';
 
 const box = { width: 30, height: 20 };
 
@@ -11,11 +11,11 @@ const box = { width: 30, height: 20 };
  * Draws a message's marker from the ring diagram inline, for lists. Legend examples and messages without an
  * epoch use the text colour.
  */
-export function Mark(props: { readonly info: MessageInfo; readonly isExample?: boolean }) {
+export function MessageMarker(props: { readonly info: MessageInfo; readonly isExample?: boolean }) {
   const { profile } = useScreen();
-  const tint = props.isExample === true ? 0 : messageTint(profile, props.info);
+  const tint = props.isExample === true ? 0 : messageColourIndex(profile, props.info);
   const ref = useRef<HTMLCanvasElement>(null);
-  const { kind, reign, entries, answer } = props.info;
+  const { kind, epoch, entries, answer } = props.info;
   const shown = theme.value;
   useLayoutEffect(() => {
     const context = ref.current?.getContext('2d') ?? null;
@@ -24,25 +24,25 @@ export function Mark(props: { readonly info: MessageInfo; readonly isExample?: b
     context.setTransform(2, 0, 0, 2, 0, 0);
     context.clearRect(0, 0, box.width, box.height);
     const ink = {
-      colour: tint === 0 ? colours.muted : reignColour(colours, tint),
+      colour: tint === 0 ? colours.muted : epochColour(colours, tint),
       back: colours.panel,
-      on: tint === 0 ? colours.panel : colours.onReign,
+      on: tint === 0 ? colours.panel : colours.onEpoch,
     };
     const info: MessageInfo = {
       kind,
-      reign,
+      epoch,
       entries,
       summary: {},
       ...(answer === undefined ? {} : { answer }),
     };
-    const shape = shapeOf(profile, kind);
-    paintMark(
+    const shape = messageShapeOf(profile, kind);
+    paintMessageMarker(
       context,
       info,
       shape,
       { at: { x: box.width / 2, y: box.height / 2 }, angle: 0, size: 7.5 },
       ink,
     );
-  }, [kind, reign, tint, entries, answer, shown, profile]);
+  }, [kind, epoch, tint, entries, answer, shown, profile]);
   return <canvas ref={ref} class="mark" width={box.width * 2} height={box.height * 2} />;
 }

@@ -9,7 +9,7 @@ export function NodeFailureNotice() {
   const failure = app.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = strings.value.nodeFailure;
-  const { isDiskUnreadable, why } = failure;
+  const { isDiskUnreadable, reason } = failure;
   return (
     <section class="question">
       <div role="alert">
@@ -18,7 +18,7 @@ export function NodeFailureNotice() {
           {isDiskUnreadable && screen.isHost && text.hostWarning}
         </p>
         <p class="soft failure-detail" lang="en">
-          {why}
+          {reason}
         </p>
       </div>
       <div class="buttons">

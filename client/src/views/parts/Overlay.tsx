@@ -5,8 +5,8 @@ import { useScreen } from '../screen.js';
 import { ActionError } from './ActionError.js';
 import { Button } from './Button.js';
 import { HostKey } from './HostKey.js';
-import { spoken, useInvite } from './invite.js';
-import { Qr } from './Qr.js';
+import { formatRoomCode, useInvite } from './invite.js';
+import { QrCode } from './Qr.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
@@ -17,8 +17,8 @@ export function Overlay() {
   const ref = useRef<HTMLDialogElement>(null);
   const own = screen.overlay.value;
   // A projector view mirrors the dialog that the host or a co-host has open, without controls.
-  const which = own ?? (screen.isWall ? (screen.app.room.value?.enlarged ?? null) : null);
-  const sent = screen.mayManage && !screen.isWall && (own === 'code' || own === 'evidence') ? own : null;
+  const which = own ?? (screen.isProjector ? (screen.app.room.value?.projectorOverlay ?? null) : null);
+  const sent = screen.canManageRoom && !screen.isProjector && (own === 'code' || own === 'evidence') ? own : null;
   useEffect(() => screen.app.enlarge(sent), [screen, sent]);
   useEffect(() => {
     // The shortcut list is in the lazy chunk, which the home page has not loaded yet.
@@ -54,12 +54,12 @@ function Code() {
   const invite = useInvite();
   return (
     <div class="code-overlay">
-      <Qr text={invite.link} label={invite.link} />
+      <QrCode text={invite.link} label={invite.link} />
       <div>
         <p class="soft">{text.orOpen}</p>
         <p class="address">{invite.address}</p>
         <p class="soft">{text.andType}</p>
-        <p class="code">{spoken(invite.code)}</p>
+        <p class="code">{formatRoomCode(invite.code)}</p>
         <HostKey />
       </div>
     </div>

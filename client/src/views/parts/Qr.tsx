@@ -7,7 +7,7 @@ const empty: QrDrawing = { size: 1, path: '' };
  * Renders a QR code, loading the encoder on first use. It is dark on white in every theme, because some
  * cameras cannot read inverted codes.
  */
-export function Qr(props: { readonly text: string; readonly label: string }) {
+export function QrCode(props: { readonly text: string; readonly label: string }) {
   const { text, label } = props;
   const [{ size, path }, setDrawing] = useState(empty);
   useEffect(() => {

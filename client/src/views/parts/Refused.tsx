@@ -8,13 +8,13 @@ import { useScreen } from '../screen.js';
 export function RefusedChip() {
   const screen = useScreen();
   const text = strings.value.control;
-  const count = useRefused().reduce((sum, entry) => sum + entry.times, 0);
+  const count = useRefusedChanges().reduce((sum, entry) => sum + entry.count, 0);
   if (count === 0) return null;
-  const isNews = count > screen.refusedSeen.value;
+  const hasUnseen = count > screen.refusedSeen.value;
   return (
     <button
       type="button"
-      class={`chip refused ${isNews ? 'news' : ''}`}
+      class={`chip refused ${hasUnseen ? 'news' : ''}`}
       title={text.refusedText}
       onClick={() => {
         screen.overlay.value = 'refused';
@@ -26,6 +26,6 @@ export function RefusedChip() {
 }
 
 /** Returns the refused versions and changes of the room document, oldest first. */
-export function useRefused() {
-  return useScreen().app.room.value?.refused ?? [];
+export function useRefusedChanges() {
+  return useScreen().app.room.value?.rejectedUpdates ?? [];
 }

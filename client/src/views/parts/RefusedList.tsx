@@ -1,15 +1,15 @@
 import { useEffect } from 'preact/hooks';
-import { isolated, runStrings, timeOfDay } from '../../strings/index.js';
+import { markName, runStrings, formatTimeOfDay } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { useRefused } from './Refused.js';
+import { useRefusedChanges } from './Refused.js';
 import { Sentence } from './Sentence.js';
 
 /** Lists the refused versions and changes of the room document, newest first. */
 export function RefusedList() {
   const screen = useScreen();
   const text = runStrings.value.overlay;
-  const entries = useRefused();
-  const count = entries.reduce((sum, entry) => sum + entry.times, 0);
+  const entries = useRefusedChanges();
+  const count = entries.reduce((sum, entry) => sum + entry.count, 0);
   useEffect(() => {
     screen.refusedSeen.value = count;
   }, [screen, count]);
@@ -19,13 +19,13 @@ export function RefusedList() {
       <p class="soft">{runStrings.value.control.refusedText}</p>
       <ul class="refused-list">
         {[...entries].reverse().map((entry) => {
-          const sentence = text.refusedKinds[entry.kind]?.(isolated(screen.nameOf(entry.from)));
+          const sentence = text.refusedKinds[entry.kind]?.(markName(screen.nameOf(entry.from)));
           return (
             <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
-              <span class="mono soft">{timeOfDay(entry.atMs)}</span>
+              <span class="mono soft">{formatTimeOfDay(entry.atMs)}</span>
               <span>
                 <Sentence text={sentence ?? entry.message} />
-                {entry.times > 1 && <span class="soft"> · {text.times(entry.times)}</span>}
+                {entry.count > 1 && <span class="soft"> · {text.times(entry.count)}</span>}
               </span>
             </li>
           );

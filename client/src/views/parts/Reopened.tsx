@@ -1,4 +1,4 @@
-import { strings, when } from '../../strings/index.js';
+import { strings, formatDateTime } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
@@ -6,7 +6,7 @@ import { Button } from './Button.js';
  * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
  * was last used.
  */
-export function Reopened() {
+export function ReopenedRoomPrompt() {
   const screen = useScreen();
   const text = strings.value.control;
   const { app } = screen;
@@ -14,10 +14,10 @@ export function Reopened() {
   if (savedAtMs === null) return null;
   return (
     <section class="question" role="status">
-      <p>{text.reopened(when(savedAtMs))}</p>
+      <p>{text.reopened(formatDateTime(savedAtMs))}</p>
       <div class="buttons">
         <Button kind="main" onClick={() => app.continueRoom()}>
-          {text.goOn}
+          {text.continueRoom}
         </Button>
         <Button onClick={() => screen.act(() => app.openNew())}>{text.openNew}</Button>
       </div>

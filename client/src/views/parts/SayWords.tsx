@@ -1,42 +1,42 @@
 import { valueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
-import type { Choice } from '../../api/types.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { isQuestionPending } from '../ask/pending.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
-import { holdersIn, tallyIn } from '../model/summaries.js';
-import { waitsFor } from '../model/waiting.js';
+import type { ChosenValue } from '../../api/types.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { isPollPending } from '../ask/pending.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
+import { countVotersWithEntry, latestTallyOf } from '../model/summaries.js';
+import { commandWaitReason } from '../model/waiting.js';
 import { quorumOf } from '../quorum.js';
-import { type Said, type Screen, useScreen } from '../screen.js';
-import { sayCommitted } from '../stage/say-committed.js';
+import { type SentMessage, type Screen, useScreen } from '../screen.js';
+import { explainCommit } from '../stage/say-committed.js';
 import { Button } from './Button.js';
-import { Check } from './icons.js';
-import { ownIsland } from './own-island.js';
+import { CheckIcon } from './icons.js';
+import { ownPartition } from './own-island.js';
 import { Sentence } from './Sentence.js';
 
 /**
  * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
  * view.
  */
-const wordLengthMax = 32;
+const maxMessageLength = 32;
 
 /** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
-export function SayWords() {
+export function PresetButtons() {
   const screen = useScreen();
   useSession(screen);
-  const { ready } = screen.words;
-  const said = screen.saidShown?.text;
+  const { values } = screen.presets;
+  const sent = screen.visibleLastMessage?.text;
   return (
     <div class="say">
       <div class="say-ready">
-        {ready.map((word) => (
-          <Button key={word} pressed={word === said} off={screen.sendOff()} onClick={() => screen.say(word)}>
-            {written(word)}
+        {values.map((message) => (
+          <Button key={message} pressed={message === sent} disabledReason={screen.sendDisabledReason()} onClick={() => screen.sendMessage(message)}>
+            {redact(message)}
           </Button>
         ))}
       </div>
-      {screen.mayType && <OwnWord />}
+      {screen.canTypeFreely && <CustomMessageInput />}
     </div>
   );
 }
@@ -46,7 +46,7 @@ export function SayWords() {
  * then never appear in a log.
  */
 function useSession(screen: Screen): void {
-  const run = screen.kind === 'log' && screen.sendOff() === null ? screen.run : undefined;
+  const run = screen.kind === 'log' && screen.sendDisabledReason() === null ? screen.run : undefined;
   useEffect(() => {
     if (run === undefined) return;
     screen.app.quorate
@@ -56,30 +56,30 @@ function useSession(screen: Screen): void {
 }
 
 /** A text field that submits a custom message from this tab's node. */
-export function OwnWord() {
+export function CustomMessageInput() {
   const screen = useScreen();
-  const text = runStrings.value.say;
-  const [word, setWord] = useState('');
-  const off = screen.sendOff();
+  const text = runStrings.value.submit;
+  const [message, setMessage] = useState('');
+  const disabledReason = screen.sendDisabledReason();
   return (
     <form
       class="say-own"
       onSubmit={(event) => {
         event.preventDefault();
-        if (off !== null || word.trim() === '') return;
-        screen.say(word.trim());
-        setWord('');
+        if (disabledReason !== null || message.trim() === '') return;
+        screen.sendMessage(message.trim());
+        setMessage('');
       }}
     >
       <input
-        value={word}
-        maxLength={wordLengthMax}
+        value={message}
+        maxLength={maxMessageLength}
         placeholder={text.own}
         aria-label={text.own}
         autocomplete="off"
-        onInput={(event) => setWord(event.currentTarget.value)}
+        onInput={(event) => setMessage(event.currentTarget.value)}
       />
-      <Button off={off}>{text.at(screen.self?.name ?? runStrings.value.common.you)}</Button>
+      <Button disabledReason={disabledReason}>{text.submitVia(screen.self?.name ?? runStrings.value.common.you)}</Button>
     </form>
   );
 }
@@ -88,14 +88,14 @@ export function OwnWord() {
  * Shows the status of the last message submitted from this tab. It is always rendered, so that the layout
  * does not shift.
  */
-export function Became() {
+export function MessageStatusPanel() {
   const screen = useScreen();
-  const said = screen.saidShown;
-  const { title, why, isDone } = said === null ? nothingSaid(screen) : becomes(screen, said);
+  const sent = screen.visibleLastMessage;
+  const { title, why, isDone } = sent === null ? emptyStatus(screen) : describeMessageStatus(screen, sent);
   return (
     <div class="panel became" role="status">
       <p class="became-title">
-        <Sentence text={title} /> {isDone && <Check />}
+        <Sentence text={title} /> {isDone && <CheckIcon />}
       </p>
       <p class="soft">
         <Sentence text={why} />
@@ -108,10 +108,10 @@ export function Became() {
  * A one-line version of the message status panel for narrow spaces. It is always rendered, so that the layout
  * does not shift.
  */
-export function BecameLine() {
+export function MessageStatusLine() {
   const screen = useScreen();
-  const said = screen.saidShown;
-  const { title, why } = said === null ? { title: '', why: '' } : becomes(screen, said);
+  const sent = screen.visibleLastMessage;
+  const { title, why } = sent === null ? { title: '', why: '' } : describeMessageStatus(screen, sent);
   return (
     <p class="became-line soft" role="status">
       <Sentence text={`${title} ${why}`} />
@@ -119,86 +119,86 @@ export function BecameLine() {
   );
 }
 
-type Becomes = { readonly title: string; readonly why: string; readonly isDone: boolean };
+type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
 
-function nothingSaid(screen: Screen): Becomes {
-  return { title: '', why: screen.sendOff() ?? runStrings.value.say.hint, isDone: false };
+function emptyStatus(screen: Screen): MessageStatus {
+  return { title: '', why: screen.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
 }
 
 /** Describes the outcome of a submitted message, or why it is still waiting. */
-export function becomes(screen: Screen, { text: said, outcome }: Said): Becomes {
-  const { say: text, propose } = runStrings.value;
+export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
+  const { submit: text, propose } = runStrings.value;
   const status = screen.app.status.value;
-  const word = isolated(written(said));
+  const message = markName(redact(sent));
   switch (outcome.type) {
     case 'waiting':
       return screen.kind === 'log'
-        ? { title: text.waits(word), why: waitsWhy(screen, said), isDone: false }
-        : { title: propose.waits(written(said)), why: '', isDone: false };
+        ? { title: text.pending(message), why: waitsWhy(screen, sent), isDone: false }
+        : { title: propose.pending(redact(sent)), why: '', isDone: false };
     case 'error':
-      return { title: text.failed(word), why: outcome.message, isDone: false };
+      return { title: text.failed(message), why: outcome.message, isDone: false };
     case 'chosen':
-      return { title: choiceText(screen, said, outcome.choice), why: text.chosenWhy, isDone: true };
+      return { title: choiceText(screen, sent, outcome.choice), why: text.chosenWhy, isDone: true };
     case 'said': {
       if (screen.kind === 'broadcast') {
-        const why = isQuestionPending(screen) ? '' : (text.promises[status.protocol ?? ''] ?? '');
-        return { title: text.said(word), why, isDone: false };
+        const why = isPollPending(screen) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
+        return { title: text.broadcast(message), why, isDone: false };
       }
       const { voters, needed } = quorumOf(screen);
       // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
-      const holders = Math.max(needed, holdersIn(status.nodes, voters, outcome.sequence));
-      return { title: text.decided(word), why: sayCommitted(screen, holders), isDone: true };
+      const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
+      return { title: text.committed(message), why: explainCommit(screen, holders), isDone: true };
     }
   }
 }
 
-function waitsWhy(screen: Screen, said: string): string {
-  const { waitsWhy, noAnswer, answerComes } = runStrings.value.say;
-  const last = screen.store.now.value.story.moments.at(-1);
+function waitsWhy(screen: Screen, sent: string): string {
+  const { pendingWhy, noReply, replyPending } = runStrings.value.submit;
+  const last = screen.store.now.value.narration.events.at(-1);
   const isDecided =
-    last?.kind === 'decided' && last.word.author === screen.self?.id && last.word.text === said;
-  if (isDecided && screen.app.status.value.stoppedAt === 'commit') return answerComes;
+    last?.kind === 'decided' && last.entry.author === screen.self?.id && last.entry.text === sent;
+  if (isDecided && screen.app.status.value.stoppedAt === 'commit') return replyPending;
   const { voters, needed } = quorumOf(screen);
-  const waits = waitsFor(screen.app.status.value, screen.tabs);
-  return waits === 'on-its-way' ? noAnswer(needed, voters.length) : waitsWhy[waits];
+  const waitReason = commandWaitReason(screen.app.status.value, screen.tabs);
+  return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 
 /** Describes the chosen value and its proposer to a user who proposed `own`. */
-function choiceText(screen: Screen, own: string, choice: Choice): string {
+function choiceText(screen: Screen, own: string, choice: ChosenValue): string {
   const text = runStrings.value.propose;
   const value = valueText(choice.value);
-  if (choice.by === screen.self?.id) return text.own(written(value));
-  const by = isolated(screen.nameOf(choice.by));
-  return value === own ? text.same(written(value), by) : text.another(written(own), written(value), by);
+  if (choice.by === screen.self?.id) return text.own(redact(value));
+  const by = markName(screen.nameOf(choice.by));
+  return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
 }
 
 /** Lists the committed messages, each with the number of users whose latest message it is. */
-export function DecidedSoFar() {
+export function MessageTally() {
   const screen = useScreen();
-  const { say } = runStrings.value;
+  const { submit } = runStrings.value;
   const { nodes, voters } = screen.app.status.value;
   // During a partition, use only the summaries from this tab's side.
-  const own = ownIsland(screen)?.nodes ?? Object.keys(nodes);
+  const own = ownPartition(screen)?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
   const isRunning = (node: string): boolean =>
-    screen.tabs.some(({ id, presence, lab }) => id === node && presence === 'here' && lab !== 'crashed');
-  const told = tallyIn(Object.fromEntries(reports), isRunning);
-  const tally = told?.tally ?? [];
+    screen.tabs.some(({ id, presence, nodeState: playground }) => id === node && presence === 'here' && playground !== 'crashed');
+  const latest = latestTallyOf(Object.fromEntries(reports), isRunning);
+  const tally = latest?.tally ?? [];
   return (
-    <section class="panel so-far" aria-label={say.lastWords}>
-      <h2>{say.lastWords}</h2>
-      {told !== null && tally.length > 0 && (
+    <section class="panel so-far" aria-label={submit.latestChoices}>
+      <h2>{submit.latestChoices}</h2>
+      {latest !== null && tally.length > 0 && (
         <p class="soft">
-          <Sentence text={say.toldBy(isolated(screen.nameOf(told.teller)))} />
+          <Sentence text={submit.reportedBy(markName(screen.nameOf(latest.reporter)))} />
         </p>
       )}
-      {tally.length === 0 && <p class="soft">{say.nothing}</p>}
+      {tally.length === 0 && <p class="soft">{submit.nothing}</p>}
       <ul>
-        {tally.map(([word, count]) => (
-          <li key={word}>
+        {tally.map(([message, count]) => (
+          <li key={message}>
             <strong>
-              <WrittenWord text={word} />
+              <UserText text={message} />
             </strong>{' '}
             {count}
           </li>

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
-import { isCutOff } from '../../api/link-path.js';
+import { isIsolated } from '../../api/link-path.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
-import { useLasting } from './useLasting.js';
+import { useSustained } from './useLasting.js';
 
 /** Shorter outages, such as a server restart, are not reported. */
 const graceMs = 4_000;
@@ -12,10 +12,10 @@ const graceMs = 4_000;
 export function ServerOffline() {
   const screen = useScreen();
   const room = screen.app.room.value;
-  const isOffline = useLasting(room?.server !== 'online' && room?.introductions === true, graceMs);
+  const isOffline = useSustained(room?.server !== 'online' && room?.signalingEnabled === true, graceMs);
   // An upgraded server that rejects this page is not offline, and has a notice of its own.
   const isRejected = screen.app.notice.value === 'server-upgraded';
-  return isOffline && !isRejected && !screen.isWall ? <Banner isIsolated={isCutOff(room)} /> : null;
+  return isOffline && !isRejected && !screen.isProjector ? <Banner isIsolated={isIsolated(room)} /> : null;
 }
 
 function Banner({ isIsolated }: { readonly isIsolated: boolean }) {

@@ -1,44 +1,44 @@
 import { useEffect } from 'preact/hooks';
-import { soFar } from '../../story/index.js';
+import { recapForLateJoiner } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { sayMoment } from '../stage/say-moment.js';
+import { describeTimelineEvent } from '../stage/say-moment.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
 
 /** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
-export function SoFar() {
+export function LateJoinRecap() {
   const screen = useScreen();
-  const { missed } = screen;
-  return missed.value !== null && screen.isLate && !screen.isAsked ? (
-    <Headlines cameMs={missed.value.cameMs} />
+  const { lateJoin } = screen;
+  return lateJoin.value !== null && screen.hasJoinedLate && !screen.isPollFullScreen ? (
+    <Headlines joinedMs={lateJoin.value.joinedMs} />
   ) : null;
 }
 
-function Headlines(props: { readonly cameMs: number }) {
+function Headlines(props: { readonly joinedMs: number }) {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const moments = soFar(screen.store.now.value.story, props.cameMs);
-  const seen = (): void => {
-    screen.missed.value = null;
+  const text = runStrings.value.narration;
+  const timelineEvents = recapForLateJoiner(screen.store.now.value.narration, props.joinedMs);
+  const dismiss = (): void => {
+    screen.lateJoin.value = null;
   };
   useEffect(() => {
     // Any click dismisses the recap, even before it has content.
-    document.addEventListener('click', seen);
-    return () => document.removeEventListener('click', seen);
+    document.addEventListener('click', dismiss);
+    return () => document.removeEventListener('click', dismiss);
   }, [screen]);
-  if (moments.length === 0) return null;
+  if (timelineEvents.length === 0) return null;
   return (
-    <section class="question late" aria-label={text.soFar}>
-      <h2>{text.soFar}</h2>
+    <section class="question late" aria-label={text.recap}>
+      <h2>{text.recap}</h2>
       <ol>
-        {moments.map((moment) => (
-          <li key={moment.kind}>
-            <Sentence text={sayMoment(screen, moment)} />
+        {timelineEvents.map((timelineEvent) => (
+          <li key={timelineEvent.kind}>
+            <Sentence text={describeTimelineEvent(screen, timelineEvent)} />
           </li>
         ))}
       </ol>
-      <Button kind="main" onClick={seen}>
+      <Button kind="main" onClick={dismiss}>
         {text.gotIt}
       </Button>
     </section>

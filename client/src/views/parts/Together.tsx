@@ -2,11 +2,11 @@ import { computed } from '@preact/signals';
 import { queuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
-import { type Place, Queue } from '../model/queue.js';
+import { type QueueEntry, DistributedQueue } from '../model/queue.js';
 import { type Screen, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 
-type Queues = { readonly attendance: Queue; readonly chalk: Queue };
+type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
 
 const queues = new WeakMap<Screen, Queues>();
 
@@ -19,12 +19,12 @@ function queuesOf(screen: Screen): Queues {
   if (known !== undefined) return known;
   const { quorate, status } = screen.app;
   const made = {
-    attendance: new Queue(quorate, queuePaths.attendance),
-    chalk: new Queue(quorate, queuePaths.chalk),
+    attendance: new DistributedQueue(quorate, queuePaths.attendance),
+    lock: new DistributedQueue(quorate, queuePaths.lock),
   };
   queues.set(screen, made);
   computed(() => status.value.pace).subscribe(() => {
-    for (const queue of Object.values(made)) screen.actInBackground(() => queue.changePace());
+    for (const queue of Object.values(made)) screen.actInBackground(() => queue.onSpeedChange());
   });
   return made;
 }
@@ -33,13 +33,13 @@ function queuesOf(screen: Screen): Queues {
  * Demonstrates two ZooKeeper recipes on the replicated store: an attendance list and a lock. A closed tab's
  * entries expire automatically.
  */
-export function Together() {
+export function CoordinationPanel() {
   const screen = useScreen();
-  const text = runStrings.value.together;
-  const { attendance, chalk } = queuesOf(screen);
+  const text = runStrings.value.coordination;
+  const { attendance, lock } = queuesOf(screen);
   useFollowed(attendance);
-  useFollowed(chalk);
-  if (screen.kind !== 'log' || !screen.app.status.value.takesPart) return null;
+  useFollowed(lock);
+  if (screen.kind !== 'log' || !screen.app.status.value.isMember) return null;
   return (
     <section class="panel together" aria-label={text.title}>
       <header>
@@ -48,7 +48,7 @@ export function Together() {
       </header>
       <div class="together-parts">
         <Attendance queue={attendance} />
-        <Chalk queue={chalk} />
+        <LockQueue queue={lock} />
       </div>
     </section>
   );
@@ -58,33 +58,33 @@ export function Together() {
  * Follows a queue while the cluster view is shown, even if this tab has no entry. Following from every
  * student's screen would add too many log entries.
  */
-function useFollowed(queue: Queue): void {
+function useFollowed(queue: DistributedQueue): void {
   const screen = useScreen();
-  const isHeard = queue.places.value !== null;
-  const follows = screen.view.value === 'stage' && screen.kind === 'log' && screen.sendOff() === null;
+  const isLoaded = queue.entries.value !== null;
+  const follows = screen.view.value === 'stage' && screen.kind === 'log' && screen.sendDisabledReason() === null;
   useEffect(() => {
-    if (follows && !isHeard) screen.actInBackground(() => queue.follow());
-  }, [screen, queue, follows, isHeard]);
+    if (follows && !isLoaded) screen.actInBackground(() => queue.follow());
+  }, [screen, queue, follows, isLoaded]);
 }
 
 /** Leaves out removed tabs at once: their entries stay in the store until the cluster has expired their sessions. */
-function placesOf(screen: Screen, queue: Queue): readonly Place[] | null {
+function visibleEntriesOf(screen: Screen, queue: DistributedQueue): readonly QueueEntry[] | null {
   const removed = screen.app.room.value?.removed ?? [];
-  return queue.places.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;
+  return queue.entries.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;
 }
 
-function Attendance({ queue }: { readonly queue: Queue }) {
+function Attendance({ queue }: { readonly queue: DistributedQueue }) {
   const screen = useScreen();
-  const text = runStrings.value.together;
-  const places = placesOf(screen, queue);
+  const text = runStrings.value.coordination;
+  const entries = visibleEntriesOf(screen, queue);
   return (
     <div>
-      <Join queue={queue} join={text.here} leave={text.notHere} />
-      {places !== null && (
+      <Join queue={queue} join={text.checkIn} leave={text.checkOut} />
+      {entries !== null && (
         <>
-          <p>{text.present(places.length)}</p>
+          <p>{text.present(entries.length)}</p>
           <ul class="names">
-            {places.map(({ path, owner }) => (
+            {entries.map(({ path, owner }) => (
               <li key={path}>{screen.nameOf(owner)}</li>
             ))}
           </ul>
@@ -94,17 +94,17 @@ function Attendance({ queue }: { readonly queue: Queue }) {
   );
 }
 
-function Chalk({ queue }: { readonly queue: Queue }) {
+function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
   const screen = useScreen();
-  const text = runStrings.value.together;
-  const places = placesOf(screen, queue);
+  const text = runStrings.value.coordination;
+  const entries = visibleEntriesOf(screen, queue);
   const own = queue.own.value;
   const lost = queue.lost.value;
-  const hasIt = own !== null && places?.[0]?.path === own.path;
+  const holdsLock = own !== null && entries?.[0]?.path === own.path;
   return (
     <div>
-      <Join queue={queue} join={text.wantChalk} leave={hasIt ? text.passOn : text.unqueue} />
-      {hasIt && (
+      <Join queue={queue} join={text.requestLock} leave={holdsLock ? text.releaseLock : text.unqueue} />
+      {holdsLock && (
         <p class="holds" role="status">
           {text.youHold(own.number)}
         </p>
@@ -112,9 +112,9 @@ function Chalk({ queue }: { readonly queue: Queue }) {
       {lost !== null && lost.run === screen.app.status.value.run && (
         <p role="status">{text.youLost(lost.number)}</p>
       )}
-      {places !== null && (
+      {entries !== null && (
         <ol class="queue">
-          {places.map(({ path, owner, number }, i) => (
+          {entries.map(({ path, owner, number }, i) => (
             <li key={path} class={i === 0 ? 'first' : ''}>
               <span class="clip">{screen.nameOf(owner)}</span>
               <small>{i === 0 ? text.holds(number) : text.waits(number)}</small>
@@ -126,14 +126,14 @@ function Chalk({ queue }: { readonly queue: Queue }) {
   );
 }
 
-function Join(props: { readonly queue: Queue; readonly join: string; readonly leave: string }) {
+function Join(props: { readonly queue: DistributedQueue; readonly join: string; readonly leave: string }) {
   const screen = useScreen();
   const { queue } = props;
   const own = queue.own.value;
   const act = (): Promise<void> =>
     own === null ? queue.join(screen.self ?? { id: '', name: '' }) : queue.leave();
   return (
-    <Button off={screen.sendOff()} onClick={() => screen.act(act)}>
+    <Button disabledReason={screen.sendDisabledReason()} onClick={() => screen.act(act)}>
       {own === null ? props.join : props.leave}
     </Button>
   );

@@ -1,17 +1,17 @@
 import { language, setLanguage, strings } from '../../strings/index.js';
 import { closedVoters } from '../model/calm.js';
-import { eligible } from '../model/voters.js';
-import { type Screen, useScreen, type View } from '../screen.js';
+import { eligibleTabs } from '../model/voters.js';
+import { type Screen, useScreen, type ViewName } from '../screen.js';
 import { setTheme, theme } from '../theme.js';
 import { Button } from './Button.js';
-import { Pause, Play } from './icons.js';
+import { PauseIcon, PlayIcon } from './icons.js';
 import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
-import { PaceSlider } from './PaceSlider.js';
+import { SpeedSlider } from './PaceSlider.js';
 import { protocolName } from './protocol-names.js';
 import { RefusedChip } from './Refused.js';
 import { Tabs } from './Tabs.js';
-import { useBriefly } from './useBriefly.js';
+import { useTransientText } from './useBriefly.js';
 
 /**
  * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
@@ -24,7 +24,7 @@ export function TopBar() {
   return (
     <header class="bar">
       <span class="brand">Quorate</span>
-      {room !== null && screen.app.lab === null && (
+      {room !== null && screen.app.playground === null && (
         <button
           type="button"
           class="chip mono"
@@ -38,10 +38,10 @@ export function TopBar() {
       )}
       <RunChip />
       <RefusedChip />
-      {!screen.isAsked && <ViewTabs />}
+      {!screen.isPollFullScreen && <ViewTabs />}
       <span class="space" />
       {room !== null && <RunControls />}
-      {screen.mayManage && screen.app.lab === null && <WallButton />}
+      {screen.canManageRoom && screen.app.playground === null && <ProjectorButton />}
       <Menu title="⋯" label={text.bar.more}>
         <Preferences />
       </Menu>
@@ -50,19 +50,19 @@ export function TopBar() {
 }
 
 /** A button that opens the projector view in a new window, which can be moved to a second display. */
-function WallButton() {
+function ProjectorButton() {
   const text = strings.value.bar;
   const { query } = useInvite();
-  const [said, setSaid] = useBriefly();
+  const [feedback, setFeedback] = useTransientText();
   return (
     <Button
-      title={text.wallTitle}
+      title={text.projectorTitle}
       onClick={() => {
         const page = window.open(`?${query}&watch=1`, 'quorate-wall');
-        if (page === null) setSaid(strings.peek().lobby.blocked);
+        if (page === null) setFeedback(strings.peek().lobby.blocked);
       }}
     >
-      {said ?? `${text.wall} ↗`}
+      {feedback ?? `${text.projector} ↗`}
     </Button>
   );
 }
@@ -72,10 +72,10 @@ function RunChip() {
   const text = strings.value;
   const status = screen.app.status.value;
   const { groups } = screen;
-  if (!screen.isOn || status.protocol === null) return null;
+  if (!screen.isRunActive || status.protocol === null) return null;
   const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
-  const watching = eligible(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const isAll = groups.length > 0 && isOfAll(screen);
+  const watching = eligibleTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const isAll = groups.length > 0 && showsAllGroups(screen);
   const shown = groups.find((group) => group.shown);
   const what = [
     shown === undefined || isAll ? '' : text.groups.name(shown.number),
@@ -97,7 +97,7 @@ function RunChip() {
 }
 
 /** Returns whether the current view covers all groups instead of a single one. */
-function isOfAll(screen: Screen): boolean {
+function showsAllGroups(screen: Screen): boolean {
   const view = screen.view.value;
   return view === 'lobby' || (view === 'stage' && screen.isOverview.value);
 }
@@ -105,7 +105,7 @@ function isOfAll(screen: Screen): boolean {
 function ViewTabs() {
   const screen = useScreen();
   const text = strings.value.views;
-  const views: readonly View[] = ['lobby', 'stage', 'mine'];
+  const views: readonly ViewName[] = ['lobby', 'stage', 'mine'];
   return (
     <Tabs
       label={text.label}
@@ -122,33 +122,33 @@ function RunControls() {
   const text = strings.value.bar;
   const status = screen.app.status.value;
   const { quorate } = screen.app;
-  const hostOnly = screen.hostOnly();
+  const hostOnly = screen.hostOnlyReason();
   const closed = closedVoters(status, screen.tabs).map((tab) => tab.name);
-  const openAgain = closed.length === 0 ? null : text.openAgain(closed.join(', '));
+  const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
   // These controls apply to one run, so hide them while all groups are shown.
-  if (!screen.isOn || (screen.groups.length > 0 && isOfAll(screen))) return null;
+  if (!screen.isRunActive || (screen.groups.length > 0 && showsAllGroups(screen))) return null;
   return (
-    <div class={`controls ${screen.mayDrive ? '' : 'wide-only'}`}>
-      <PaceSlider
+    <div class={`controls ${screen.canControlCluster ? '' : 'wide-only'}`}>
+      <SpeedSlider
         pace={status.pace}
-        off={hostOnly}
+        disabledReason={hostOnly}
         set={(pace) => screen.act(() => quorate.pace.set(pace, screen.run))}
       />
-      <Button off={hostOnly} onClick={() => screen.togglePause()}>
-        {status.paused ? <Play /> : <Pause />} {status.paused ? text.resume : text.pause}{' '}
+      <Button disabledReason={hostOnly} onClick={() => screen.togglePause()}>
+        {status.paused ? <PlayIcon /> : <PauseIcon />} {status.paused ? text.resume : text.pause}{' '}
         <kbd>{text.space}</kbd>
       </Button>
       <Button
         // Show this button even without faults. Otherwise its presence on a projector would reveal secret
         // Byzantine nodes.
-        off={hostOnly}
-        title={openAgain === null ? text.calmTitle : `${text.calmTitle}. ${openAgain}`}
+        disabledReason={hostOnly}
+        title={openAgain === null ? text.clearFaultsTitle : `${text.clearFaultsTitle}. ${openAgain}`}
         onClick={() => {
-          screen.storyTold(null);
-          screen.act(() => quorate.calm(screen.run));
+          screen.setScenario(null);
+          screen.act(() => quorate.clearFaults(screen.run));
         }}
       >
-        {text.calm}
+        {text.clearFaults}
       </Button>
     </div>
   );
@@ -164,7 +164,7 @@ export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
         title={text.languageTitle}
         onClick={() => act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'))}
       >
-        {text.other}
+        {text.otherLanguage}
       </button>
       <button
         type="button"

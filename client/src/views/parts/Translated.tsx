@@ -1,18 +1,18 @@
 import { runStrings } from '../../strings/index.js';
 import { useTick } from './useTick.js';
 
-const lookEveryMs = 2_000;
+const checkIntervalMs = 2_000;
 
 /**
  * Warns the user if the browser has translated the page despite its opt-out. Translation wraps each text in a
  * `font` element, after which the text no longer updates.
  */
-export function Translated() {
-  useTick(lookEveryMs);
+export function AutoTranslationWarning() {
+  useTick(checkIntervalMs);
   if (document.querySelector('#app font') === null) return null;
   return (
     <p class="trouble notice" role="alert">
-      {runStrings.value.gone.translated}
+      {runStrings.value.offline.translated}
     </p>
   );
 }

@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
-import type { Unproven } from '../../api/types.js';
-import { isolated, runStrings, strings } from '../../strings/index.js';
+import type { AuthFailure } from '../../api/types.js';
+import { markName, runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { Sentence } from './Sentence.js';
@@ -9,20 +9,20 @@ import { Sentence } from './Sentence.js';
  * Warns that a peer impersonated a tab, intercepted a link or tampered with relayed packets, and names the
  * tab and route. Each distinct incident can be dismissed.
  */
-export function UnprovenLine() {
+export function AuthenticationWarning() {
   const screen = useScreen();
   const closed = useSignal<readonly string[]>([]);
-  const entries = screen.app.room.value?.unproven ?? [];
+  const entries = screen.app.room.value?.authFailures ?? [];
   const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
   if (entry === undefined) return null;
-  const text = runStrings.value.unproven;
-  const who = isolated(screen.nameOf(entry.node));
-  const by = entry.via === null ? text.server : isolated(screen.nameOf(entry.via));
+  const text = runStrings.value.authFailures;
+  const who = markName(screen.nameOf(entry.node));
+  const by = entry.via === null ? text.server : markName(screen.nameOf(entry.via));
   const { problem } = entry;
   const sentences =
     problem === 'changed' || problem === 'late' || problem === 'misdirected'
-      ? [text.tampered[problem](who), text.notBelieved(who)]
-      : [text.kinds[problem](who), text.way(by)];
+      ? [text.tampered[problem](who), text.discarded(who)]
+      : [text.kinds[problem](who), text.signaledBy(by)];
   return (
     <p class="trouble notice" role="alert">
       <Sentence text={sentences.join(' ')} />{' '}
@@ -37,6 +37,6 @@ export function UnprovenLine() {
   );
 }
 
-function caseOf({ node, problem, via }: Unproven): string {
+function caseOf({ node, problem, via }: AuthFailure): string {
   return `${node} ${problem} ${via}`;
 }

@@ -2,7 +2,7 @@
  * Calls `open` with a file that is dropped anywhere on the page, and stops the browser from navigating to it.
  * Returns a function that removes the listeners.
  */
-export function onDropped(open: (file: File) => void): () => void {
+export function onFileDropped(open: (file: File) => void): () => void {
   const over = (event: DragEvent): void => event.preventDefault();
   const drop = (event: DragEvent): void => {
     event.preventDefault();

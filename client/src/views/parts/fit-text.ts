@@ -1,7 +1,7 @@
 import { fontFamily } from './font.js';
 
 /** Maximum number of cached text widths. The same names and states are measured repeatedly. */
-const widthsMax = 500;
+const maxCachedWidths = 500;
 const widths = new Map<string, number>();
 let context: CanvasRenderingContext2D | null = null;
 
@@ -9,42 +9,42 @@ let context: CanvasRenderingContext2D | null = null;
  * Joins as many of `parts` as fit into `maxWidth` CSS pixels. Truncates the first part if even that is too
  * long.
  */
-export function fitParts(parts: readonly string[], room: number, fontPx: number, weight: 400 | 600): string {
+export function fitTextParts(parts: readonly string[], maxWidth: number, fontPx: number, weight: 400 | 600): string {
   for (let count = parts.length; count > 1; count--) {
     const text = parts.slice(0, count).join(' · ');
-    if (widthOf(text, fontPx, weight) <= room) return text;
+    if (widthOf(text, fontPx, weight) <= maxWidth) return text;
   }
-  return shortened(parts[0] ?? '', room, fontPx, weight);
+  return shortened(parts[0] ?? '', maxWidth, fontPx, weight);
 }
 
 /**
  * Fits text parts into at most `maxLines` lines. If the first part is too long for one line, it is wrapped at
  * spaces.
  */
-export function fitLines(
+export function fitTextLines(
   parts: readonly string[],
-  room: number,
+  maxWidth: number,
   fontPx: number,
-  linesMax: number,
+  maxLines: number,
 ): readonly string[] {
   const first = parts[0] ?? '';
-  if (widthOf(first, fontPx, 400) <= room) return [fitParts(parts, room, fontPx, 400)];
+  if (widthOf(first, fontPx, 400) <= maxWidth) return [fitTextParts(parts, maxWidth, fontPx, 400)];
   const lines: string[] = [];
   for (const word of first.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;
-    const isOnLine = lines.length === linesMax || widthOf(longer, fontPx, 400) <= room;
+    const isOnLine = lines.length === maxLines || widthOf(longer, fontPx, 400) <= maxWidth;
     if (lines.length > 0 && isOnLine) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
-  return lines.map((line) => shortened(line, room, fontPx, 400));
+  return lines.map((line) => shortened(line, maxWidth, fontPx, 400));
 }
 
-function shortened(text: string, room: number, fontPx: number, weight: 400 | 600): string {
-  if (widthOf(text, fontPx, weight) <= room) return text;
+function shortened(text: string, maxWidth: number, fontPx: number, weight: 400 | 600): string {
+  if (widthOf(text, fontPx, weight) <= maxWidth) return text;
   const letters = [...text];
   for (let count = letters.length - 1; count > 1; count--) {
     const short = `${letters.slice(0, count).join('').trimEnd()}…`;
-    if (widthOf(short, fontPx, weight) <= room) return short;
+    if (widthOf(short, fontPx, weight) <= maxWidth) return short;
   }
   return `${letters[0] ?? ''}…`;
 }
@@ -58,7 +58,7 @@ function widthOf(text: string, fontPx: number, weight: 400 | 600): number {
   if (context === null) return 0;
   context.font = font;
   const { width } = context.measureText(text);
-  if (widths.size >= widthsMax) widths.clear();
+  if (widths.size >= maxCachedWidths) widths.clear();
   widths.set(key, width);
   return width;
 }

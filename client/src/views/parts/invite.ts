@@ -33,11 +33,11 @@ export function useInvite(): {
  * Returns whether browsers are likely to show a certificate warning for this URL. HTTPS on an IP address, as
  * `--https` serves it, has no publicly trusted certificate.
  */
-export function mayWarn({ protocol, hostname }: URL): boolean {
+export function mayShowCertificateWarning({ protocol, hostname }: URL): boolean {
   return protocol === 'https:' && /^[\d.]+$|^\[/.test(hostname);
 }
 
 /** Formats a room code for reading aloud, such as `maple otter 42`. */
-export function spoken(code: string): string {
+export function formatRoomCode(code: string): string {
   return code.replaceAll('-', ' ');
 }

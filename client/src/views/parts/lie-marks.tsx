@@ -1,7 +1,7 @@
 /**
  * Marks a Byzantine node's disc with a jagged ring and stripes, so that it is recognisable without colour.
  */
-export function LieMarks(props: { readonly disc: number }) {
+export function ByzantineDiscMarks(props: { readonly disc: number }) {
   return (
     <>
       <path class="lie-stripes" d={stripes(props.disc)} />
@@ -11,7 +11,7 @@ export function LieMarks(props: { readonly disc: number }) {
 }
 
 /** A small jagged ring that marks a Byzantine node in a line of text. */
-export function LieMark() {
+export function ByzantineIcon() {
   return (
     <svg class="mark" viewBox="-12 -12 24 24" aria-hidden="true">
       <path class="lie-ring" d={jagged(9, 7, 11)} />

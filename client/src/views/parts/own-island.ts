@@ -1,5 +1,5 @@
-import { type Island, islandsOf } from '../../story/index.js';
-import { isThere } from '../model/waiting.js';
+import { type NetworkPartition, findPartitions } from '../../story/index.js';
+import { isTabRunning } from '../model/waiting.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
@@ -7,13 +7,13 @@ import type { Screen } from '../screen.js';
  * Returns the network partition that this tab belongs to as a voter or client, or undefined if it belongs to
  * none.
  */
-export function ownIsland(screen: Screen): Island | undefined {
+export function ownPartition(screen: Screen): NetworkPartition | undefined {
   const { voters } = screen.app.status.value;
-  const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isThere(tab));
+  const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const faults = screen.faults.value.map(({ fault }) => fault);
-  const sides = { nodes: voters, clients: screen.clients, isUp, faults };
+  const topology = { nodes: voters, clients: screen.clients, isUp, faults };
   const self = screen.self?.id ?? '';
-  return islandsOf(sides, quorumOf(screen)).find(
+  return findPartitions(topology, quorumOf(screen)).find(
     ({ clients, nodes }) => clients.includes(self) || nodes.includes(self),
   );
 }

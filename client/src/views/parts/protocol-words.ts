@@ -1,13 +1,13 @@
-import { type ProtocolWords, runStrings } from '../../strings/index.js';
-import type { Profile } from '../protocols.js';
+import { type ProtocolText, runStrings } from '../../strings/index.js';
+import type { ProtocolProfile } from '../protocols.js';
 import { useScreen } from '../screen.js';
 
 /** Returns the UI strings that are specific to a protocol, in the current language. */
-export function wordsOf(profile: Profile): ProtocolWords {
-  return runStrings.value.words[profile.words];
+export function protocolTermsOf(profile: ProtocolProfile): ProtocolText {
+  return runStrings.value.protocolText[profile.terminology];
 }
 
 /** Returns the protocol-specific UI strings for the displayed run. */
-export function useWords(): ProtocolWords {
-  return wordsOf(useScreen().profile);
+export function useProtocolTerms(): ProtocolText {
+  return protocolTermsOf(useScreen().profile);
 }

@@ -1,13 +1,13 @@
 import type { QuorateApi } from '../../api/types.js';
 
 /** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
-export const numberedCount = 5;
+export const numberedMessageCount = 5;
 
 /**
  * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
  * see.
  */
-export async function sayNumbered(quorate: QuorateApi, name: string): Promise<void> {
-  const numbers = Array.from({ length: numberedCount }, (_, i) => i + 1);
+export async function broadcastNumbers(quorate: QuorateApi, name: string): Promise<void> {
+  const numbers = Array.from({ length: numberedMessageCount }, (_, i) => i + 1);
   await Promise.all(numbers.map((number) => quorate.broadcast(`${name} ${number}`)));
 }

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { shortNames, whatDiffers } from './shorter.js';
+import { abbreviateNames, elideCommonPrefix } from './shorter.js';
 
 test('abbreviates a long name to its shortest unique form', () => {
   const names = ['Ms Kim-Hernández (room 204)', 'Lea', 'Maximilian Alexander', 'Wolfgang Amadeus Huber'];
-  expect(shortNames(names)).toEqual(['Ms Kim-Hernández', 'Lea', 'Maximilian', 'Wolfgang']);
-  expect(shortNames([...names, 'Maximilian Alexandrov'])).toEqual([
+  expect(abbreviateNames(names)).toEqual(['Ms Kim-Hernández', 'Lea', 'Maximilian', 'Wolfgang']);
+  expect(abbreviateNames([...names, 'Maximilian Alexandrov'])).toEqual([
     'Ms Kim-Hernández',
     'Lea',
     'M. Alexander',
@@ -12,10 +12,10 @@ test('abbreviates a long name to its shortest unique form', () => {
     'M. Alexandrov',
   ]);
   const same = ['Donaudampfschifffahrt 1', 'Donaudampfschifffahrt 2', 'Lea'];
-  expect(new Set(shortNames(same)).size).toBe(3);
+  expect(new Set(abbreviateNames(same)).size).toBe(3);
 });
 
 test('keeps the differing end of long texts that share a prefix', () => {
   const words = ['spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion', 'tea'];
-  expect(words.map((word) => whatDiffers(word, words))).toEqual(['spa…basil', 'spa…onion', 'tea']);
+  expect(words.map((word) => elideCommonPrefix(word, words))).toEqual(['spa…basil', 'spa…onion', 'tea']);
 });

@@ -4,12 +4,12 @@ import { useEffect, useState } from 'preact/hooks';
 const shownMs = 3000;
 
 /** A state hook for a text that clears itself after a few seconds. */
-export function useBriefly(): readonly [string | null, (text: string | null) => void] {
-  const [said, setSaid] = useState<{ readonly text: string | null }>({ text: null });
+export function useTransientText(): readonly [string | null, (text: string | null) => void] {
+  const [state, setState] = useState<{ readonly text: string | null }>({ text: null });
   useEffect(() => {
-    if (said.text === null) return undefined;
-    const timer = setTimeout(() => setSaid({ text: null }), shownMs);
+    if (state.text === null) return undefined;
+    const timer = setTimeout(() => setState({ text: null }), shownMs);
     return () => clearTimeout(timer);
-  }, [said]);
-  return [said.text, (text) => setSaid({ text })];
+  }, [state]);
+  return [state.text, (text) => setState({ text })];
 }

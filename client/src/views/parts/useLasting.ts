@@ -1,15 +1,15 @@
 import { useEffect, useState } from 'preact/hooks';
 
 /** Returns true once a condition has held continuously for `durationMs`. */
-export function useLasting(isSo: boolean, forMs: number): boolean {
+export function useSustained(condition: boolean, durationMs: number): boolean {
   const [isLong, setLong] = useState(false);
   useEffect(() => {
-    if (!isSo) return undefined;
-    const timer = setTimeout(() => setLong(true), forMs);
+    if (!condition) return undefined;
+    const timer = setTimeout(() => setLong(true), durationMs);
     return () => {
       clearTimeout(timer);
       setLong(false);
     };
-  }, [isSo, forMs]);
-  return isSo && isLong;
+  }, [condition, durationMs]);
+  return condition && isLong;
 }

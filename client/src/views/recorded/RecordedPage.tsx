@@ -1,23 +1,23 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Broken } from '../../recordings/index.js';
+import type { RecordedFailure } from '../../recordings/index.js';
 import { language, runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
-import { onDropped } from '../parts/dropped.js';
+import { onFileDropped } from '../parts/dropped.js';
 import { Overlay } from '../parts/Overlay.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { Preferences } from '../parts/TopBar.js';
 import { ScreenProvider } from '../screen.js';
-import { Laptop } from '../stage/Stage.js';
+import { RunLayout } from '../stage/Stage.js';
 import type { RecordedScreen } from './recorded-screen.js';
 
 /** Opens recordings and scenarios of finished runs for display. */
-export interface RecordedRuns {
+export interface RecordingLoader {
   readonly screen: ReadonlySignal<RecordedScreen>;
   /** True while a run is being simulated again. */
   readonly isPlaying: ReadonlySignal<boolean>;
   /** Why the requested run could not be opened or differs from what was requested, or null. */
-  readonly trouble: ReadonlySignal<string | null>;
+  readonly error: ReadonlySignal<string | null>;
   /**
    * Opens a recording or a scenario file. Resolves to false on failure, in which case the current run stays
    * displayed.
@@ -25,21 +25,21 @@ export interface RecordedRuns {
   open(file: File): Promise<boolean>;
 }
 
-type Props = { readonly runs: RecordedRuns };
+type Props = { readonly runs: RecordingLoader };
 
 /** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
 export function RecordedPage({ runs }: Props) {
   const screen = runs.screen.value;
   const text = runStrings.value.recordings;
   const { recorded = null } = screen.app;
-  const trouble = runs.trouble.value;
+  const error = runs.error.value;
   useEffect(() => {
     document.documentElement.lang = language.value;
   }, [language.value]);
   useEffect(() => {
     document.documentElement.dataset['screen'] = recorded === null ? 'front' : 'stage';
   }, [recorded]);
-  useEffect(() => onDropped((file) => runs.open(file)), [runs]);
+  useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
   return (
     <ScreenProvider value={screen}>
       <header class="bar">
@@ -51,22 +51,22 @@ export function RecordedPage({ runs }: Props) {
           </span>
         )}
         <span class="space" />
-        {recorded !== null && <Choose runs={runs} text={text.another} />}
+        {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
         <a class="button" href="?free">
-          {text.toLab}
+          {text.toPlayground}
         </a>
         <Preferences />
       </header>
-      {trouble !== null && (
+      {error !== null && (
         <p class="trouble notice" role="alert">
-          {trouble}
+          {error}
         </p>
       )}
       {runs.isPlaying.value ? (
         <main class="front">
           <h1>{text.title}</h1>
           <p class="what" role="status">
-            {text.plays}
+            {text.replaying}
           </p>
         </main>
       ) : recorded === null ? (
@@ -74,14 +74,14 @@ export function RecordedPage({ runs }: Props) {
           <h1>{text.title}</h1>
           <p class="what">{text.about}</p>
           <div class="buttons">
-            <Choose runs={runs} text={text.choose} isMain />
+            <OpenFileButton runs={runs} text={text.choose} isMain />
           </div>
           <p class="soft">{text.drop}</p>
         </main>
       ) : (
         <>
-          {recorded.broken !== null && <WentWrong {...{ screen }} broken={recorded.broken} />}
-          <Laptop key={recorded.run} />
+          {recorded.broken !== null && <FailureBanner {...{ screen }} broken={recorded.broken} />}
+          <RunLayout key={recorded.run} />
         </>
       )}
       <Overlay />
@@ -90,7 +90,7 @@ export function RecordedPage({ runs }: Props) {
 }
 
 /** Describes the failure that the simulator found: the violated invariant and its cause. */
-function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readonly broken: Broken }) {
+function FailureBanner({ screen, broken }: { readonly screen: RecordedScreen; readonly broken: RecordedFailure }) {
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
   const { rule, sentence, why, atMs } = broken;
@@ -99,7 +99,7 @@ function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readon
   return (
     <section class="went-wrong" role="alert">
       <div>
-        <h2>{rule === null ? text.unexpected : text.broken(safety.nameOf(rule))}</h2>
+        <h2>{rule === null ? text.unexpected : text.violated(safety.nameOf(rule))}</h2>
         <p>{rule === null ? sentence : safety.sentenceOf(rule, sentence)}</p>
         <p class="soft">{why}</p>
         {atMs === null && <p class="soft">{text.whole}</p>}
@@ -107,8 +107,8 @@ function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readon
       </div>
       {atMs !== null && (
         <div class="buttons">
-          <Button onClick={() => screen.showBroken()}>{text.showBroken}</Button>
-          <Button onClick={() => screen.replayBroken()}>{text.replayBroken}</Button>
+          <Button onClick={() => screen.showFailure()}>{text.showViolation}</Button>
+          <Button onClick={() => screen.replayFailure()}>{text.replayViolation}</Button>
         </div>
       )}
     </section>
@@ -116,7 +116,7 @@ function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readon
 }
 
 /** A button that opens the browser's file picker. */
-function Choose({
+function OpenFileButton({
   runs,
   text,
   isMain = false,

@@ -1,32 +1,32 @@
-import type { Agreeing } from '../../story/index.js';
+import type { PrepareProgress } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
-import { tintOf } from '../protocols.js';
+import { epochColourIndex } from '../protocols.js';
 import { quorumOf } from '../quorum.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
+import { epochColourVar } from '../theme.js';
 
 /** Lists the PBFT commands that have not been executed yet, each with a bar that counts its prepares. */
-export function AgreeingOn(props: { readonly words: readonly Agreeing[] }) {
+export function PrepareProgressList(props: { readonly items: readonly PrepareProgress[] }) {
   const screen = useScreen();
   const { needed } = quorumOf(screen);
   return (
     <ol class="agreeing">
-      {props.words.map(({ word, reign, agree }) => (
+      {props.items.map(({ command, epoch, prepareCount }) => (
         <li
-          key={`${word.author} ${word.request}`}
+          key={`${command.author} ${command.request}`}
           class="word open"
-          title={written(word.text)}
-          style={{ '--reign': reignVar(tintOf(screen.profile, reign)) }}
+          title={redact(command.text)}
+          style={{ '--epoch': epochColourVar(epochColourIndex(screen.profile, epoch)) }}
         >
           <strong class="clip">
-            <WrittenWord text={word.text} />
+            <UserText text={command.text} />
           </strong>
-          <small class="clip author">{screen.nameOf(word.author)}</small>
-          <QuorumBar count={agree} of={needed} />
-          <small>{runStrings.value.story.agree(Math.min(agree, needed), needed)}</small>
+          <small class="clip author">{screen.nameOf(command.author)}</small>
+          <QuorumBar count={prepareCount} of={needed} />
+          <small>{runStrings.value.narration.agree(Math.min(prepareCount, needed), needed)}</small>
         </li>
       ))}
     </ol>

@@ -1,30 +1,30 @@
 import type { Observation } from '@quorate/shared/core';
 import { Fragment } from 'preact';
-import { ballotsOf, ballotsOfAll, isSame, progressOf, type ToldValue } from '../../story/index.js';
-import { num, runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
-import { type Member, useCluster } from '../members.js';
+import { paxosStateOf, paxosStatesOf, isSameValue, paxosProgressOf, type ReportedValue } from '../../story/index.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
 import { leaderOf } from '../model/looks.js';
-import { Outcome } from '../parts/Outcome.js';
-import { useWords } from '../parts/protocol-words.js';
-import { tintOf } from '../protocols.js';
+import { PaxosOutcome } from '../parts/Outcome.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
+import { epochColourIndex } from '../protocols.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { RowName } from './RowName.js';
+import { epochColourVar } from '../theme.js';
+import { NodeRowHeader } from './RowName.js';
 
 /**
  * Shows the chosen Paxos value and the progress towards it. Outside the projector view, it also shows what
  * each voter has promised and accepted.
  */
-export function Ballots() {
+export function BallotsPanel() {
   const screen = useScreen();
   const text = runStrings.value.ballots;
-  const title = useWords().record;
-  const members = useCluster();
+  const title = useProtocolTerms().record;
+  const members = useClusterMembers();
   const { voters } = screen.app.status.value;
-  const told = ballotsOfAll(members);
-  const progress = progressOf(told);
+  const nodeStates = paxosStatesOf(members);
+  const progress = paxosProgressOf(nodeStates);
   const values = progress.kind === 'chosen' ? progress.values : [];
   return (
     <section class="panel ballots" aria-label={title}>
@@ -34,15 +34,15 @@ export function Ballots() {
           {values.map((value, i) => (
             <Fragment key={i}>
               {i > 0 && ' ≠ '}
-              <WrittenWord text={value.text} />
+              <UserText text={value.text} />
             </Fragment>
           ))}
         </strong>
         <p role="status">
-          <Outcome told={told} />
+          <PaxosOutcome nodeStates={nodeStates} />
         </p>
       </div>
-      {!screen.isWall && (
+      {!screen.isProjector && (
         <Table members={members.filter(({ id }) => voters.includes(id))} first={values[0]} />
       )}
     </section>
@@ -52,7 +52,7 @@ export function Ballots() {
 /**
  * The table of each voter's Paxos state. If two values were chosen, any that differs from `first` is marked.
  */
-function Table(props: { readonly members: readonly Member[]; readonly first: ToldValue | undefined }) {
+function Table(props: { readonly members: readonly ClusterMember[]; readonly first: ReportedValue | undefined }) {
   const screen = useScreen();
   const text = runStrings.value.ballots;
   const leader = leaderOf(screen.store.panels.value);
@@ -82,7 +82,7 @@ function Table(props: { readonly members: readonly Member[]; readonly first: Tol
 /** Shows one node's promised ballot, accepted value and chosen value, for the phone screen. */
 export function OwnBallots(props: { readonly observation: Observation }) {
   const text = runStrings.value.ballots;
-  const { promised, accepted, chosen } = ballotsOf(props.observation);
+  const { promised, accepted, chosen } = paxosStateOf(props.observation);
   return (
     <dl class="fields own-ballots">
       <div>
@@ -102,9 +102,9 @@ export function OwnBallots(props: { readonly observation: Observation }) {
 }
 
 function Row(props: {
-  readonly member: Member;
+  readonly member: ClusterMember;
   readonly isLeader: boolean;
-  readonly first: ToldValue | undefined;
+  readonly first: ReportedValue | undefined;
 }) {
   const { member, first } = props;
   const observation = member.node?.observation ?? null;
@@ -112,18 +112,18 @@ function Row(props: {
   if (observation === null) {
     return (
       <tr class={isGone ? 'gone' : ''}>
-        <RowName member={member} isLeader={props.isLeader} />
+        <NodeRowHeader member={member} isLeader={props.isLeader} />
       </tr>
     );
   }
-  const { promised, accepted, chosen } = ballotsOf(observation);
-  const isApart = chosen !== null && first !== undefined && !isSame(chosen, first);
+  const { promised, accepted, chosen } = paxosStateOf(observation);
+  const isDivergent = chosen !== null && first !== undefined && !isSameValue(chosen, first);
   return (
     <tr class={isGone ? 'gone' : ''}>
-      <RowName member={member} isLeader={props.isLeader} />
+      <NodeRowHeader member={member} isLeader={props.isLeader} />
       <td>{promised > 0 && <Ballot ballot={promised} />}</td>
       <td>{accepted !== null && <Accepted {...accepted} />}</td>
-      <td class={isApart ? 'apart' : ''}>{chosen !== null && <Value value={chosen} isApart={isApart} />}</td>
+      <td class={isDivergent ? 'apart' : ''}>{chosen !== null && <Value value={chosen} isDivergent={isDivergent} />}</td>
     </tr>
   );
 }
@@ -135,14 +135,14 @@ function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
   return (
     <span
       class={`entry ${props.isOpen === true ? 'open' : ''}`}
-      style={{ '--reign': reignVar(tintOf(profile, ballot)) }}
+      style={{ '--epoch': epochColourVar(epochColourIndex(profile, ballot)) }}
     >
-      {num(ballot)}
+      {formatNumber(ballot)}
     </span>
   );
 }
 
-function Accepted(props: { readonly ballot: number; readonly value: ToldValue }) {
+function Accepted(props: { readonly ballot: number; readonly value: ReportedValue }) {
   return (
     <span class="told-value">
       <Ballot ballot={props.ballot} /> <Value value={props.value} />
@@ -150,13 +150,13 @@ function Accepted(props: { readonly ballot: number; readonly value: ToldValue })
   );
 }
 
-function Value(props: { readonly value: ToldValue; readonly isApart?: boolean }) {
+function Value(props: { readonly value: ReportedValue; readonly isDivergent?: boolean }) {
   const screen = useScreen();
   const { text, by } = props.value;
   return (
-    <span class="clip" title={runStrings.value.ballots.of(written(text), screen.nameOf(by))}>
-      {props.isApart === true && <span class="apart-mark">≠ </span>}
-      <WrittenWord text={text} />
+    <span class="clip" title={runStrings.value.ballots.of(redact(text), screen.nameOf(by))}>
+      {props.isDivergent === true && <span class="apart-mark">≠ </span>}
+      <UserText text={text} />
     </span>
   );
 }

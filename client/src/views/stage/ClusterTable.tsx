@@ -1,20 +1,20 @@
-import { num, runStrings } from '../../strings/index.js';
-import { type Member, stateText } from '../members.js';
-import { wordsOf } from '../parts/protocol-words.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { type ClusterMember, memberStateText } from '../members.js';
+import { protocolTermsOf } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 
 /** A visually hidden table of the cluster's nodes, for screen readers. */
-export function ClusterTable(props: { readonly members: readonly Member[] }) {
+export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
   const text = runStrings.value;
   const { profile } = useScreen();
-  const words = wordsOf(profile);
+  const terms = protocolTermsOf(profile);
   return (
     <div class="unseen">
       <table>
         <caption>{text.cluster.asTable}</caption>
         <thead>
           <tr>
-            {words.columns.map((column) => (
+            {terms.columns.map((column) => (
               <th key={column} scope="col">
                 {column}
               </th>
@@ -24,16 +24,16 @@ export function ClusterTable(props: { readonly members: readonly Member[] }) {
         <tbody>
           {props.members.map((member) => {
             const observation = member.node?.observation ?? null;
-            const numbers = observation === null ? [] : profile.tableOf(observation);
+            const numbers = observation === null ? [] : profile.tableColumnsOf(observation);
             const role = observation?.role ?? '';
             return (
               <tr key={member.id}>
                 <th scope="row">{member.name}</th>
                 <td>{text.roles[role] ?? role}</td>
-                {words.columns.slice(2, -1).map((column, i) => (
-                  <td key={column}>{num(numbers[i] ?? 0)}</td>
+                {terms.columns.slice(2, -1).map((column, i) => (
+                  <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
                 ))}
-                <td>{stateText(member)}</td>
+                <td>{memberStateText(member)}</td>
               </tr>
             );
           })}

@@ -1,20 +1,20 @@
 import { useSignal } from '@preact/signals';
-import { num, runStrings } from '../../strings/index.js';
-import type { Cost } from '../model/costs.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import type { CommandCost } from '../model/costs.js';
 import { simulatedCost } from '../model/simulated-costs.js';
 import { Button } from '../parts/Button.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
-import { countCost, countedCommands, type Uncounted } from './count-cost.js';
+import { measureCostInRoom, measuredCommandCount, type MeasurementFailure } from './count-cost.js';
 
 /**
  * Compares the cost of one command under each protocol measured in this room, with the simulator's figures
  * below each.
  */
-export function Costs() {
+export function CostsPanel() {
   const screen = useScreen();
   const done = useSignal<number | null>(null);
-  const trouble = useSignal<Uncounted | null>(null);
+  const error = useSignal<MeasurementFailure | null>(null);
   const { quorate, status } = screen.app;
   const { protocol, voters } = status.value;
   const text = runStrings.value.costs;
@@ -22,33 +22,33 @@ export function Costs() {
   const count = async (): Promise<void> => {
     if (protocol === null) return;
     done.value = 0;
-    trouble.value = null;
-    const isElsewhere = quorate.status().leader !== screen.self?.id;
+    error.value = null;
+    const isViaFollower = quorate.status().leader !== screen.self?.id;
     try {
-      const cost = await countCost(quorate, isElsewhere, (counted) => {
+      const cost = await measureCostInRoom(quorate, isViaFollower, (counted) => {
         done.value = counted;
       });
-      if (typeof cost === 'string') trouble.value = cost;
-      else screen.keepCost({ protocol, nodes: voters.length, isElsewhere, cost });
+      if (typeof cost === 'string') error.value = cost;
+      else screen.storeCost({ protocol, nodes: voters.length, isViaFollower, cost });
     } finally {
       done.value = null;
     }
   };
-  const off = done.value === null ? screen.sendOff() : text.counting(done.value, countedCommands);
+  const disabledReason = done.value === null ? screen.sendDisabledReason() : text.counting(done.value, measuredCommandCount);
   return (
     <section class="panel logs costs" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
       </header>
       <p>
-        <Button kind="quiet" off={off} onClick={() => screen.act(count)}>
-          {done.value === null ? text.count(countedCommands) : text.counting(done.value, countedCommands)}
+        <Button kind="quiet" disabledReason={disabledReason} onClick={() => screen.act(count)}>
+          {done.value === null ? text.count(measuredCommandCount) : text.counting(done.value, measuredCommandCount)}
         </Button>{' '}
         <span class="soft">{text.hint}</span>
       </p>
-      {trouble.value !== null && (
+      {error.value !== null && (
         <p class="trouble" role="alert">
-          {text[trouble.value]}
+          {text[error.value]}
         </p>
       )}
       {rows.length > 0 && (
@@ -65,14 +65,14 @@ export function Costs() {
               </th>
             </tr>
           </thead>
-          {rows.map(({ protocol: name, nodes, isElsewhere, cost }) => {
-            const simulated = simulatedCost(name, nodes, isElsewhere);
+          {rows.map(({ protocol: name, nodes, isViaFollower, cost }) => {
+            const simulated = simulatedCost(name, nodes, isViaFollower);
             return (
-              <tbody key={`${name} ${nodes} ${isElsewhere}`}>
+              <tbody key={`${name} ${nodes} ${isViaFollower}`}>
                 <tr>
                   <th scope="row">
                     {text.of(protocolName(name), nodes)}
-                    {isElsewhere && <span class="soft"> {text.elsewhere}</span>}
+                    {isViaFollower && <span class="soft"> {text.elsewhere}</span>}
                   </th>
                   <Figures cost={cost} />
                 </tr>
@@ -91,13 +91,13 @@ export function Costs() {
   );
 }
 
-function Figures({ cost }: { readonly cost: Cost }) {
+function Figures({ cost }: { readonly cost: CommandCost }) {
   return (
     <>
-      <td>{num(cost.messages)}</td>
-      <td>{num(cost.bytes)}</td>
-      <td>{num(cost.writes)}</td>
-      <td>{num(cost.delays)}</td>
+      <td>{formatNumber(cost.messages)}</td>
+      <td>{formatNumber(cost.bytes)}</td>
+      <td>{formatNumber(cost.writes)}</td>
+      <td>{formatNumber(cost.delays)}</td>
     </>
   );
 }

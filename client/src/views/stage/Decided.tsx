@@ -1,39 +1,39 @@
 import { runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
-import { whatDiffers } from '../parts/shorter.js';
-import { tintOf } from '../protocols.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
+import { elideCommonPrefix } from '../parts/shorter.js';
+import { epochColourIndex } from '../protocols.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
+import { epochColourVar } from '../theme.js';
 
 /** The number of recent commands to display. */
-const shownMax = 12;
+const maxShown = 12;
 
 /** Lists the most recently committed commands in log order. */
-export function Decided() {
+export function CommittedCommands() {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const { decided } = screen.store.panels.value.story;
-  const inOrder = [...decided.values()].sort((a, b) => a.index - b.index).slice(-shownMax);
-  const texts = inOrder.map((word) => word.text);
+  const text = runStrings.value.narration;
+  const { committed } = screen.store.panels.value.narration;
+  const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
+  const texts = inOrder.map((entry) => entry.text);
   return (
-    <section class="decided" aria-label={text.decidedSoFar}>
+    <section class="decided" aria-label={text.committedSoFar}>
       <h3>
-        {text.decidedSoFar} {decided.size > 0 && <small>{text.allWillRead(decided.size)}</small>}
+        {text.committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
       </h3>
       {inOrder.length === 0 ? (
         <p class="empty">{text.nothingDecided}</p>
       ) : (
         <ul class="words">
-          {inOrder.map((word, place) => (
+          {inOrder.map((entry, place) => (
             <li
-              key={word.index}
-              style={{ order: -place, '--reign': reignVar(tintOf(screen.profile, word.reign)) }}
+              key={entry.index}
+              style={{ order: -place, '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)) }}
             >
-              <strong title={written(word.text)}>
-                <WrittenWord text={word.text} short={whatDiffers(word.text, texts)} isAgain />
+              <strong title={redact(entry.text)}>
+                <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} isRepeat />
               </strong>{' '}
-              <small>{screen.nameOf(word.author)}</small>
+              <small>{screen.nameOf(entry.author)}</small>
             </li>
           ))}
         </ul>

@@ -1,47 +1,47 @@
 import { runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
-import { type Member, useCluster } from '../members.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
 import {
-  type Compared,
-  compareOrders,
-  type Delivered,
+  type OrderComparison,
+  compareDeliveryOrders,
+  type DeliveredMessage,
   firstDeliveries,
-  referenceOf,
+  referenceOrderOf,
 } from '../model/deliveries.js';
-import { redundancy } from '../model/spreads.js';
-import { notShown } from '../model/tallies.js';
-import { SayNumbered } from '../parts/SayNumbered.js';
-import { useInSight } from '../parts/useInSight.js';
+import { relativeMessageRedundancy } from '../model/spreads.js';
+import { countMissingEvents } from '../model/tallies.js';
+import { BroadcastNumbersButton } from '../parts/SayNumbered.js';
+import { useIsVisible } from '../parts/useInSight.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
+import { epochColourVar } from '../theme.js';
 
 /**
  * With more columns than this, only the visible ones are rendered in full, because rendering all of them
  * exceeds the frame budget.
  */
-const wholeMax = 12;
+const maxEagerColumns = 12;
 
 /**
  * Shows each node's delivered messages in its own column and marks those that other nodes delivered in a
  * different order.
  */
-export function Deliveries() {
+export function DeliveriesPanel() {
   const screen = useScreen();
   const text = runStrings.value.deliveries;
   const title = text.title;
-  const members = useCluster();
+  const members = useClusterMembers();
   const all = screen.store.panels.value.deliveries;
   const columns = members.map((member) => ({ member, ...(all.get(member.id) ?? { before: 0, shown: [] }) }));
-  const reference = referenceOf(columns.map(({ shown }) => shown));
-  const compared = columns.map(({ shown }) => compareOrders(shown, reference));
+  const reference = referenceOrderOf(columns.map(({ shown }) => shown));
+  const compared = columns.map(({ shown }) => compareDeliveryOrders(shown, reference));
   const movedCount = compared.reduce((count, { moved }) => count + moved.size, 0);
   const missingCount = compared.reduce((count, { missing }) => count + missing.length, 0);
   const repeatedCount = columns.reduce(
     (count, { shown }) => count + shown.length - firstDeliveries(shown).length,
     0,
   );
-  const { reports } = notShown(screen.store.panels.value.tallies);
+  const { reports } = countMissingEvents(screen.store.panels.value.tallies);
   return (
     <section class="panel deliveries" aria-label={title}>
       <header>
@@ -63,14 +63,14 @@ export function Deliveries() {
               before={before}
               shown={shown}
               compared={compared[i] ?? { moved: new Set(), missing: [] }}
-              isWhole={columns.length <= wholeMax}
+              isAlwaysRendered={columns.length <= maxEagerColumns}
               isFirst={i === 0}
             />
           ))}
         </div>
       )}
-      <LastSpread reference={reference} reached={columns.map(({ shown }) => shown)} />
-      {!screen.isWall && <SayNumbered />}
+      <LastBroadcastStats reference={reference} reached={columns.map(({ shown }) => shown)} />
+      {!screen.isProjector && <BroadcastNumbersButton />}
     </section>
   );
 }
@@ -90,50 +90,50 @@ function verdictOf(moved: number, missing: number, lost: number): string {
  * Shows the hop count and redundancy of the latest broadcast, if the protocol's messages carry that
  * information.
  */
-function LastSpread(props: {
-  readonly reference: readonly Delivered[];
-  readonly reached: readonly (readonly Delivered[])[];
+function LastBroadcastStats(props: {
+  readonly reference: readonly DeliveredMessage[];
+  readonly reached: readonly (readonly DeliveredMessage[])[];
 }) {
   const screen = useScreen();
   const last = props.reference.at(-1);
-  const spread = last === undefined ? undefined : screen.store.panels.value.spreads.get(last.id);
+  const spread = last === undefined ? undefined : screen.store.panels.value.gossipStats.get(last.id);
   if (last === undefined || spread === undefined) return null;
   const reached = props.reached.filter((shown) => shown.some(({ id }) => id === last.id)).length;
-  const more = redundancy(spread, reached, notShown(screen.store.panels.value.tallies).events);
+  const more = relativeMessageRedundancy(spread, reached, countMissingEvents(screen.store.panels.value.tallies).events);
   const text = runStrings.value.deliveries;
-  if (more === null) return <p class="spread">{text.spreadInPart(written(last.preview), reached)}</p>;
+  if (more === null) return <p class="spread">{text.spreadInPart(redact(last.preview), reached)}</p>;
   return (
     <p class="spread">
-      {text.spread(written(last.preview), reached, spread.hops, spread.copies)}
+      {text.spread(redact(last.preview), reached, spread.hops, spread.copies)}
       <strong> {text.redundancy(more)}</strong>
     </p>
   );
 }
 
 type ColumnProps = {
-  readonly member: Member;
+  readonly member: ClusterMember;
   readonly before: number;
-  readonly shown: readonly Delivered[];
-  readonly compared: Compared;
+  readonly shown: readonly DeliveredMessage[];
+  readonly compared: OrderComparison;
   /** Whether to render the column's content even when it is scrolled out of view. */
-  readonly isWhole: boolean;
+  readonly isAlwaysRendered: boolean;
   readonly isFirst: boolean;
 };
 
 function Column(props: ColumnProps) {
-  const { ref, isInSight } = useInSight<HTMLDivElement>();
+  const { ref, isVisible } = useIsVisible<HTMLDivElement>();
   const { member } = props;
   return (
     <div class={`delivery-column ${member.look}`} ref={ref}>
       <h3 class="clip" title={member.name}>
         {member.name}
       </h3>
-      {(props.isWhole || isInSight) && <Order {...props} />}
+      {(props.isAlwaysRendered || isVisible) && <Order {...props} />}
     </div>
   );
 }
 
-function Order(props: Omit<ColumnProps, 'isWhole'>) {
+function Order(props: Omit<ColumnProps, 'isAlwaysRendered'>) {
   const screen = useScreen();
   const text = runStrings.value.deliveries;
   const { member, compared } = props;
@@ -145,7 +145,7 @@ function Order(props: Omit<ColumnProps, 'isWhole'>) {
           const look = !first.has(each) ? 'repeated' : compared.moved.has(each.id) ? 'moved' : '';
           return (
             <li key={props.before + place}>
-              <Chip each={each} look={look} said={look === '' ? '' : text[look]} isAgain={!props.isFirst} />
+              <Chip each={each} look={look} description={look === '' ? '' : text[look]} isRepeat={!props.isFirst} />
             </li>
           );
         })}
@@ -154,7 +154,7 @@ function Order(props: Omit<ColumnProps, 'isWhole'>) {
         <ul aria-label={text.missing(screen.nameOf(member.id))}>
           {compared.missing.map((each) => (
             <li key={each.id}>
-              <Chip each={each} look="missing" said={text.notHere} isAgain={!props.isFirst} />
+              <Chip each={each} look="missing" description={text.notHere} isRepeat={!props.isFirst} />
             </li>
           ))}
         </ul>
@@ -164,30 +164,30 @@ function Order(props: Omit<ColumnProps, 'isWhole'>) {
 }
 
 function Chip(props: {
-  readonly each: Delivered;
+  readonly each: DeliveredMessage;
   readonly look: string;
-  readonly said: string;
-  readonly isAgain: boolean;
+  readonly description: string;
+  readonly isRepeat: boolean;
 }) {
   const screen = useScreen();
-  const { each, look, said } = props;
+  const { each, look, description } = props;
   const from = runStrings.value.deliveries.from(screen.nameOf(each.origin));
   const place = screen.nodes.value.indexOf(each.origin);
   return (
     <span
       class={`delivery ${look}`}
-      style={{ '--of': reignVar(place + 1) }}
-      title={[written(each.preview), from, said].filter((part) => part !== '').join(' · ')}
+      style={{ '--of': epochColourVar(place + 1) }}
+      title={[redact(each.preview), from, description].filter((part) => part !== '').join(' · ')}
     >
       <span class="clip">
-        <WrittenWord text={each.preview} isAgain={props.isAgain} />
+        <UserText text={each.preview} isRepeat={props.isRepeat} />
       </span>
       {(look === 'moved' || look === 'repeated') && (
         <span class="delivery-mark" aria-hidden="true">
           {look === 'moved' ? '↕' : '↻'}
         </span>
       )}
-      {said !== '' && <span class="unseen">{said}</span>}
+      {description !== '' && <span class="unseen">{description}</span>}
     </span>
   );
 }

@@ -2,40 +2,40 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { strings } from '../../strings/index.js';
 import { type Panel, useScreen } from '../screen.js';
-import { Costs } from './Costs.js';
-import { Happened } from './Happened.js';
-import { Inspector } from './Inspector.js';
-import { Leases } from './Leases.js';
-import { Membership } from './Membership.js';
-import { usePanels } from './PanelButtons.js';
-import { Rules } from './Safety.js';
-import { SpaceTime } from './SpaceTime.js';
+import { CostsPanel } from './Costs.js';
+import { EventLogPanel } from './Happened.js';
+import { NodeInspector } from './Inspector.js';
+import { LeasesPanel } from './Leases.js';
+import { MembershipPanel } from './Membership.js';
+import { useAvailablePanels } from './PanelButtons.js';
+import { InvariantsPanel } from './Safety.js';
+import { SpaceTimePanel } from './SpaceTime.js';
 
 const contents: { readonly [P in Panel]: () => JSX.Element | null } = {
-  messages: SpaceTime,
-  events: Happened,
-  rules: Rules,
-  votes: Membership,
-  costs: Costs,
-  leases: () => <Leases />,
-  node: Inspector,
+  messages: SpaceTimePanel,
+  events: EventLogPanel,
+  rules: InvariantsPanel,
+  votes: MembershipPanel,
+  costs: CostsPanel,
+  leases: () => <LeasesPanel />,
+  node: NodeInspector,
 };
 
 /** Renders the open side panel. It slides in above the other content, so that the layout does not shift. */
-export function EdgePanel() {
+export function SidePanel() {
   const screen = useScreen();
   const panel = screen.panel.value;
-  const panels = usePanels();
+  const panels = useAvailablePanels();
   if (panel === null || !(panel === 'node' || panels.includes(panel))) return null;
   const Content = contents[panel];
   return (
-    <Edge key={panel} panel={panel}>
+    <Drawer key={panel} panel={panel}>
       <Content />
-    </Edge>
+    </Drawer>
   );
 }
 
-function Edge(props: { readonly panel: Panel; readonly children: JSX.Element }) {
+function Drawer(props: { readonly panel: Panel; readonly children: JSX.Element }) {
   const screen = useScreen();
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -1,13 +1,13 @@
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import type { Member } from '../members.js';
-import { cellAt } from '../model/strip.js';
-import { useWords } from '../parts/protocol-words.js';
+import { redact } from '../cover/written.js';
+import type { ClusterMember } from '../members.js';
+import { logCellAt } from '../model/strip.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
-import { ApartLine } from './Apart.js';
+import { DivergenceLine } from './Apart.js';
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
-export function IndexButton(props: { readonly index: number }) {
+export function LogIndexButton(props: { readonly index: number }) {
   const { chosenEntry } = useScreen();
   const { index } = props;
   const isChosen = chosenEntry.value === index;
@@ -27,28 +27,28 @@ export function IndexButton(props: { readonly index: number }) {
 }
 
 /** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
-export function EntryLine(props: { readonly members: readonly Member[] }) {
+export function SelectedEntryLine(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
   const text = runStrings.value.logs;
-  const words = useWords();
+  const terms = useProtocolTerms();
   const index = screen.chosenEntry.value;
-  if (index === null) return <ApartLine members={props.members} of="stores" otherwise={<Idle />} />;
+  if (index === null) return <DivergenceLine members={props.members} of="stores" otherwise={<Idle />} />;
   const cells = props.members.flatMap(({ node }) => {
     const observation = node?.observation ?? null;
-    const cell = observation === null ? null : cellAt(observation, index);
+    const cell = observation === null ? null : logCellAt(observation, index);
     return cell?.kind === 'entry' ? [cell] : [];
   });
   // If the logs differ, describe the committed entry, or else the one from the newest term.
-  const cell = cells.find((each) => each.committed) ?? cells.toSorted((a, b) => b.reign - a.reign)[0];
+  const cell = cells.find((each) => each.committed) ?? cells.toSorted((a, b) => b.epoch - a.epoch)[0];
   if (cell === undefined) return <Idle />;
-  const held = cells.filter((each) => each.reign === cell.reign).length;
+  const held = cells.filter((each) => each.epoch === cell.epoch).length;
   const own = screen.ownCommands.value.get(index);
   const parts = [
-    text.entry(index, words.mine.reign(cell.reign)),
+    text.entry(index, terms.myNode.epoch(cell.epoch)),
     text.held(held, props.members.length),
     cell.committed ? text.committed : text.uncommitted,
     // A spectator submits no commands, so it cannot know an entry's text.
-    ...(screen.app.watching ? [] : [own === undefined ? text.unknown : text.command(written(own))]),
+    ...(screen.app.watching ? [] : [own === undefined ? text.unknown : text.command(redact(own))]),
   ];
   return (
     <p class="entry-line clip" role="status">

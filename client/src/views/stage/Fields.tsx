@@ -1,28 +1,28 @@
-import { num, runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import type { Member } from '../members.js';
-import { useWords } from '../parts/protocol-words.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { redact } from '../cover/written.js';
+import type { ClusterMember } from '../members.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 /** A detail field that is omitted because it duplicates the observation's epoch. */
-const saidAlready = 'currentTerm';
+const redundantField = 'currentTerm';
 
 /** Lists every field of the state that a node's protocol reports. */
-export function Fields(props: { readonly member: Member }) {
+export function NodeStateFields(props: { readonly member: ClusterMember }) {
   const screen = useScreen();
   const text = runStrings.value.inspector;
-  const words = useWords();
+  const terms = useProtocolTerms();
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   const nameIfNode = (value: string | number | boolean | null): string => {
-    if (typeof value === 'number') return num(value);
+    if (typeof value === 'number') return formatNumber(value);
     if (typeof value !== 'string') return value === null ? '–' : String(value);
     // The value may be a node id or a space-separated list of ids.
-    const words = value.split(' ');
-    return words.every((word) => screen.tab(word) !== undefined)
-      ? words.map((id) => screen.nameOf(id)).join(', ')
-      : written(value);
+    const tokens = value.split(' ');
+    return tokens.every((token) => screen.tab(token) !== undefined)
+      ? tokens.map((id) => screen.nameOf(id)).join(', ')
+      : redact(value);
   };
   const names = {
     ...runStrings.value.sequences.detail,
@@ -32,26 +32,26 @@ export function Fields(props: { readonly member: Member }) {
   };
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
     runStrings.value.sequences.values[name]?.[String(value)];
-  const details = Object.entries(observation.detail).filter(([name]) => name !== saidAlready);
+  const details = Object.entries(observation.detail).filter(([name]) => name !== redundantField);
   // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
   const named = (name: string): string => {
     const origin = /^delivered of (\S+)$/.exec(name)?.[1];
-    return origin === undefined ? name : runStrings.value.deliveries.deliveredOf(screen.nameOf(origin));
+    return origin === undefined ? name : runStrings.value.deliveries.deliveredFrom(screen.nameOf(origin));
   };
-  const told = details.map(
+  const detailRows = details.map(
     ([name, value]) => [names[name] ?? named(name), known(name, value) ?? nameIfNode(value)] as const,
   );
   const ofLog: readonly (readonly [string, string])[] = [
-    [words.reign, num(observation.reign)],
-    [words.leader, nameIfNode(observation.leader)],
+    [terms.epoch, formatNumber(observation.epoch)],
+    [terms.leader, nameIfNode(observation.leader)],
     ...indexNames.flatMap((index): readonly (readonly [string, string])[] => {
-      const name = words.indices[index];
-      return name === undefined ? [] : [[name, num(observation[index])]];
+      const name = terms.indices[index];
+      return name === undefined ? [] : [[name, formatNumber(observation[index])]];
     }),
-    ...told,
+    ...detailRows,
     [text.digest, props.member.node?.digest?.slice(0, 8) ?? '–'],
   ];
-  const rows = screen.kind === 'log' ? ofLog : told;
+  const rows = screen.kind === 'log' ? ofLog : detailRows;
   return (
     <div class="part">
       <h3>{text.details}</h3>

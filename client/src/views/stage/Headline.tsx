@@ -1,64 +1,64 @@
-import type { QuestionInfo } from '../../api/types.js';
-import { headlineOf, isRetried, leadersOf, newsMs, replayOf, type Word } from '../../story/index.js';
-import { isolated, pieces, runStrings } from '../../strings/index.js';
-import { AskControls } from '../ask/AskControls.js';
-import { isQuestionPending } from '../ask/pending.js';
-import { reasonOf, wordsOfQuestion } from '../ask/question-words.js';
+import type { PollInfo } from '../../api/types.js';
+import { headlineOf, isEntryRetried, leadersOf, headlineHoldMs, replayRangeOf, type CommandEntry } from '../../story/index.js';
+import { markName, splitSentence, runStrings } from '../../strings/index.js';
+import { PollControls } from '../ask/AskControls.js';
+import { isPollPending } from '../ask/pending.js';
+import { explainPollResult, pollTextOf } from '../ask/question-words.js';
 import { Branches } from '../branches/Branches.js';
-import { standingOf } from '../branches/standing.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { quote } from '../cover/written.js';
-import { useCluster } from '../members.js';
+import { compareWithParentBranch } from '../branches/standing.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { quoteUserText } from '../cover/written.js';
+import { useClusterMembers } from '../members.js';
 import { Button } from '../parts/Button.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useTick } from '../parts/useTick.js';
 import { quorumOf } from '../quorum.js';
 import { type Screen, useScreen } from '../screen.js';
-import { Moments } from './Moments.js';
-import { sayBroadcast } from './say-broadcast.js';
-import { sayCommitted } from './say-committed.js';
-import { sayCut } from './say-cut.js';
-import { sayDecision } from './say-decision.js';
-import { sayTwoStories } from './say-two-stories.js';
-import { sayViolation } from './say-violation.js';
-import { useAlarm } from './use-alarm.js';
-import { useIslands } from './use-islands.js';
+import { Timeline } from './Moments.js';
+import { describeBroadcast } from './say-broadcast.js';
+import { explainCommit } from './say-committed.js';
+import { describePartition } from './say-cut.js';
+import { describePaxos } from './say-decision.js';
+import { describeEquivocation } from './say-two-stories.js';
+import { describeViolation } from './say-violation.js';
+import { useAlarmHeadline } from './use-alarm.js';
+import { usePartitions } from './use-islands.js';
 
 /** A speed at which individual messages can be followed by eye. */
-const followedPace = 1 / 20;
+const readableTimeScale = 1 / 20;
 
 /**
  * The buttons that step back, replay and return to the present. All are always rendered, so that none moves
  * under the pointer.
  */
-function Ways() {
+function TimeControls() {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const { story, clock } = screen.store.told.value;
-  const { moments } = story;
+  const text = runStrings.value.narration;
+  const { narration, clock } = screen.store.timelineView.value;
+  const { events: timelineEvents } = narration;
   const past = screen.store.past.shown.value;
   const isNow = past === null && screen.jumpedTo.value === null;
-  const last = moments.findLastIndex((moment) => past === null || moment.atMs <= past.labMs);
+  const last = timelineEvents.findLastIndex((timelineEvent) => past === null || timelineEvent.atMs <= past.clusterMs);
   // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
-  const pace = screen.app.recorded === undefined ? clock.pace : Math.min(clock.pace, followedPace);
-  const replay = replayOf(moments, last, pace);
+  const pace = screen.app.recorded === undefined ? clock.timeScale : Math.min(clock.timeScale, readableTimeScale);
+  const replay = replayRangeOf(timelineEvents, last, pace);
   return (
     <div class="buttons headline-ways">
       <Button
-        off={screen.momentBefore() === null ? text.nothingBefore : null}
+        disabledReason={screen.previousEventIndex() === null ? text.nothingBefore : null}
         onClick={() => screen.stepBack()}
       >
         ◀ {text.before}
       </Button>
       <Button
-        off={replay === null ? text.nothingBefore : null}
+        disabledReason={replay === null ? text.nothingBefore : null}
         onClick={() => replay !== null && screen.replay(replay)}
       >
         {text.slowly}
       </Button>
       <Button
         kind={isNow ? 'plain' : 'main'}
-        off={isNow ? text.isNow : null}
+        disabledReason={isNow ? text.isNow : null}
         onClick={() => screen.goToNow()}
       >
         {screen.app.recorded === undefined
@@ -69,43 +69,43 @@ function Ways() {
   );
 }
 
-type Said = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
+type HeadlineText = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
 
 /**
  * Shows the headline, a large sentence about the current state of the run, with its explanation and the
  * timeline below.
  */
-export function Headline() {
+export function HeadlineBar() {
   const screen = useScreen();
   // Render again every second, because headlines expire with time.
   useTick(1_000);
-  const question = screen.question.value;
-  const alarm = useAlarm();
-  const cutOff = useCutOff();
-  const standing = standingOf(screen);
-  const said = sayHeadline(screen, alarm, cutOff);
+  const question = screen.poll.value;
+  const alarm = useAlarmHeadline();
+  const partitionHeadline = usePartitionHeadline();
+  const comparison = compareWithParentBranch(screen);
+  const headlineText = chooseHeadline(screen, alarm, partitionHeadline);
   return (
-    <section class="headline" aria-label={runStrings.value.story.title}>
+    <section class="headline" aria-label={runStrings.value.narration.title}>
       <div
-        class={said?.isViolation === true ? 'headline-words violated' : 'headline-words'}
+        class={headlineText?.isViolation === true ? 'headline-words violated' : 'headline-words'}
         aria-live="polite"
       >
-        {said !== null && (
+        {headlineText !== null && (
           <>
-            <h1 title={plain(said.text)}>
+            <h1 title={plain(headlineText.text)}>
               {/* Make user-written text clickable here, because the headline is where the host most wants to hide it. */}
-              <Sentence text={said.text} quote={(word) => <WrittenWord text={word} />} />
+              <Sentence text={headlineText.text} quote={(word) => <UserText text={word} />} />
             </h1>
-            <p title={plain(said.why)}>
-              <Sentence text={said.why} />
+            <p title={plain(headlineText.why)}>
+              <Sentence text={headlineText.why} />
             </p>
           </>
         )}
       </div>
-      {!screen.isWall &&
-        (question !== null && screen.hasAsked ? <AskControls question={question} /> : <Ways />)}
-      <Moments differsAt={standing?.place ?? null} />
-      <Branches standing={standing} />
+      {!screen.isProjector &&
+        (question !== null && screen.isPollOwner ? <PollControls question={question} /> : <TimeControls />)}
+      <Timeline differsAt={comparison?.position ?? null} />
+      <Branches comparison={comparison} />
     </section>
   );
 }
@@ -113,33 +113,33 @@ export function Headline() {
 /**
  * Chooses the text of the headline. An agreement violation outranks all other events for the rest of the run.
  */
-export function sayHeadline(screen: Screen, alarm: Said | null, cutOff: Said | null): Said | null {
-  const question = screen.question.value;
-  const violation = sayViolation(screen);
+export function chooseHeadline(screen: Screen, alarm: HeadlineText | null, partitionHeadline: HeadlineText | null): HeadlineText | null {
+  const question = screen.poll.value;
+  const violation = describeViolation(screen);
   const urgent = violation === null ? alarm : { ...violation, isViolation: true };
-  if (question !== null) return sayOfQuestion(screen, question, urgent);
-  const said = urgent ?? cutOff ?? sayNow(screen);
-  return said !== null && violation === null && isQuestionPending(screen) ? { ...said, why: '' } : said;
+  if (question !== null) return describePoll(screen, question, urgent);
+  const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(screen);
+  return headlineText !== null && violation === null && isPollPending(screen) ? { ...headlineText, why: '' } : headlineText;
 }
 
 /**
  * Returns a headline if no partition has a quorum or the leader is in a minority partition. Returns null
  * otherwise.
  */
-function useCutOff(): Said | null {
+function usePartitionHeadline(): HeadlineText | null {
   const screen = useScreen();
-  const islands = useIslands(useCluster());
-  const text = runStrings.value.story;
-  if (islands.length > 0 && islands.every(({ decides }) => !decides)) {
-    const largest = Math.max(...islands.map(({ up }) => up));
-    return { text: text.tooFew, why: runStrings.value.islands.stuck(quorumOf(screen).needed, largest) };
+  const partitions = usePartitions(useClusterMembers());
+  const text = runStrings.value.narration;
+  if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
+    const largest = Math.max(...partitions.map(({ up }) => up));
+    return { text: text.noQuorum, why: runStrings.value.partitions.noQuorumWhy(quorumOf(screen).needed, largest) };
   }
-  const [leader, ...others] = leadersOf(screen.store.panels.value.story);
-  const island = islands.find(({ nodes }) => leader !== undefined && nodes.includes(leader));
-  if (leader === undefined || others.length > 0 || island === undefined || island.decides) return null;
+  const [leader, ...others] = leadersOf(screen.store.panels.value.narration);
+  const partition = partitions.find(({ nodes }) => leader !== undefined && nodes.includes(leader));
+  if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum) return null;
   return {
-    text: text.leaderCut(isolated(screen.nameOf(leader)), island.up, quorumOf(screen).voters.length),
-    why: text.leaderCutWhy(quorumOf(screen).needed, quorumOf(screen).voters.length),
+    text: text.leaderInMinority(markName(screen.nameOf(leader)), partition.up, quorumOf(screen).voters.length),
+    why: text.leaderInMinorityWhy(quorumOf(screen).needed, quorumOf(screen).voters.length),
   };
 }
 
@@ -147,85 +147,85 @@ function useCutOff(): Said | null {
  * Returns the headline during a poll: first the question and its progress, and then the correct answer, its
  * explanation and how many students chose it.
  */
-function sayOfQuestion(screen: Screen, question: QuestionInfo, alarm: Said | null): Said | null {
-  const text = runStrings.value.questions;
-  const { ask, before, choices } = wordsOfQuestion(screen, question);
+function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
+  const text = runStrings.value.polls;
+  const { ask, before, choices } = pollTextOf(screen, question);
   if (question.phase !== 'told')
     return {
       text: ask,
       why:
         question.phase === 'closed'
-          ? (alarm?.text ?? sayNow(screen)?.text ?? before)
-          : text.answered(question.answered, question.asked),
+          ? (alarm?.text ?? describeCurrentState(screen)?.text ?? before)
+          : text.answered(question.answered, question.participants),
     };
-  const { right, counts } = question;
-  if (counts === null) return alarm ?? sayNow(screen);
+  const { correctChoice, counts } = question;
+  if (counts === null) return alarm ?? describeCurrentState(screen);
   const { first, last } = counts;
-  if (right === null && question.topic !== 'own') return { text: ask, why: text.isVoid };
-  if (right === null)
+  if (correctChoice === null && question.topic !== 'own') return { text: ask, why: text.isVoid };
+  if (correctChoice === null)
     return { text: ask, why: choices.map((choice, i) => `${choice.text}: ${last[i] ?? 0}`).join(' · ') };
   const all = last.reduce((sum, count) => sum + count, 0);
-  const said = [
+  const parts = [
     alarm?.isViolation === true ? alarm.text : '',
-    reasonOf(screen, question),
-    isRetryShown(screen, question) ? runStrings.value.story.retried : '',
-    all === 0 ? '' : text.told(last[right] ?? 0, all),
-    first === null ? '' : text.toldFirst(first[right] ?? 0),
+    explainPollResult(screen, question),
+    isRetryShown(screen, question) ? runStrings.value.narration.retried : '',
+    all === 0 ? '' : text.correctCount(last[correctChoice] ?? 0, all),
+    first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
   ];
   return {
-    text: `${ask} ${isolated(choices[right]?.text ?? '')}.`,
-    why: said.filter((each) => each !== '').join(' '),
+    text: `${ask} ${markName(choices[correctChoice]?.text ?? '')}.`,
+    why: parts.filter((each) => each !== '').join(' '),
   };
 }
 
 /** Returns whether the overwritten entry that the poll was about is back in the log. */
-function isRetryShown(screen: Screen, { topic, about: [, , index, reign] }: QuestionInfo): boolean {
-  const { story } = screen.store.panels.value;
-  const word = story.waiting.get(`${index}/${reign}`);
-  return topic === 'is-struck' && word !== undefined && isRetried(story, word);
+function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
+  const { narration } = screen.store.panels.value;
+  const word = narration.uncommitted.get(`${index}/${epoch}`);
+  return topic === 'is-struck' && word !== undefined && isEntryRetried(narration, word);
 }
 
 /** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
 function plain(sentence: string): string {
-  return pieces(sentence)
+  return splitSentence(sentence)
     .map(({ text }) => text)
     .join('');
 }
 
 /** Returns the headline for the current state of the run, ignoring polls. */
-export function sayNow(screen: Screen): Said | null {
-  const last = screen.store.panels.value.story.moments.at(-1);
-  const isCutNews = last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < newsMs;
-  const cut = isCutNews ? sayCut(screen, last.links) : null;
+export function describeCurrentState(screen: Screen): HeadlineText | null {
+  const last = screen.store.panels.value.narration.events.at(-1);
+  const isRecentCut = last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < headlineHoldMs;
+  const cut = isRecentCut ? describePartition(screen, last.links) : null;
   if (cut !== null) return cut;
-  return { log: sayLog, decision: sayDecision, broadcast: sayBroadcast }[screen.kind](screen);
+  return { log: describeLogProtocol, decision: describePaxos, broadcast: describeBroadcast }[screen.kind](screen);
 }
 
 /**
  * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
  * crashed on purpose.
  */
-function areGone({ tabs }: Screen, nodes: readonly string[]): boolean {
+function areTabsAbsent({ tabs }: Screen, nodes: readonly string[]): boolean {
   return nodes.every((node) => tabs.find(({ id }) => id === node)?.presence === 'crashed');
 }
 
-function sayLog(screen: Screen): Said | null {
-  const { story: text, gone } = runStrings.value;
+function describeLogProtocol(screen: Screen): HeadlineText | null {
+  const { narration: text, offline } = runStrings.value;
   const quorum = quorumOf(screen);
   const { needed } = quorum;
   const of = quorum.voters.length;
-  const name = (node: string): string => isolated(screen.nameOf(node));
-  const said = ({ author, text: words }: Word): [string, string] => [name(author), quote(words)];
-  const headline = headlineOf(screen.store.panels.value.story, quorum, screen.store.localNowMs());
-  const { words } = screen.profile;
+  const name = (node: string): string => markName(screen.nameOf(node));
+  const authorAndText = ({ author, text: words }: CommandEntry): [string, string] => [name(author), quoteUserText(words)];
+  const headline = headlineOf(screen.store.panels.value.narration, quorum, screen.store.localNowMs());
+  const { terminology } = screen.profile;
   switch (headline?.kind) {
     case undefined:
       return null;
     case 'leads': {
-      const { node, reign, votes } = headline;
+      const { node, epoch, votes } = headline;
       return {
         text: text.leads(name(node)),
-        why: text.leadsWhy[words]?.(name(node), reign, votes, of) ?? '',
+        why: text.leadsWhy[terminology]?.(name(node), epoch, votes, of) ?? '',
       };
     }
     case 'two-lead': {
@@ -233,54 +233,54 @@ function sayLog(screen: Screen): Said | null {
       // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be
       // reported as down.
       if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
-        return { text: text.leads(name(node)), why: text.ledBefore(name(stale)) };
-      return { text: text.twoLead(name(node), name(stale)), why: text.twoLeadWhy(name(stale)) };
+        return { text: text.leads(name(node)), why: text.previousLeaderSilent(name(stale)) };
+      return { text: text.twoLeaders(name(node), name(stale)), why: text.twoLeadersWhy(name(stale)) };
     }
     case 'too-few':
       return headline.up === 0
-        ? { text: text.nobodyUp, why: text.nobodyUpWhy(screen.store.panels.value.story.decided.size) }
-        : { text: text.tooFew, why: text.tooFewWhy(headline.up, of, needed) };
+        ? { text: text.allDown, why: text.allDownWhy(screen.store.panels.value.narration.committed.size) }
+        : { text: text.noQuorum, why: text.noQuorumWhy(headline.up, of, needed) };
     case 'asks':
       return {
-        text: text.asks(headline.nodes.map(name)),
-        why: text.asksWhy(headline.reign, needed, of),
+        text: text.candidates(headline.nodes.map(name)),
+        why: text.candidatesWhy(headline.epoch, needed, of),
       };
-    case 'nobody-leads': {
+    case 'leaderless': {
       const { crashed } = headline;
       return {
         text:
           crashed === null
-            ? text.nobodyLeads
-            : (areGone(screen, [crashed]) ? gone.leader : text.leaderCrashed)(name(crashed)),
-        why: text.nobodyLeadsWhy[words] ?? '',
+            ? text.noLeader
+            : (areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed)(name(crashed)),
+        why: text.noLeaderWhy[terminology] ?? '',
       };
     }
     case 'waits':
-      return { text: text.waits(...said(headline.word)), why: text.waitsWhy(headline.holders, of, needed) };
+      return { text: text.notCommitted(...authorAndText(headline.entry)), why: text.notCommittedWhy(headline.holders, of, needed) };
     case 'agreeing': {
-      const { word, agree } = headline;
+      const { entry, prepareCount } = headline;
       return {
-        text: text.waits(name(word.author), quote(word.text)),
-        why: text.agreeWhy(Math.min(agree, needed), needed),
+        text: text.notCommitted(name(entry.author), quoteUserText(entry.text)),
+        why: text.agreeWhy(Math.min(prepareCount, needed), needed),
       };
     }
-    case 'two-stories':
-      return sayTwoStories(screen, headline);
+    case 'equivocation':
+      return describeEquivocation(screen, headline);
     case 'decided': {
-      const { word, count, holders, isRetry } = headline;
-      const why = count === 1 ? sayCommitted(screen, holders) : text.decidedInARow(count);
-      return { text: text.decided(...said(word)), why: isRetry ? text.committedOnRetry : why };
+      const { entry, count, holders, isRetry } = headline;
+      const why = count === 1 ? explainCommit(screen, holders) : text.committedInARow(count);
+      return { text: text.committed(...authorAndText(entry)), why: isRetry ? text.committedOnRetry : why };
     }
     case 'struck':
       return {
-        text: text.struck(name(headline.node), quote(headline.word.text)),
-        why: headline.isRetried ? `${text.struckWhy} ${text.retried}` : text.struckWhy,
+        text: text.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
+        why: headline.isRetried ? `${text.overwrittenWhy} ${text.retried}` : text.overwrittenWhy,
       };
     case 'crashed': {
-      const crashed = areGone(screen, headline.nodes) ? gone.nodes : text.crashed;
+      const crashed = areTabsAbsent(screen, headline.nodes) ? offline.nodes : text.crashed;
       return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };
     }
     case 'back':
-      return { text: text.back(headline.nodes.map(name)), why: text.backWhy };
+      return { text: text.back(headline.nodes.map(name)), why: text.restartedWhy };
   }
 }

@@ -1,93 +1,93 @@
 import { useMemo } from 'preact/hooks';
-import { agreeingOn, type Branch, historyOf, type Piece } from '../../story/index.js';
+import { prepareProgressOf, type LogBranch, mergeLogs, type LogSegment } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { WrittenWord } from '../cover/WrittenWord.js';
-import { written } from '../cover/written.js';
-import { Check } from '../parts/icons.js';
-import { whatDiffers } from '../parts/shorter.js';
-import { tintOf } from '../protocols.js';
+import { UserText } from '../cover/WrittenWord.js';
+import { redact } from '../cover/written.js';
+import { CheckIcon } from '../parts/icons.js';
+import { elideCommonPrefix } from '../parts/shorter.js';
+import { epochColourIndex } from '../protocols.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { AgreeingOn } from './Agreeing.js';
+import { epochColourVar } from '../theme.js';
+import { PrepareProgressList } from './Agreeing.js';
 
 /** The number of recent log segments to display. */
-const piecesMax = 16;
+const maxSegments = 16;
 /** Maximum number of slices drawn for a run of internal entries. */
-const slicesMax = 3;
+const maxSlices = 3;
 
 /** Draws all nodes' logs as a single log that forks where they diverge. */
-export function History() {
+export function MergedLogView() {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const { story } = screen.store.panels.value;
+  const text = runStrings.value.narration;
+  const { narration } = screen.store.panels.value;
   const nodes = screen.nodes.value;
-  const { beginning, branches } = useMemo(() => historyOf(story, nodes), [story, nodes.join()]);
-  const agreeing = agreeingOn(story);
-  const all = [beginning, ...branches.map(({ pieces }) => pieces)];
-  const isEmpty = agreeing.length === 0 && !all.some((pieces) => pieces.some(isWord));
+  const { commonPrefix, branches } = useMemo(() => mergeLogs(narration, nodes), [narration, nodes.join()]);
+  const agreeing = prepareProgressOf(narration);
+  const all = [commonPrefix, ...branches.map(({ segments }) => segments)];
+  const isEmpty = agreeing.length === 0 && !all.some((segments) => segments.some(isCommandSegment));
   return (
     <section class={branches.length > 1 ? 'history forks' : 'history'} aria-label={text.history}>
       {isEmpty ? (
-        <p class="empty">{text.nothingWritten}</p>
+        <p class="empty">{text.emptyLog}</p>
       ) : (
         <>
-          <Pieces pieces={beginning} />
-          {branches.length > 1 && <Fork ways={branches.length} />}
+          <Segments segments={commonPrefix} />
+          {branches.length > 1 && <Fork branchCount={branches.length} />}
           {branches.length > 0 && (
             <ul class="branches">
               {branches.map((branch) => (
-                <li key={branch.at[0] ?? ''}>
-                  <Pieces pieces={branch.pieces} />
-                  <Where branch={branch} />
+                <li key={branch.upToDate[0] ?? ''}>
+                  <Segments segments={branch.segments} />
+                  <BranchStatus branch={branch} />
                 </li>
               ))}
             </ul>
           )}
-          {agreeing.length > 0 && <AgreeingOn words={agreeing} />}
+          {agreeing.length > 0 && <PrepareProgressList items={agreeing} />}
         </>
       )}
     </section>
   );
 }
 
-function isWord({ kind }: Piece): boolean {
+function isCommandSegment({ kind }: LogSegment): boolean {
   return kind === 'word';
 }
 
 /** Draws commands as blocks, which are solid once committed, and internal entries as thin slices. */
-function Pieces(props: { readonly pieces: readonly Piece[] }) {
+function Segments(props: { readonly segments: readonly LogSegment[] }) {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const texts = props.pieces.flatMap((piece) => (piece.kind === 'word' ? piece.word.text : []));
+  const text = runStrings.value.narration;
+  const texts = props.segments.flatMap((segment) => (segment.kind === 'word' ? segment.entry.text : []));
   return (
     <ol class="pieces">
-      {props.pieces.slice(-piecesMax).map((piece, place) => {
+      {props.segments.slice(-maxSegments).map((segment, place) => {
         // Lay out the newest segment first, from the end of the line, so that older ones wrap onto a hidden
         // line.
         const order = -place;
-        if (piece.kind === 'wordless') {
+        if (segment.kind === 'wordless') {
           return (
-            <li key={piece.first} class="wordless" style={{ order }} title={text.wordless(piece.count)}>
-              {Array.from({ length: Math.min(slicesMax, piece.count) }, (_, i) => (
+            <li key={segment.first} class="wordless" style={{ order }} title={text.internalEntries(segment.count)}>
+              {Array.from({ length: Math.min(maxSlices, segment.count) }, (_, i) => (
                 <i key={i} />
               ))}
             </li>
           );
         }
-        const { word, isDecided } = piece;
-        const isOwn = !screen.isWall && word.author === screen.self?.id;
+        const { entry, isCommitted } = segment;
+        const isOwn = !screen.isProjector && entry.author === screen.self?.id;
         return (
           <li
-            key={word.index}
-            class={`word ${isDecided ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
-            style={{ order, '--reign': reignVar(tintOf(screen.profile, word.reign)) }}
-            title={written(word.text)}
+            key={entry.index}
+            class={`word ${isCommitted ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
+            style={{ order, '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)) }}
+            title={redact(entry.text)}
           >
             <strong class="clip">
-              <WrittenWord text={word.text} short={whatDiffers(word.text, texts)} />
+              <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} />
             </strong>
-            <small class="clip author">{screen.nameOf(word.author)}</small>
-            {isDecided && <Check />}
+            <small class="clip author">{screen.nameOf(entry.author)}</small>
+            {isCommitted && <CheckIcon />}
           </li>
         );
       })}
@@ -96,11 +96,11 @@ function Pieces(props: { readonly pieces: readonly Piece[] }) {
 }
 
 /** Draws curves from the common prefix to each branch, assuming rows of equal height. */
-function Fork({ ways }: { readonly ways: number }) {
-  const middle = ways * 5;
+function Fork({ branchCount }: { readonly branchCount: number }) {
+  const middle = branchCount * 5;
   return (
-    <svg class="fork" viewBox={`0 0 10 ${ways * 10}`} preserveAspectRatio="none" aria-hidden="true">
-      {Array.from({ length: ways }, (_, i) => i * 10 + 5).map((y) => (
+    <svg class="fork" viewBox={`0 0 10 ${branchCount * 10}`} preserveAspectRatio="none" aria-hidden="true">
+      {Array.from({ length: branchCount }, (_, i) => i * 10 + 5).map((y) => (
         <path key={y} d={`M0 ${middle}C6 ${middle} 3 ${y} 10 ${y}`} />
       ))}
     </svg>
@@ -108,20 +108,20 @@ function Fork({ ways }: { readonly ways: number }) {
 }
 
 /** Shows whether a branch is committed and which nodes store it. */
-function Where({ branch }: { readonly branch: Branch }) {
+function BranchStatus({ branch }: { readonly branch: LogBranch }) {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const { story } = screen.store.panels.value;
-  const isUp = (node: string): boolean => story.members.get(node)?.isUp === true;
+  const text = runStrings.value.narration;
+  const { narration } = screen.store.panels.value;
+  const isUp = (node: string): boolean => narration.members.get(node)?.isUp === true;
   const names = (nodes: readonly string[]): readonly string[] => nodes.map((node) => screen.nameOf(node));
-  const last = branch.pieces.findLast((piece) => piece.kind === 'word');
-  const state = last?.kind !== 'word' ? text.goesOn : last.isDecided ? text.isDecided : text.stillWaits;
-  const soon = last?.kind === 'word' && last.isDecided ? branch.behind.filter(isUp) : [];
-  const down = branch.at.filter((node) => !isUp(node));
+  const last = branch.segments.findLast((segment) => segment.kind === 'word');
+  const state = last?.kind !== 'word' ? text.continues : last.isCommitted ? text.committedLabel : text.uncommitted;
+  const soon = last?.kind === 'word' && last.isCommitted ? branch.behind.filter(isUp) : [];
+  const down = branch.upToDate.filter((node) => !isUp(node));
   const parts = [
-    text.at(names(branch.at.filter(isUp))),
+    text.at(names(branch.upToDate.filter(isUp))),
     down.length === 0 ? '' : text.onDisk(names(down)),
-    soon.length === 0 ? '' : text.soon(names(soon)),
+    soon.length === 0 ? '' : text.catchingUp(names(soon)),
   ];
   return (
     <p class="where">

@@ -1,22 +1,22 @@
 import { runStrings } from '../../strings/index.js';
-import { type Member, stateText, useCluster } from '../members.js';
-import { NodeFaults } from '../parts/NodeFaults.js';
+import { type ClusterMember, memberStateText, useClusterMembers } from '../members.js';
+import { NodeFaultControls } from '../parts/NodeFaults.js';
 import { browserText } from '../parts/tab-words.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
+import { epochColourVar } from '../theme.js';
 import { ActiveFaults } from './ActiveFaults.js';
-import { Fields } from './Fields.js';
-import { StepPanel } from './StepPanel.js';
-import { Waits } from './Waiting.js';
+import { NodeStateFields } from './Fields.js';
+import { SingleStepHint } from './StepPanel.js';
+import { PendingEventsSection } from './Waiting.js';
 
 /**
  * The panel for the selected node: its controls, its pending messages and timers, and its full state. Content
  * that changes with every heartbeat is below the buttons and has a fixed height.
  */
-export function Inspector() {
+export function NodeInspector() {
   const screen = useScreen();
   const text = runStrings.value;
-  const members = useCluster();
+  const members = useClusterMembers();
   const member = members.find((each) => each.id === screen.node.value);
   return (
     <aside class="panel inspector" aria-label={text.inspector.title}>
@@ -28,27 +28,27 @@ export function Inspector() {
           <>
             {screen.app.recorded === undefined && (
               <>
-                <StepPanel />
-                <NodeFaults member={member} />
+                <SingleStepHint />
+                <NodeFaultControls member={member} />
               </>
             )}
-            <Waits node={member.id} name={member.name} />
+            <PendingEventsSection node={member.id} name={member.name} />
           </>
         )}
         <ActiveFaults />
-        {member !== undefined && <Fields member={member} />}
+        {member !== undefined && <NodeStateFields member={member} />}
       </div>
     </aside>
   );
 }
 
-function NodeHead(props: { readonly member: Member }) {
+function NodeHead(props: { readonly member: ClusterMember }) {
   const { member } = props;
   const text = runStrings.value;
   const link = member.tab === undefined ? '' : text.link[member.tab.link];
   const roundTrip = member.tab?.roundTripMs ?? null;
   const about = [
-    stateText(member),
+    memberStateText(member),
     member.tab === undefined ? '' : browserText(member.tab),
     member.isSelf ? '' : link,
     roundTrip === null ? '' : `${Math.ceil(roundTrip)} ms`,
@@ -57,7 +57,7 @@ function NodeHead(props: { readonly member: Member }) {
     .join(' · ');
   return (
     <div class="part head">
-      <span class={`dot big ${member.look}`} style={{ '--reign': reignVar(member.tint) }}>
+      <span class={`dot big ${member.look}`} style={{ '--epoch': epochColourVar(member.tint) }}>
         {member.node?.observation == null ? '' : member.number}
       </span>
       <div class="head-words">

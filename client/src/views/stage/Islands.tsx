@@ -1,10 +1,10 @@
-import type { Island } from '../../story/index.js';
+import type { NetworkPartition } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
 import type { Box } from '../model/geometry.js';
 import { quorumOf } from '../quorum.js';
 import { useScreen } from '../screen.js';
 
-type Props = { readonly islands: readonly Island[]; readonly boxes: readonly Box[]; readonly fontPx: number };
+type Props = { readonly partitions: readonly NetworkPartition[]; readonly boxes: readonly Box[]; readonly fontPx: number };
 
 /** A box narrower than this shows only its number of voters, and not whether it has a quorum. */
 const titleWidthEm = 13;
@@ -13,20 +13,20 @@ const titleWidthEm = 13;
  * Draws a box around each network partition, labelled with its voter count, its quorum status and its number
  * of clients.
  */
-export function Islands({ islands, boxes, fontPx }: Props) {
+export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
   const screen = useScreen();
   const { kind } = screen;
   const { voters } = quorumOf(screen);
-  const text = runStrings.value.islands;
+  const text = runStrings.value.partitions;
   return (
     <g class="islands">
-      {islands.map(({ nodes, clients, up, decides }, i) => {
+      {partitions.map(({ nodes, clients, up, hasQuorum }, i) => {
         const box = boxes[i];
         if (box === undefined) return null;
         const middle = (box.left + box.right) / 2;
         const isNarrow = box.right - box.left < fontPx * titleWidthEm;
         return (
-          <g key={nodes.join()} class={decides || kind === 'broadcast' ? 'island' : 'island stuck'}>
+          <g key={nodes.join()} class={hasQuorum || kind === 'broadcast' ? 'island' : 'island stuck'}>
             <rect
               x={box.left + 1}
               y={box.top + 1}
@@ -36,7 +36,7 @@ export function Islands({ islands, boxes, fontPx }: Props) {
             />
             <text class="island-title" x={middle} y={box.top + fontPx * 1.75}>
               <tspan>{text.count(up, voters.length)}</tspan>
-              {kind !== 'broadcast' && !isNarrow && `: ${decides ? text.decides : text.waits}`}
+              {kind !== 'broadcast' && !isNarrow && `: ${hasQuorum ? text.hasQuorum : text.noQuorum}`}
             </text>
             {clients.length > 0 && (
               <text class="island-clients" x={middle} y={box.bottom - fontPx * 0.9}>

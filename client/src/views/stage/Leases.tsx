@@ -1,36 +1,36 @@
 import { runStrings } from '../../strings/index.js';
-import { useCluster } from '../members.js';
-import { noLeases, overlaps, type TimeSpan } from '../model/lease-spans.js';
+import { useClusterMembers } from '../members.js';
+import { noLeases, findLeaseOverlaps, type TimeSpan } from '../model/lease-spans.js';
 import { leaderOf } from '../model/looks.js';
 import { useTick } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { RowName } from './RowName.js';
+import { epochColourVar } from '../theme.js';
+import { NodeRowHeader } from './RowName.js';
 
 /**
  * The minimum span of cluster time in the chart, which covers several election timeouts, and the fraction of
  * it that lies in the past.
  */
-const spanMinMs = 1_200;
+const minSpanMs = 1_200;
 const passedShare = 0.6;
 
 /**
  * Charts the leases that each node holds and has granted, on a common true clock regardless of the nodes' own
  * clocks.
  */
-export function Leases({ spanMaxMs = Infinity }: { readonly spanMaxMs?: number }) {
+export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
   const screen = useScreen();
   const text = runStrings.value.leases;
-  const members = useCluster();
+  const members = useClusterMembers();
   const leader = leaderOf(screen.store.panels.value);
   useTick(100);
   const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
-  const both = overlaps(spansOf.map(({ held }) => held));
-  const nowMs = screen.store.labNowMs();
+  const both = findLeaseOverlaps(spansOf.map(({ held }) => held));
+  const nowMs = screen.store.displayedClusterMs();
   const aheadMs = Math.max(0, ...spansOf.map(({ held }) => (held.at(-1)?.untilMs ?? 0) - nowMs));
   // Scale in powers of two. Otherwise all bars would continually resize with the longest one.
-  const doublings = Math.max(0, Math.ceil(Math.log2(aheadMs / (spanMinMs * (1 - passedShare)))));
-  const spanMs = Math.min(spanMaxMs, spanMinMs * 2 ** doublings);
+  const doublings = Math.max(0, Math.ceil(Math.log2(aheadMs / (minSpanMs * (1 - passedShare)))));
+  const spanMs = Math.min(maxSpanMs, minSpanMs * 2 ** doublings);
   const place = ({ fromMs, untilMs }: TimeSpan): { left: string; width: string } => {
     const share = (ms: number): number => Math.min(1, Math.max(0, (ms - nowMs) / spanMs + passedShare));
     return { left: `${100 * share(fromMs)}%`, width: `${100 * (share(untilMs) - share(fromMs))}%` };
@@ -68,8 +68,8 @@ export function Leases({ spanMaxMs = Infinity }: { readonly spanMaxMs?: number }
           <tbody>
             {members.map((member, i) => (
               <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
-                <RowName member={member} isLeader={member.id === leader} />
-                <td class="lease-track" style={{ '--reign': reignVar(member.tint) }}>
+                <NodeRowHeader member={member} isLeader={member.id === leader} />
+                <td class="lease-track" style={{ '--epoch': epochColourVar(member.tint) }}>
                   {bars('granted', spansOf[i]?.granted ?? [])}
                   {bars('held', spansOf[i]?.held ?? [])}
                   {bars('both', both[i] ?? [])}

@@ -1,6 +1,6 @@
-import { isolated, runStrings } from '../../strings/index.js';
-import type { Member } from '../members.js';
-import { leftAlone } from '../model/left-alone.js';
+import { markName, runStrings } from '../../strings/index.js';
+import type { ClusterMember } from '../members.js';
+import { primaryAbandonedBy } from '../model/left-alone.js';
 import { isUp } from '../model/looks.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useScreen } from '../screen.js';
@@ -9,15 +9,15 @@ import { useScreen } from '../screen.js';
  * PBFT: names the replicas that have started a view change without the others, and explains what they are
  * waiting for.
  */
-export function LeftAlone(props: { readonly members: readonly Member[] }) {
+export function LoneViewChangeNote(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
   const { voters, nodes } = screen.app.status.value;
-  const away = props.members.filter(({ id, look }) => isUp(look) && leftAlone(voters, nodes, id) !== null);
+  const away = props.members.filter(({ id, look }) => isUp(look) && primaryAbandonedBy(voters, nodes, id) !== null);
   // The summaries describe the present, so hide the note while an earlier time is shown.
-  if (away.length === 0 || screen.isWall || screen.store.past.shown.value !== null) return null;
+  if (away.length === 0 || screen.isProjector || screen.store.past.shown.value !== null) return null;
   return (
     <p class="why stage-note" role="status">
-      <Sentence text={runStrings.value.apart.leftAlone(away.map(({ name }) => isolated(name)))} />
+      <Sentence text={runStrings.value.divergence.loneViewChange(away.map(({ name }) => markName(name)))} />
     </p>
   );
 }

@@ -1,32 +1,32 @@
 import { pathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
-import { useCluster } from '../members.js';
+import { useClusterMembers } from '../members.js';
 import type { OverlayLink } from '../model/overlay.js';
-import { LieMark } from '../parts/lie-marks.js';
-import { Mark } from '../parts/Mark.js';
-import { useWords } from '../parts/protocol-words.js';
+import { ByzantineIcon } from '../parts/lie-marks.js';
+import { MessageMarker } from '../parts/Mark.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
 import { usePassiveView } from './passive-view.js';
 
-const base = { reign: 0, entries: 0, summary: {} };
+const base = { epoch: 0, entries: 0, summary: {} };
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
   const { kind, profile } = useScreen();
-  const words = useWords();
+  const terms = useProtocolTerms();
   if (kind === 'broadcast') return <BroadcastLegend />;
   return (
     <ul class="legend">
       {profile.legend.map(({ text, info }) => (
         <li key={text}>
-          <Mark info={info} isExample />
-          {words.legend[text] ?? text}
+          <MessageMarker info={info} isExample />
+          {terms.legend[text] ?? text}
         </li>
       ))}
       <Lost />
-      <Lies />
-      <Detours />
+      <ByzantineItem />
+      <IndirectLinkItems />
     </ul>
   );
 }
@@ -36,11 +36,11 @@ function BroadcastLegend() {
   return (
     <ul class="legend">
       <li>
-        <Mark info={{ ...base, kind: 'entries', entries: 1 }} isExample />
+        <MessageMarker info={{ ...base, kind: 'entries', entries: 1 }} isExample />
         {legend.broadcast}
       </li>
       <li>
-        <Mark info={{ ...base, kind: 'entries' }} isExample />
+        <MessageMarker info={{ ...base, kind: 'entries' }} isExample />
         {legend.control}
       </li>
       {useScreen().app.status.value.protocol === 'gossip' && (
@@ -57,14 +57,14 @@ function BroadcastLegend() {
         </>
       )}
       <Lost />
-      <Lies />
-      <Detours />
+      <ByzantineItem />
+      <IndirectLinkItems />
     </ul>
   );
 }
 
 function PassiveMark() {
-  const passive = usePassiveView(useCluster());
+  const passive = usePassiveView(useClusterMembers());
   if (passive === null) return null;
   return (
     <li>
@@ -96,21 +96,21 @@ function Lost() {
 }
 
 /** The legend item for Byzantine nodes, shown while a revealed one is active. */
-function Lies() {
-  const liars = useScreen().app.room.value?.liars ?? [];
-  if (!liars.some(({ revealed, ended }) => revealed && !ended)) return null;
+function ByzantineItem() {
+  const byzantineNodes = useScreen().app.room.value?.byzantineNodes ?? [];
+  if (!byzantineNodes.some(({ revealed, ended }) => revealed && !ended)) return null;
   return (
     <li>
-      <LieMark />
-      {runStrings.value.cluster.legend.lies}
+      <ByzantineIcon />
+      {runStrings.value.cluster.legend.byzantine}
     </li>
   );
 }
 
 /** The legend items for relayed and TURN links, shown if the diagram contains any. */
-function Detours() {
-  const tabs = useCluster().map(({ tab }) => tab);
-  const taken = new Set(tabs.flatMap((a) => (a?.detours ? tabs.map((b) => pathBetween(a, b)) : [])));
+function IndirectLinkItems() {
+  const tabs = useClusterMembers().map(({ tab }) => tab);
+  const taken = new Set(tabs.flatMap((a) => (a?.indirectLinks ? tabs.map((b) => pathBetween(a, b)) : [])));
   return (['relayed', 'turn'] as const)
     .filter((by) => taken.has(by))
     .map((by) => (

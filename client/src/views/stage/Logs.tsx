@@ -1,90 +1,90 @@
 import type { Observation } from '@quorate/shared/core';
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { type Member, useCluster } from '../members.js';
+import { redact } from '../cover/written.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
 import { leaderOf } from '../model/looks.js';
-import { type Column, cellAt, columnsOf, lastShown } from '../model/strip.js';
+import { type LogColumn, logCellAt, logColumnsOf, lastReportedIndex } from '../model/strip.js';
 import { rootFontPx } from '../parts/font.js';
-import { useWords } from '../parts/protocol-words.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useSize } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { type ApartBy, storesApart } from './Apart.js';
-import { EntryLine, IndexButton } from './EntryLine.js';
-import { RowName } from './RowName.js';
+import { epochColourVar } from '../theme.js';
+import { type DivergenceByColumn, storeDivergence } from './Apart.js';
+import { SelectedEntryLine, LogIndexButton } from './EntryLine.js';
+import { NodeRowHeader } from './RowName.js';
 
 /** The width of one log column and of the column of names, in em. */
 const columnEm = 2.25;
 const namesEm = 9;
 /** Rows shorter than this many em use the compact style, which has no room for ticks between rows. */
-const closeEm = 3.1;
+const compactRowEm = 3.1;
 
 /** Shows every node's log in its own row, aligned by index. */
-export function Logs() {
+export function LogsPanel() {
   const screen = useScreen();
-  const title = useWords().record;
+  const title = useProtocolTerms().record;
   const text = runStrings.value.logs;
   const { ref, size } = useSize<HTMLDivElement>();
-  const members = useCluster();
+  const members = useClusterMembers();
   const leader = leaderOf(screen.store.panels.value);
   const last = Math.max(
     0,
-    ...members.map(({ node }) => (node?.observation ? lastShown(node.observation) : 0)),
+    ...members.map(({ node }) => (node?.observation ? lastReportedIndex(node.observation) : 0)),
   );
   const columns = useColumns(size.width, last + (leader === null ? 0 : 1));
   const leading = members.find((member) => member.id === leader)?.node?.observation;
   const progress = leading?.progress;
-  const apart = storesApart(columns, screen.store.panels.value.stores, members);
+  const divergence = storeDivergence(columns, screen.store.panels.value.stores, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     3.6 * fontPx,
     Math.max(1.95 * fontPx, (size.height - 2.6 * fontPx) / members.length),
   );
-  const isClose = rowPx < closeEm * fontPx;
+  const isCompact = rowPx < compactRowEm * fontPx;
   const committed = Math.max(0, ...members.map((member) => member.node?.observation?.commitIndex ?? 0));
   return (
     <section class="panel logs" aria-label={title}>
       <header>
         <h2>{title}</h2>
-        <LogLegend ofSlots={members.some(({ node }) => node?.observation?.accepted !== undefined)} />
+        <LogLegend isMultiPaxos={members.some(({ node }) => node?.observation?.accepted !== undefined)} />
       </header>
       <div class="strips" ref={ref}>
         {last === 0 && <p class="empty">{text.empty}</p>}
         {last > 0 && (
-          <table class={isClose ? 'close' : ''} style={{ '--row': `${rowPx}px` }}>
-            <Head columns={columns} committed={committed} apart={apart} />
+          <table class={isCompact ? 'close' : ''} style={{ '--row': `${rowPx}px` }}>
+            <Head columns={columns} committed={committed} divergence={divergence} />
             <tbody>
               {members.map((member) => (
                 <Row
                   key={member.id}
                   member={member}
                   columns={columns}
-                  apart={apart}
+                  divergence={divergence}
                   isLeader={member.id === leader}
                   progress={progress?.[member.id] ?? null}
-                  leaderReign={leading?.reign ?? 0}
+                  leaderEpoch={leading?.epoch ?? 0}
                 />
               ))}
             </tbody>
           </table>
         )}
       </div>
-      <EntryLine members={members} />
+      <SelectedEntryLine members={members} />
     </section>
   );
 }
 
-function useColumns(width: number, last: number): readonly Column[] {
+function useColumns(width: number, last: number): readonly LogColumn[] {
   const fontPx = rootFontPx();
   const room = Math.floor(width / fontPx / columnEm - namesEm / columnEm);
-  return columnsOf(last, Math.max(4, room));
+  return logColumnsOf(last, Math.max(4, room));
 }
 
 /**
  * The legend of the logs. Multi-Paxos shows each node's promise instead of the leader's match and next
  * indexes, which it does not have.
  */
-function LogLegend(props: { readonly ofSlots: boolean }) {
+function LogLegend(props: { readonly isMultiPaxos: boolean }) {
   const text = runStrings.value.logs;
   return (
     <ul class="legend">
@@ -93,7 +93,7 @@ function LogLegend(props: { readonly ofSlots: boolean }) {
       <li>
         <span class="tick">✓</span> {text.applied}
       </li>
-      {props.ofSlots ? (
+      {props.isMultiPaxos ? (
         <li>{text.promises}</li>
       ) : (
         <>
@@ -109,14 +109,14 @@ function LogLegend(props: { readonly ofSlots: boolean }) {
   );
 }
 
-function keyOf(column: Column): string {
+function keyOf(column: LogColumn): string {
   return column.kind === 'fold' ? 'fold' : String(column.index);
 }
 
 function Head(props: {
-  readonly columns: readonly Column[];
+  readonly columns: readonly LogColumn[];
   readonly committed: number;
-  readonly apart: ApartBy;
+  readonly divergence: DivergenceByColumn;
 }) {
   const text = runStrings.value.logs;
   return (
@@ -132,9 +132,9 @@ function Head(props: {
             <th
               key={column.index}
               scope="col"
-              class={`${column.index === props.committed ? 'committed' : ''} ${props.apart.has(column.index) ? 'apart' : ''}`}
+              class={`${column.index === props.committed ? 'committed' : ''} ${props.divergence.has(column.index) ? 'apart' : ''}`}
             >
-              <IndexButton index={column.index} />
+              <LogIndexButton index={column.index} />
             </th>
           ),
         )}
@@ -145,12 +145,12 @@ function Head(props: {
 
 type Progress = { readonly match: number; readonly next: number };
 type RowProps = {
-  readonly member: Member;
-  readonly columns: readonly Column[];
-  readonly apart: ApartBy;
+  readonly member: ClusterMember;
+  readonly columns: readonly LogColumn[];
+  readonly divergence: DivergenceByColumn;
   readonly isLeader: boolean;
   readonly progress: Progress | null;
-  readonly leaderReign: number;
+  readonly leaderEpoch: number;
 };
 
 function Row(props: RowProps) {
@@ -160,22 +160,22 @@ function Row(props: RowProps) {
   const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
   return (
     <tr class={isGone ? 'gone' : ''}>
-      <RowName member={member} isLeader={props.isLeader}>
+      <NodeRowHeader member={member} isLeader={props.isLeader}>
         {observation?.accepted !== undefined && (
-          <small class="promised" title={text.promisedLong(observation.reign)}>
-            {text.promised(observation.reign)}
+          <small class="promised" title={text.promisedLong(observation.epoch)}>
+            {text.promised(observation.epoch)}
           </small>
         )}
-      </RowName>
+      </NodeRowHeader>
       {observation !== null &&
         columns.map((column) => (
           <CellView
             key={keyOf(column)}
             column={column}
             observation={observation}
-            isApart={column.kind === 'index' && props.apart.get(column.index)?.has(member.id)}
+            isDivergent={column.kind === 'index' && props.divergence.get(column.index)?.has(member.id)}
             progress={props.isLeader ? null : props.progress}
-            leaderReign={props.leaderReign}
+            leaderEpoch={props.leaderEpoch}
           />
         ))}
     </tr>
@@ -183,18 +183,18 @@ function Row(props: RowProps) {
 }
 
 type CellProps = {
-  readonly column: Column;
+  readonly column: LogColumn;
   readonly observation: Observation;
   /** True if the node's store differs from the majority's after applying this entry. */
-  readonly isApart?: boolean | undefined;
+  readonly isDivergent?: boolean | undefined;
   readonly progress: Progress | null;
-  readonly leaderReign: number;
+  readonly leaderEpoch: number;
 };
 
 function CellView(props: CellProps) {
   const screen = useScreen();
   const text = runStrings.value.logs;
-  const words = useWords();
+  const terms = useProtocolTerms();
   const { column, observation, progress } = props;
   if (column.kind === 'fold') {
     const isBehind = observation.lastIndex < column.last;
@@ -206,15 +206,15 @@ function CellView(props: CellProps) {
       </td>
     );
   }
-  const cell = cellAt(observation, column.index);
+  const cell = logCellAt(observation, column.index);
   const own = screen.ownCommands.value.get(column.index);
   const markers = (
     <>
       {progress?.match === column.index && (
-        <span class="match-dot" style={{ '--reign': reignVar(props.leaderReign) }} />
+        <span class="match-dot" style={{ '--epoch': epochColourVar(props.leaderEpoch) }} />
       )}
       {progress?.next === column.index && (
-        <span class="next-arrow" style={{ '--reign': reignVar(props.leaderReign) }}>
+        <span class="next-arrow" style={{ '--epoch': epochColourVar(props.leaderEpoch) }}>
           ▽
         </span>
       )}
@@ -231,18 +231,18 @@ function CellView(props: CellProps) {
   }
   const state = cell.committed ? text.committed : text.uncommitted;
   const isFollowed = screen.chosenEntry.value === column.index;
-  const isApart = props.isApart === true;
-  const about = text.cell(column.index, words.mine.reign(cell.reign), state);
-  const said = isApart ? `${about}; ${runStrings.value.apart.entryHere}` : about;
+  const isDivergent = props.isDivergent === true;
+  const about = text.cell(column.index, terms.myNode.epoch(cell.epoch), state);
+  const description = isDivergent ? `${about}; ${runStrings.value.divergence.entryHere}` : about;
   return (
     <td class={`${cell.committed ? '' : 'uncommitted'} ${isFollowed ? 'followed' : ''}`}>
       {markers}
       <span
-        class={`entry ${cell.committed ? 'committed' : 'open'} ${own === undefined ? '' : 'own'} ${isApart ? 'apart' : ''}`}
-        style={{ '--reign': reignVar(cell.reign) }}
-        title={own === undefined ? said : `${said}: ${text.command(written(own))}`}
+        class={`entry ${cell.committed ? 'committed' : 'open'} ${own === undefined ? '' : 'own'} ${isDivergent ? 'apart' : ''}`}
+        style={{ '--epoch': epochColourVar(cell.epoch) }}
+        title={own === undefined ? description : `${description}: ${text.command(redact(own))}`}
       >
-        {isApart ? '≠' : cell.reign}
+        {isDivergent ? '≠' : cell.epoch}
       </span>
       {cell.applied && <span class="tick">✓</span>}
     </td>

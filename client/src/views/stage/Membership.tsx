@@ -1,19 +1,19 @@
-import { lackingMajority } from '../../api/majorities.js';
+import { votersWithoutMajority } from '../../api/majorities.js';
 import type { TabInfo } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
-import { type Member, useCluster } from '../members.js';
-import { eligible, nextVoters, votersMax, votersMin } from '../model/voters.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
+import { eligibleTabs, nextVoters, maxVoters, minVoters } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
 /** The host's controls for adding and removing voters and transferring leadership during a run. */
-export function Membership() {
+export function MembershipPanel() {
   const screen = useScreen();
   const text = runStrings.value.membership;
-  const members = useCluster();
+  const members = useClusterMembers();
   const { voters, incoming, learners } = screen.app.status.value;
   const taken = new Set([...voters, ...screen.groups.flatMap((group) => group.voters)]);
-  const others = eligible(screen.tabs).filter((tab) => !taken.has(tab.id));
+  const others = eligibleTabs(screen.tabs).filter((tab) => !taken.has(tab.id));
   const isChanging = incoming.length > 0 || learners.length > 0;
   const changing = isChanging ? text.changing : null;
   const { quorate } = screen.app;
@@ -31,23 +31,23 @@ export function Membership() {
         ))}
       <div class="buttons">
         {next !== null && (
-          <Button off={changing} onClick={() => screen.act(() => quorate.reconfigure(next, screen.run))}>
-            {strings.value.lobby.handRound}
+          <Button disabledReason={changing} onClick={() => screen.act(() => quorate.reconfigure(next, screen.run))}>
+            {strings.value.lobby.rotateVoters}
           </Button>
         )}
         {others.map((tab) => (
           <Button
             key={tab.id}
             kind="quiet"
-            off={changing ?? (voters.length >= votersMax ? text.tooMany(votersMax) : null)}
+            disabledReason={changing ?? (voters.length >= maxVoters ? text.tooMany(maxVoters) : null)}
             onClick={() => screen.act(() => quorate.reconfigure([...voters, tab.id], screen.run))}
           >
-            {text.giveVote(tab.name)}
+            {text.addVoter(tab.name)}
           </Button>
         ))}
       </div>
       {others.length === 0 && <p class="why">{text.allVote}</p>}
-      <MajorityGone />
+      <UnsafeRecoveryOffer />
     </section>
   );
 }
@@ -59,51 +59,51 @@ function Changing() {
   const screen = useScreen();
   const text = runStrings.value.membership;
   const { voters, incoming, learners } = screen.app.status.value;
-  if (incoming.length > 0) return <p class="why">{text.overlapping}</p>;
+  if (incoming.length > 0) return <p class="why">{text.jointConsensus}</p>;
   if (learners.length === 0) return null;
   return (
     <div class="buttons">
       <p class="why">{text.catchingUp(learners.map((id) => screen.nameOf(id)).join(', '))}</p>
       <Button onClick={() => screen.act(() => screen.app.quorate.reconfigure(voters, screen.run))}>
-        {text.callOff}
+        {text.cancel}
       </Button>
     </div>
   );
 }
 
 /** Offers an unsafe recovery, with a warning about its risks, when a majority of the voters is absent. */
-function MajorityGone() {
+function UnsafeRecoveryOffer() {
   const screen = useScreen();
   const text = runStrings.value.membership;
   const here = new Set(screen.tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id));
-  const voters = lackingMajority(screen.app.status.value, (id) => here.has(id));
+  const voters = votersWithoutMajority(screen.app.status.value, (id) => here.has(id));
   if (voters === null) return null;
   return (
     <>
       <p class="why">{text.majorityGone(voters.filter((id) => here.has(id)).length, voters.length)}</p>
-      <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.salvage(screen.run))}>
-        {text.startAnew}
+      <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.unsafeRecovery(screen.run))}>
+        {text.unsafeRecovery}
       </Button>
     </>
   );
 }
 
 /** A permanent warning to all users that the run began with an unsafe recovery. */
-export function Unsafe() {
+export function UnsafeRecoveryWarning() {
   const screen = useScreen();
-  const { salvaged } = screen.app.status.value;
-  if (salvaged === null) return null;
-  const { node, lastIndex, committedIndex } = salvaged;
+  const { recoveredFrom } = screen.app.status.value;
+  if (recoveredFrom === null) return null;
+  const { node, lastIndex, committedIndex } = recoveredFrom;
   return (
     <p class="unsafe" role="status">
-      {runStrings.value.membership.salvaged(screen.nameOf(node), lastIndex, committedIndex)}
+      {runStrings.value.membership.recovered(screen.nameOf(node), lastIndex, committedIndex)}
     </p>
   );
 }
 
 /** The buttons for one voter: transfer leadership to it, replace it if it is absent, or remove it. */
 function OneVoter(props: {
-  readonly member: Member;
+  readonly member: ClusterMember;
   readonly changing: string | null;
   readonly next: TabInfo | undefined;
 }) {
@@ -114,7 +114,7 @@ function OneVoter(props: {
   const { quorate } = screen.app;
   const isHere = screen.tabs.some(({ id, presence }) => id === member.id && presence === 'here');
   const leads = member.look === 'leader';
-  const tooFew = voters.length <= votersMin ? text.tooFew(votersMin) : null;
+  const tooFew = voters.length <= minVoters ? text.tooFew(minVoters) : null;
   const change = (...newcomers: readonly string[]): void => {
     const rest = voters.filter((id) => id !== member.id);
     screen.act(() => quorate.reconfigure([...rest, ...newcomers], screen.run));
@@ -123,19 +123,19 @@ function OneVoter(props: {
     <div class="buttons">
       {isHere && (
         <Button
-          off={changing ?? (leads ? text.leads(member.name) : null)}
+          disabledReason={changing ?? (leads ? text.alreadyLeader(member.name) : null)}
           onClick={() => screen.act(() => quorate.transferLeadership(member.id, screen.run))}
         >
-          {text.letLead(member.name)}
+          {text.transferLeadership(member.name)}
         </Button>
       )}
       {!isHere && next !== undefined && (
-        <Button kind="main" off={changing} onClick={() => change(next.id)}>
+        <Button kind="main" disabledReason={changing} onClick={() => change(next.id)}>
           {text.replace(member.name, next.name)}
         </Button>
       )}
-      <Button off={changing ?? tooFew} onClick={() => change()}>
-        {text.takeVote(member.name)}
+      <Button disabledReason={changing ?? tooFew} onClick={() => change()}>
+        {text.removeVoter(member.name)}
       </Button>
     </div>
   );

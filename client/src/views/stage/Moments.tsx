@@ -1,43 +1,43 @@
-import { type Moment, placeOf, type Stretch, stretchesOf, timeOf } from '../../story/index.js';
+import { type TimelineEvent, timelinePositionAt, type LeadershipSpan, leadershipSpansOf, timeAtPosition } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { written } from '../cover/written.js';
-import { tintOf } from '../protocols.js';
+import { redact } from '../cover/written.js';
+import { epochColourIndex } from '../protocols.js';
 import { type Screen, useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { cutText } from './say-cut.js';
+import { epochColourVar } from '../theme.js';
+import { partitionLabel } from './say-cut.js';
 
 /** The number of timeline events to label on wide and narrow screens. */
-const named = { wide: 6, narrow: 2 } as const;
+const maxLabels = { wide: 6, narrow: 2 } as const;
 const narrowPx = 720;
 
 /**
  * A timeline of the run's events at equal spacing, on which the user can go back to any time. `differsAt`
  * marks the position at which this branch first differs from its parent.
  */
-export function Moments({ differsAt }: { readonly differsAt: number | null }) {
+export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const screen = useScreen();
-  const text = runStrings.value.story;
-  const { story } = screen.store.told.value;
-  const { moments } = story;
+  const text = runStrings.value.narration;
+  const { narration } = screen.store.timelineView.value;
+  const { events: timelineEvents } = narration;
   const past = screen.store.past.shown.value;
-  if (moments.length === 0) return <div class="moments" />;
-  const shownMax = innerWidth < narrowPx ? named.narrow : named.wide;
+  if (timelineEvents.length === 0) return <div class="moments" />;
+  const maxShown = innerWidth < narrowPx ? maxLabels.narrow : maxLabels.wide;
   const nowMs = screen.store.liveMs();
   const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
-  const place = past === null ? moments.length : placeOf(moments, past.labMs, nowMs);
-  const at = Math.floor(place);
+  const position = past === null ? timelineEvents.length : timelinePositionAt(timelineEvents, past.clusterMs, nowMs);
+  const at = Math.floor(position);
   // Keep the displayed event and the one before it among the labelled ones.
-  const first = Math.max(0, Math.min(moments.length - shownMax, at - 1));
-  const shown = moments.slice(first, first + shownMax);
+  const first = Math.max(0, Math.min(timelineEvents.length - maxShown, at - 1));
+  const shown = timelineEvents.slice(first, first + maxShown);
   const end = first + shown.length;
   const go = (to: number, isSearching = false): void =>
-    to >= moments.length ? screen.goToNow() : screen.goBack(timeOf(moments, to, nowMs), isSearching);
-  const rest = moments.length - end;
+    to >= timelineEvents.length ? screen.goToNow() : screen.showTime(timeAtPosition(timelineEvents, to, nowMs), isSearching);
+  const rest = timelineEvents.length - end;
   return (
     <div
       class="moments"
-      inert={screen.isWall}
-      style={{ '--steps': shown.length, ...lanesOf(screen, stretchesOf(moments, nowMs, first, end)) }}
+      inert={screen.isProjector}
+      style={{ '--steps': shown.length, ...lanesOf(screen, leadershipSpansOf(timelineEvents, nowMs, first, end)) }}
     >
       {first > 0 && <span class="moments-earlier">{text.earlier(first)}</span>}
       <input
@@ -45,9 +45,9 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
         min={first}
         max={end}
         step="any"
-        value={place}
+        value={position}
         aria-label={text.time}
-        aria-valuetext={past === null ? now : momentText(screen, moments[at])}
+        aria-valuetext={past === null ? now : timelineEventLabel(screen, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
       {differsAt !== null && differsAt >= first && differsAt <= end && (
@@ -60,10 +60,10 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
         </span>
       )}
       <ol>
-        {shown.map((moment, i) => (
+        {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>
             <button type="button" onClick={() => go(first + i)}>
-              {momentText(screen, moment)}
+              {timelineEventLabel(screen, timelineEvent)}
             </button>
           </li>
         ))}
@@ -78,35 +78,35 @@ export function Moments({ differsAt }: { readonly differsAt: number | null }) {
 }
 
 /** Returns a label of two or three words for a timeline event. */
-export function momentText(screen: Screen, moment: Moment | undefined): string {
-  const text = runStrings.value.story.moments;
-  const ofDecision = runStrings.value.decisionStory.moments;
-  if (moment === undefined) return '';
-  switch (moment.kind) {
+export function timelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
+  const text = runStrings.value.narration.timeline;
+  const ofDecision = runStrings.value.paxosNarration.timeline;
+  if (timelineEvent === undefined) return '';
+  switch (timelineEvent.kind) {
     case 'decided':
-      return moment.count === 1 ? written(moment.word.text) : text.words(moment.count);
+      return timelineEvent.count === 1 ? redact(timelineEvent.entry.text) : text.commands(timelineEvent.count);
     case 'struck':
-      return text.struck(written(moment.word.text));
+      return text.overwritten(redact(timelineEvent.entry.text));
     case 'asks':
-      return ofDecision.asks(screen.nameOf(moment.node));
+      return ofDecision.prepares(screen.nameOf(timelineEvent.node));
     case 'proposes':
-      return moment.isBound
-        ? ofDecision.bound(written(moment.value))
-        : ofDecision.proposes(written(moment.value));
+      return timelineEvent.isBound
+        ? ofDecision.bound(redact(timelineEvent.value))
+        : ofDecision.proposes(redact(timelineEvent.value));
     case 'chosen':
-      return ofDecision.chosen(written(moment.value));
-    case 'two-stories':
-      return text.twoStories;
+      return ofDecision.chosen(redact(timelineEvent.value));
+    case 'equivocation':
+      return text.equivocation;
     case 'crashed':
-      return text.crashed(moment.nodes.map((node) => screen.nameOf(node)));
+      return text.crashed(timelineEvent.nodes.map((node) => screen.nameOf(node)));
     case 'cut':
-      return cutText(screen, moment.links);
+      return partitionLabel(screen, timelineEvent.links);
     case 'said':
-      return moment.count === 1 ? written(moment.text) : text.words(moment.count);
-    case 'all-have':
-      return runStrings.value.broadcastStory.allHaveShort(written(moment.text));
+      return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
+    case 'delivered-by-all':
+      return runStrings.value.broadcastNarration.allDeliveredShort(redact(timelineEvent.text));
     default:
-      return text[moment.kind](screen.nameOf(moment.node));
+      return text[timelineEvent.kind](screen.nameOf(timelineEvent.node));
   }
 }
 
@@ -114,16 +114,16 @@ export function momentText(screen: Screen, moment: Moment | undefined): string {
  * Returns CSS gradients that colour the timeline by leader. The two lanes differ while two nodes act as
  * leader.
  */
-function lanesOf(screen: Screen, stretches: readonly Stretch[]): { '--newest': string; '--oldest': string } {
-  const [first, end] = [stretches[0]?.from ?? 0, stretches.at(-1)?.to ?? 1];
-  const percent = (place: number): string => `${((place - first) / (end - first)) * 100}%`;
-  const lane = (reignOf: (reigns: readonly number[]) => number | undefined): string => {
-    const stops = stretches.map(({ from, to, reigns }) => {
-      const reign = reignOf(reigns);
-      const colour = reign === undefined ? 'var(--line)' : reignVar(tintOf(screen.profile, reign));
+function lanesOf(screen: Screen, spans: readonly LeadershipSpan[]): { '--newest': string; '--oldest': string } {
+  const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
+  const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
+  const lane = (epochOf: (epochs: readonly number[]) => number | undefined): string => {
+    const stops = spans.map(({ from, to, epochs }) => {
+      const epoch = epochOf(epochs);
+      const colour = epoch === undefined ? 'var(--line)' : epochColourVar(epochColourIndex(screen.profile, epoch));
       return `${colour} ${percent(from)} ${percent(to)}`;
     });
     return `linear-gradient(to right, ${stops.join(', ')})`;
   };
-  return { '--newest': lane((reigns) => reigns[0]), '--oldest': lane((reigns) => reigns.at(-1)) };
+  return { '--newest': lane((epochs) => epochs[0]), '--oldest': lane((epochs) => epochs.at(-1)) };
 }

@@ -1,12 +1,12 @@
 import { runStrings } from '../../strings/index.js';
-import { notShown } from '../model/tallies.js';
+import { countMissingEvents } from '../model/tallies.js';
 import { useScreen } from '../screen.js';
 
 /** Shows how many trace events never reached this page. Renders nothing if none are missing. */
-export function NotShown() {
+export function MissingEventsNote() {
   const text = runStrings.value.notShown;
   const { store } = useScreen();
-  const { events, reports } = notShown(store.panels.value.tallies);
+  const { events, reports } = countMissingEvents(store.panels.value.tallies);
   // Hide the note for an earlier time, because the recording omits some events on purpose.
   if (store.past.shown.value !== null || (events === 0 && reports === 0)) return null;
   return (

@@ -1,7 +1,7 @@
 import type { Status } from '../../api/types.js';
 import { runStrings, strings } from '../../strings/index.js';
-import { Pause } from '../parts/icons.js';
-import { paceWords } from '../parts/PaceSlider.js';
+import { PauseIcon } from '../parts/icons.js';
+import { formatSpeed } from '../parts/PaceSlider.js';
 import { type Screen, useScreen } from '../screen.js';
 import { milestoneText } from './StopWhen.js';
 
@@ -9,43 +9,43 @@ import { milestoneText } from './StopWhen.js';
  * Indicates that the run is paused or that an earlier time is displayed. The projector view has no speed
  * slider, so there it also shows the speed.
  */
-export function PaceMark({ hint = '' }: { readonly hint?: string }) {
+export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   const screen = useScreen();
   const { paused, pace, stoppedAt } = screen.app.status.value;
-  if (!screen.isOn) return null;
+  if (!screen.isRunActive) return null;
   if (screen.store.past.shown.value !== null)
     return (
       <p class="pace-mark paused" role="status">
-        ◀ {runStrings.value.story.past}
+        ◀ {runStrings.value.narration.past}
         {hint}
       </p>
     );
-  const replayed = screen.app.room.value?.replayed ?? null;
-  if (replayed !== null && replayed.run === screen.run && !screen.isWall)
+  const replayed = screen.app.room.value?.projectorReplay ?? null;
+  if (replayed !== null && replayed.run === screen.run && !screen.isProjector)
     return (
       <p class="pace-mark paused" role="status">
-        ◀ {runStrings.value.story.wallPast}
+        ◀ {runStrings.value.narration.projectorShowsPast}
       </p>
     );
   if (paused)
     return (
       <p class="pace-mark paused" role="status">
-        <Pause /> {stoppedText(screen, stoppedAt)}
+        <PauseIcon /> {pauseReasonText(screen, stoppedAt)}
         {hint}
       </p>
     );
-  return screen.isWall ? <p class="pace-mark">{paceWords(pace)}</p> : null;
+  return screen.isProjector ? <p class="pace-mark">{formatSpeed(pace)}</p> : null;
 }
 
 /** Describes why the run is paused, if a reason was given. */
-export function stoppedText(screen: Screen, stoppedAt: Status['stoppedAt']): string {
+export function pauseReasonText(screen: Screen, stoppedAt: Status['stoppedAt']): string {
   const text = runStrings.value.step;
   switch (stoppedAt) {
     case null:
       return strings.value.bar.paused;
     case 'question':
       // The playground has no polls.
-      return screen.app.lab === null ? text.reasons.question : strings.value.bar.paused;
+      return screen.app.playground === null ? text.reasons.question : strings.value.bar.paused;
     case 'words':
       return text.reasons.words;
     default:

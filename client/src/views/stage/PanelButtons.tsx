@@ -1,34 +1,34 @@
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { type ButtonPanel, buttonPanels, useScreen } from '../screen.js';
-import { rulesInShort } from './Safety.js';
-import { safetyShown } from './safety-shown.js';
+import { summariseInvariants } from './Safety.js';
+import { displayedSafety } from './safety-shown.js';
 
 /** Returns the side panels that have content for the current run. */
-export function usePanels(): readonly ButtonPanel[] {
+export function useAvailablePanels(): readonly ButtonPanel[] {
   const screen = useScreen();
   const safety = screen.safety.value;
   const { nodes } = screen.store.panels.value;
-  const isThere: { readonly [P in ButtonPanel]: boolean } = {
+  const isAvailable: { readonly [P in ButtonPanel]: boolean } = {
     messages: true,
     events: true,
     rules: safety !== null,
-    votes: screen.reconfigures && screen.mayDrive && screen.isOn,
-    costs: screen.kind === 'log' && screen.app.status.value.takesPart,
+    votes: screen.supportsReconfiguration && screen.canControlCluster && screen.isRunActive,
+    costs: screen.kind === 'log' && screen.app.status.value.isMember,
     leases: [...nodes.values()].some(({ observation }) => observation?.lease !== undefined),
   };
-  return buttonPanels.filter((panel) => isThere[panel]);
+  return buttonPanels.filter((panel) => isAvailable[panel]);
 }
 
 /** The buttons that toggle the side panels, of which one is open at a time. */
-export function PanelButtons() {
+export function SidePanelButtons() {
   const screen = useScreen();
   const text = runStrings.value.panels;
-  const safety = safetyShown(screen);
-  const rules = safety === null ? null : rulesInShort(screen, safety);
+  const safety = displayedSafety(screen);
+  const rules = safety === null ? null : summariseInvariants(screen, safety);
   return (
     <div class="panel-buttons">
-      {usePanels().map((panel) => (
+      {useAvailablePanels().map((panel) => (
         <Button
           key={panel}
           pressed={screen.panel.value === panel}

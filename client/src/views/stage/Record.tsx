@@ -1,20 +1,20 @@
 import { runStrings } from '../../strings/index.js';
-import { firstApart } from '../model/contents.js';
-import { AskBox } from '../parts/AskBox.js';
-import { BecameLine, OwnWord, SayWords } from '../parts/SayWords.js';
+import { findFirstDivergence } from '../model/contents.js';
+import { ProtocolInput } from '../parts/AskBox.js';
+import { MessageStatusLine, CustomMessageInput, PresetButtons } from '../parts/SayWords.js';
 import { Tabs } from '../parts/Tabs.js';
-import { Together } from '../parts/Together.js';
+import { CoordinationPanel } from '../parts/Together.js';
 import { type RecordView, recordViews, useScreen } from '../screen.js';
-import { Ballots } from './Ballots.js';
-import { Decided } from './Decided.js';
-import { Deliveries } from './Deliveries.js';
-import { History } from './History.js';
-import { Logs } from './Logs.js';
-import { Sequences } from './Sequences.js';
-import { violationOf } from './violation.js';
+import { BallotsPanel } from './Ballots.js';
+import { CommittedCommands } from './Decided.js';
+import { DeliveriesPanel } from './Deliveries.js';
+import { MergedLogView } from './History.js';
+import { LogsPanel } from './Logs.js';
+import { SequencesPanel } from './Sequences.js';
+import { agreementViolationOf } from './violation.js';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
-export function Record() {
+export function ResultsPane() {
   const screen = useScreen();
   const text = runStrings.value;
   const views = useViews();
@@ -35,30 +35,30 @@ export function Record() {
           )}
         </header>
       )}
-      <Shown />
-      {screen.kind === 'log' && <Decided />}
-      {screen.app.recorded === undefined && <AskSomething title={ask} />}
+      <ProtocolResults />
+      {screen.kind === 'log' && <CommittedCommands />}
+      {screen.app.recorded === undefined && <CommandInput title={ask} />}
     </div>
   );
 }
 
 /** Renders the input that suits the protocol and this tab's permissions. */
-function AskSomething(props: { readonly title: string }) {
-  const { kind, mayType } = useScreen();
-  return kind === 'log' || !mayType ? <Say {...props} /> : <AskBox {...props} />;
+function CommandInput(props: { readonly title: string }) {
+  const { kind, canTypeFreely } = useScreen();
+  return kind === 'log' || !canTypeFreely ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
 }
 
 /** An input for a preset or custom message, with a collapsed input for other store commands. */
-function Say(props: { readonly title: string }) {
+function MessageInput(props: { readonly title: string }) {
   const screen = useScreen();
   return (
     <div class="record-say">
-      {screen.mayType ? <OwnWord /> : <SayWords />}
-      <BecameLine />
-      {screen.mayType && (
+      {screen.canTypeFreely ? <CustomMessageInput /> : <PresetButtons />}
+      <MessageStatusLine />
+      {screen.canTypeFreely && (
         <details>
-          <summary>{runStrings.value.say.typed}</summary>
-          <AskBox {...props} />
+          <summary>{runStrings.value.submit.typed}</summary>
+          <ProtocolInput {...props} />
         </details>
       )}
     </div>
@@ -66,19 +66,19 @@ function Say(props: { readonly title: string }) {
 }
 
 /** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
-export function Shown() {
+export function ProtocolResults() {
   const screen = useScreen();
   const view = shownOf(useViews(), screen.record.value);
-  if (screen.kind === 'broadcast' || view === 'said') return <Deliveries />;
-  if (view === 'together') return <Together />;
-  if (view === 'history') return <History />;
-  switch (screen.profile.record) {
+  if (screen.kind === 'broadcast' || view === 'said') return <DeliveriesPanel />;
+  if (view === 'together') return <CoordinationPanel />;
+  if (view === 'history') return <MergedLogView />;
+  switch (screen.profile.recordKind) {
     case 'log':
-      return <Logs />;
+      return <LogsPanel />;
     case 'slots':
-      return <Sequences />;
+      return <SequencesPanel />;
     case 'ballots':
-      return <Ballots />;
+      return <BallotsPanel />;
   }
 }
 
@@ -88,7 +88,7 @@ function useViews(): readonly RecordView[] {
   const { kind, store, app, nodes } = screen;
   if (kind !== 'log') return ['nodes'];
   // There is no single merged log once Byzantine nodes have made the stores diverge.
-  const isOne = firstApart(store.panels.value.stores, nodes.value) === null && violationOf(screen) === null;
+  const isOne = findFirstDivergence(store.panels.value.stores, nodes.value) === null && agreementViolationOf(screen) === null;
   return recordViews.filter(
     (view) =>
       ({
@@ -96,7 +96,7 @@ function useViews(): readonly RecordView[] {
         nodes: true,
         said: store.panels.value.deliveries.size > 0,
         // This tab shows the live store, so it is unavailable for an earlier time.
-        together: app.status.value.takesPart && store.past.shown.value === null,
+        together: app.status.value.isMember && store.past.shown.value === null,
       })[view],
   );
 }

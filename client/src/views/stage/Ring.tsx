@@ -1,47 +1,47 @@
-import { concerns } from '@quorate/shared/faults';
+import { affectsLink } from '@quorate/shared/faults';
 import type { ComponentChildren } from 'preact';
 import { pathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
-import type { Island } from '../../story/index.js';
+import type { NetworkPartition } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { type Member, stateText } from '../members.js';
+import { type ClusterMember, memberStateText } from '../members.js';
 import {
-  along,
+  pointAlongLink,
   type Box,
   labelAnchors,
   labelOffset,
-  type Place,
-  type Ring as Places,
+  type NodePlacement,
+  type RingLayout as Places,
   type Point,
-  towards,
+  pointTowards,
 } from '../model/geometry.js';
-import type { LinkFault } from '../model/node-faults.js';
-import { linkKey, type OverlayLink, overlayOf } from '../model/overlay.js';
-import { DiscFace, isGone } from '../parts/DiscFace.js';
-import { fitLines, fitParts } from '../parts/fit-text.js';
-import { wordsOf } from '../parts/protocol-words.js';
+import type { LinkFaultKind } from '../model/node-faults.js';
+import { linkKey, type OverlayLink, overlayLinksOf } from '../model/overlay.js';
+import { DiscFace, isMemberDown } from '../parts/DiscFace.js';
+import { fitTextLines, fitTextParts } from '../parts/fit-text.js';
+import { protocolTermsOf } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { Islands } from './Islands.js';
+import { epochColourVar } from '../theme.js';
+import { PartitionBoxes } from './Islands.js';
 import { usePassiveView } from './passive-view.js';
 
 type Props = {
-  readonly members: readonly Member[];
+  readonly members: readonly ClusterMember[];
   readonly ring: Places;
   /** The network partitions and their boxes. Empty if the nodes form a single ring. */
-  readonly islands?: readonly Island[];
+  readonly partitions?: readonly NetworkPartition[];
   readonly boxes?: readonly Box[];
   /** The canvas for the messages, which is layered above the links and below the nodes. */
   readonly children?: ComponentChildren;
 };
 
 /** Draws the ring of nodes with their links, discs and labels. */
-export function Ring(props: Props) {
-  const { members, ring, islands = [], boxes = [] } = props;
+export function RingDiagram(props: Props) {
+  const { members, ring, partitions = [], boxes = [] } = props;
   return (
     <>
       <svg class="ground" width={ring.width} height={ring.height} aria-label={runStrings.value.cluster.links}>
-        <Islands islands={islands} boxes={boxes} fontPx={ring.fontPx} />
+        <PartitionBoxes partitions={partitions} boxes={boxes} fontPx={ring.fontPx} />
         <Links {...props} />
       </svg>
       {props.children}
@@ -58,24 +58,24 @@ export function Ring(props: Props) {
 
 function Links(props: Props) {
   const faults = useScreen().faults.value;
-  const { members, ring, islands = [] } = props;
-  const overlay = overlayOf(members);
-  const islandOf = (id: string): number => islands.findIndex(({ nodes }) => nodes.includes(id));
+  const { members, ring, partitions = [] } = props;
+  const overlay = overlayLinksOf(members);
+  const partitionOf = (id: string): number => partitions.findIndex(({ nodes }) => nodes.includes(id));
   const links = members.flatMap((a, i) =>
     members.slice(i + 1).map((b, j) => {
       const from = ring.places[i];
       const to = ring.places[i + 1 + j];
-      if (from === undefined || to === undefined || islandOf(a.id) !== islandOf(b.id)) return null;
+      if (from === undefined || to === undefined || partitionOf(a.id) !== partitionOf(b.id)) return null;
       const marks = linkFaults.filter((kind) =>
         faults.some(
-          ({ fault }) => fault.kind === kind && (concerns(fault, a.id, b.id) || concerns(fault, b.id, a.id)),
+          ({ fault }) => fault.kind === kind && (affectsLink(fault, a.id, b.id) || affectsLink(fault, b.id, a.id)),
         ),
       );
       const look = overlay === null ? '' : (overlay.get(linkKey(a.id, b.id)) ?? 'none');
       // Skip pairs without an overlay link or fault, which are the majority in a large overlay.
       if (look === 'none' && marks.length === 0) return null;
       const isCut = (one: string, other: string): boolean =>
-        faults.some(({ fault }) => fault.kind === 'cut' && concerns(fault, one, other));
+        faults.some(({ fault }) => fault.kind === 'cut' && affectsLink(fault, one, other));
       const isBack = !isCut(a.id, b.id);
       const ends = isBack ? { from: to, to: from } : { from, to };
       const isOneWay = isBack || !isCut(b.id, a.id);
@@ -86,15 +86,15 @@ function Links(props: Props) {
   return <g class={ring.isCrowded ? 'links many' : 'links'}>{links}</g>;
 }
 
-const linkFaults: readonly LinkFault[] = ['cut', 'delay', 'drop'];
+const linkFaults: readonly LinkFaultKind[] = ['cut', 'delay', 'drop'];
 /** The position of each fault's marker along a link, offset so that delay and drop markers do not overlap. */
-const markShares: { readonly [F in LinkFault]: number } = { cut: 0.5, delay: 0.42, drop: 0.58 };
+const markShares: { readonly [F in LinkFaultKind]: number } = { cut: 0.5, delay: 0.42, drop: 0.58 };
 
 function Link(props: {
   readonly from: Point;
   readonly to: Point;
   readonly disc: number;
-  readonly marks: readonly LinkFault[];
+  readonly marks: readonly LinkFaultKind[];
   /**
    * In a gossip overlay, whether the link carries payloads, announcements or nothing. Empty for other
    * protocols.
@@ -107,10 +107,10 @@ function Link(props: {
   const { from, to, disc } = props;
   const isCut = props.marks.includes('cut');
   const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
-  const start = towards(from, to, disc * 1.35);
-  const end = towards(to, from, disc * 1.35);
+  const start = pointTowards(from, to, disc * 1.35);
+  const end = pointTowards(to, from, disc * 1.35);
   const arm = Math.max(4, disc * 0.2);
-  const marks: { readonly [F in LinkFault]: string } = {
+  const marks: { readonly [F in LinkFaultKind]: string } = {
     cut: props.isOneWay
       ? `M${-arm * 3} 0H-3m${-arm * 0.7} ${-arm * 0.7}l${arm * 0.7} ${arm * 0.7}l${-arm * 0.7} ${arm * 0.7}M3 ${-arm}V${arm}`
       : `M-3 ${-arm}V${arm}M3 ${-arm}V${arm}`,
@@ -127,7 +127,7 @@ function Link(props: {
         y2={end.y}
       />
       {(isCut ? (['cut'] as const) : props.marks).map((kind) => {
-        const at = along(from, to, disc, markShares[kind]);
+        const at = pointAlongLink(from, to, disc, markShares[kind]);
         const turn = kind === 'delay' || (kind === 'cut' && props.isOneWay) ? 0 : 20;
         return (
           <path
@@ -149,7 +149,7 @@ function Link(props: {
  * is no link to draw.
  */
 function PassiveView({ members, ring }: Props) {
-  const chosen = useScreen().pressed.value;
+  const chosen = useScreen().inspectedNode.value;
   const passive = usePassiveView(members);
   const from = ring.places[members.findIndex(({ id }) => id === chosen)];
   if (passive === null || from === undefined) return null;
@@ -159,7 +159,7 @@ function PassiveView({ members, ring }: Props) {
       {members.map(({ id }, i) => {
         const at = ring.places[i];
         if (at === undefined || !passive.nodes.has(id)) return null;
-        const mark = towards(at, from, ring.disc + radius + 3);
+        const mark = pointTowards(at, from, ring.disc + radius + 3);
         return <circle key={id} cx={mark.x} cy={mark.y} r={radius} />;
       })}
     </g>
@@ -170,43 +170,43 @@ function PassiveView({ members, ring }: Props) {
  * With more nodes than this, labels would overlap, so only the selected node is labelled. The table still
  * lists all of them.
  */
-const namedMax = 48;
+const maxLabelledNodes = 48;
 
-type DiscProps = Props & { readonly member: Member; readonly at: Place };
+type DiscProps = Props & { readonly member: ClusterMember; readonly at: NodePlacement };
 
 function Disc(props: DiscProps) {
   const screen = useScreen();
   const { member, at, ring } = props;
   const { disc } = ring;
   const flashed = screen.app.flashed.value;
-  const isChosen = screen.pressed.value === member.id;
-  const [does = '', ...more] = stateText(member).split(' · ');
+  const isChosen = screen.inspectedNode.value === member.id;
+  const [does = '', ...more] = memberStateText(member).split(' · ');
   // Only the leader's label explains the epoch number that every disc shows.
-  const reign = member.look === 'leader' ? [wordsOf(member.profile).mine.reign(member.number)] : [];
-  const state = [does, ...reign, ...more].join(' · ');
+  const epoch = member.look === 'leader' ? [protocolTermsOf(member.profile).myNode.epoch(member.number)] : [];
+  const state = [does, ...epoch, ...more].join(' · ');
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot contain a button element
     <g
-      class={`disc ${member.look} ${member.standing} ${isPending(member) ? 'pending' : ''} ${member.lie === null ? '' : 'lying'}`}
+      class={`disc ${member.look} ${member.membershipRole} ${isPending(member) ? 'pending' : ''} ${member.byzantineStrategies === null ? '' : 'lying'}`}
       transform={`translate(${at.x} ${at.y})`}
       role="button"
       tabindex={0}
       aria-pressed={isChosen}
       aria-label={`${member.name}, ${state}, ${member.number}`}
       data-node={member.id}
-      onClick={() => screen.press(member.id)}
+      onClick={() => screen.toggleInspector(member.id)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
         event.preventDefault();
-        screen.press(member.id);
+        screen.toggleInspector(member.id);
       }}
     >
       {flashed?.node === member.id && <circle key={flashed.serial} class="flash" r={disc * 1.3} />}
-      {isChosen && <circle class="chosen" r={disc * (member.lie === null ? 1.34 : 1.46) + 1} />}
-      <circle class="fill" r={disc} style={{ '--reign': reignVar(member.tint) }} />
+      {isChosen && <circle class="chosen" r={disc * (member.byzantineStrategies === null ? 1.34 : 1.46) + 1} />}
+      <circle class="fill" r={disc} style={{ '--epoch': epochColourVar(member.tint) }} />
       <DiscFace member={member} disc={disc} />
-      {!isGone(member) && <Votes {...props} />}
-      {(props.members.length <= namedMax || isChosen) && (
+      {!isMemberDown(member) && <Votes {...props} />}
+      {(props.members.length <= maxLabelledNodes || isChosen) && (
         <Label member={member} ring={ring} at={at} state={state} />
       )}
     </g>
@@ -214,7 +214,7 @@ function Disc(props: DiscProps) {
 }
 
 /** Returns whether the node is still collecting votes for the epoch that it shows. */
-function isPending({ node }: Member): boolean {
+function isPending({ node }: ClusterMember): boolean {
   return node?.observation?.votesNeeded !== undefined;
 }
 
@@ -223,8 +223,8 @@ function isPending({ node }: Member): boolean {
  * are omitted.
  */
 function Votes(props: DiscProps) {
-  const { member, members, ring, at, islands = [] } = props;
-  const island = islands.find(({ nodes }) => nodes.includes(member.id));
+  const { member, members, ring, at, partitions = [] } = props;
+  const partition = partitions.find(({ nodes }) => nodes.includes(member.id));
   const votes = member.node?.observation?.votes;
   if (votes === undefined) return null;
   const radius = Math.max(4, ring.disc * 0.13);
@@ -234,9 +234,9 @@ function Votes(props: DiscProps) {
     <>
       {members.map((peer, i) => {
         const to = ring.places[i];
-        if (to === undefined || peer.id === member.id || island?.nodes.includes(peer.id) === false)
+        if (to === undefined || peer.id === member.id || partition?.nodes.includes(peer.id) === false)
           return null;
-        const dot = towards({ x: 0, y: 0 }, { x: to.x - at.x, y: to.y - at.y }, reach);
+        const dot = pointTowards({ x: 0, y: 0 }, { x: to.x - at.x, y: to.y - at.y }, reach);
         const vote = votes[peer.id] ?? 'open';
         const arm = radius * 0.5;
         return (
@@ -252,9 +252,9 @@ function Votes(props: DiscProps) {
 }
 
 type LabelProps = {
-  readonly member: Member;
+  readonly member: ClusterMember;
   readonly ring: Places;
-  readonly at: Place;
+  readonly at: NodePlacement;
   readonly state: string;
 };
 
@@ -262,7 +262,7 @@ type LabelProps = {
  * The font sizes of a node's name and state, in em. The projector view uses nothing smaller than the base
  * size.
  */
-const textEm = { near: { name: 0.95, state: 0.87 }, wall: { name: 1.08, state: 1 } };
+const textEm = { near: { name: 0.95, state: 0.87 }, projector: { name: 1.08, state: 1 } };
 
 /**
  * Draws as much of a node's name and state as fits. A label beside the disc can have one more line than a
@@ -271,24 +271,24 @@ const textEm = { near: { name: 0.95, state: 0.87 }, wall: { name: 1.08, state: 1
 function Label(props: LabelProps) {
   const { member, ring, at, state } = props;
   const { disc, isCrowded, fontPx } = ring;
-  const em = useScreen().isWall ? textEm.wall : textEm.near;
+  const em = useScreen().isProjector ? textEm.projector : textEm.near;
   const [namePx, statePx] = [fontPx * em.name, fontPx * em.state];
   const isBeside = at.label === 'left' || at.label === 'right';
   const offset = labelOffset(disc);
   // The ring around a Byzantine node needs extra space.
-  const aside = member.lie === null ? 0 : disc * 0.12;
+  const aside = member.byzantineStrategies === null ? 0 : disc * 0.12;
   const x = isBeside ? (offset + aside) * (at.label === 'left' ? -1 : 1) : 0;
-  const room = isBeside ? at.room - aside : at.room;
+  const maxWidth = isBeside ? at.labelWidth - aside : at.labelWidth;
   const y = isBeside ? 0 : at.label === 'above' ? -offset : offset;
   const nameDrop =
     at.label === 'above' ? '0' : at.label === 'below' ? '0.85em' : isCrowded ? '0.35em' : '-0.2em';
   return (
     <g class="label" text-anchor={labelAnchors[at.label]}>
       <text class="name" x={x} y={y} dy={nameDrop} style={{ fontSize: `${namePx}px` }}>
-        {fitParts([member.name], room, namePx, 600)}
+        {fitTextParts([member.name], maxWidth, namePx, 600)}
       </text>
       {!isCrowded &&
-        fitLines(state.split(' · '), room, statePx, isBeside ? 3 : 2).map((line, i) => (
+        fitTextLines(state.split(' · '), maxWidth, statePx, isBeside ? 3 : 2).map((line, i) => (
           <text
             key={i}
             class="state"

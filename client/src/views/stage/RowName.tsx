@@ -1,13 +1,13 @@
 import type { ComponentChildren } from 'preact';
-import type { Member } from '../members.js';
-import { Crown } from '../parts/icons.js';
-import { LieMark } from '../parts/lie-marks.js';
+import type { ClusterMember } from '../members.js';
+import { CrownIcon } from '../parts/icons.js';
+import { ByzantineIcon } from '../parts/lie-marks.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
+import { epochColourVar } from '../theme.js';
 
 /** The header cell of a node's row in a results table. Clicking it selects the node. */
-export function RowName(props: {
-  readonly member: Member;
+export function NodeRowHeader(props: {
+  readonly member: ClusterMember;
   readonly isLeader: boolean;
   readonly children?: ComponentChildren;
 }) {
@@ -18,13 +18,13 @@ export function RowName(props: {
       <button
         type="button"
         class="row-name"
-        aria-pressed={screen.pressed.value === member.id}
-        onClick={() => screen.press(member.id)}
+        aria-pressed={screen.inspectedNode.value === member.id}
+        onClick={() => screen.toggleInspector(member.id)}
       >
-        <span class={`dot ${member.look}`} style={{ '--reign': reignVar(member.tint) }} />
+        <span class={`dot ${member.look}`} style={{ '--epoch': epochColourVar(member.tint) }} />
         <span class="clip">{member.name}</span>
-        {props.isLeader && <Crown class="small" reign={member.tint} />}
-        {member.lie !== null && <LieMark />}
+        {props.isLeader && <CrownIcon class="small" epoch={member.tint} />}
+        {member.byzantineStrategies !== null && <ByzantineIcon />}
         {props.children}
       </button>
     </th>

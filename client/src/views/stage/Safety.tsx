@@ -1,15 +1,15 @@
-import type { Break, RuleVerdict } from '@quorate/shared/check';
+import type { TraceViolation, InvariantVerdict } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
-import type { Safety as Judged } from '../../api/types.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { labAt, localAt } from '../model/clock.js';
+import type { SafetyReport as Judged } from '../../api/types.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { clusterTimeAt, localTimeOfEvent } from '../model/clock.js';
 import { Button } from '../parts/Button.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { wordsOf } from '../parts/protocol-words.js';
+import { protocolTermsOf } from '../parts/protocol-words.js';
 import { Sentence } from '../parts/Sentence.js';
 import { type Screen, useScreen } from '../screen.js';
-import { Evidence, liesOf } from './Evidence.js';
-import { behindMs, safetyShown } from './safety-shown.js';
+import { EvidenceBanner, accusedAtDisplayedTime } from './Evidence.js';
+import { simulationLagMs, displayedSafety } from './safety-shown.js';
 
 const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
 
@@ -17,7 +17,7 @@ const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
  * Summarises the status of all invariants in a few words. `isAlarm` is true if one is violated or there is
  * evidence against a node.
  */
-export function rulesInShort(
+export function summariseInvariants(
   screen: Screen,
   { rules, missing }: Judged,
 ): { readonly text: string; readonly isAlarm: boolean } {
@@ -25,8 +25,8 @@ export function rulesInShort(
   const [broken, holding] = (['broken', 'holds'] as const).map(
     (wanted) => rules.filter(({ verdict }) => verdict === wanted).length,
   );
-  if (broken !== undefined && broken > 0) return { text: `✗ ${text.brokenInShort(broken)}`, isAlarm: true };
-  if (liesOf(screen).nodes.length > 0) return { text: `✗ ${text.liesInShort}`, isAlarm: true };
+  if (broken !== undefined && broken > 0) return { text: `✗ ${text.violatedInShort(broken)}`, isAlarm: true };
+  if (accusedAtDisplayedTime(screen).nodes.length > 0) return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
   const isWhole = holding === rules.length && missing === 0;
   return { text: isWhole ? `✓ ${text.holdInShort(rules.length)}` : text.title, isAlarm: false };
 }
@@ -35,31 +35,31 @@ export function rulesInShort(
  * Lists the invariants that are checked against the nodes' reports, each with its status. A violation comes
  * with an explanation and links to its events.
  */
-export function Rules() {
+export function InvariantsPanel() {
   const screen = useScreen();
-  const safety = safetyShown(screen);
+  const safety = displayedSafety(screen);
   const text = runStrings.value.safety;
   if (safety === null) return null;
-  const rulesThat = (wanted: RuleVerdict['verdict']): readonly RuleVerdict[] =>
+  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
     safety.rules.filter(({ verdict }) => verdict === wanted);
   return (
     <section class="panel safety" aria-label={text.title}>
       <Head {...{ safety, screen }} />
-      <Evidence />
+      <EvidenceBanner />
       <ul class="safety-rules">
-        {rulesThat('broken').map((rule) => (
-          <BrokenRule key={rule.rule} {...{ rule, safety, screen }} />
+        {invariantsWith('broken').map((invariant) => (
+          <ViolatedInvariant key={invariant.rule} {...{ invariant, safety, screen }} />
         ))}
-        {[...rulesThat('unchecked'), ...rulesThat('holds')].map((rule) => (
-          <li key={rule.rule}>
-            <Verdict rule={rule} />
-            <p class="soft">{text.sentenceOf(rule.rule, rule.sentence)}</p>
+        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((invariant) => (
+          <li key={invariant.rule}>
+            <Verdict invariant={invariant} />
+            <p class="soft">{text.sentenceOf(invariant.rule, invariant.sentence)}</p>
           </li>
         ))}
       </ul>
       <p class="soft">
-        {text.borne(safety.liarsTolerated)}
-        {safety.leftOut.length > 0 && ` ${text.leftOut(safety.leftOut.length)}`}
+        {text.tolerance(safety.byzantineTolerated)}
+        {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
       </p>
     </section>
   );
@@ -78,57 +78,57 @@ function Head(props: { readonly safety: Judged; readonly screen: Screen }) {
 
 function Summary({ safety, screen }: { readonly safety: Judged; readonly screen: Screen }) {
   const text = runStrings.value.safety;
-  const { rules, missing, reporters, leftOut } = safety;
-  const tooMany = tooManyLie(safety, screen);
-  const isAlone = leftOut.length > 0 && reporters < 2;
+  const { rules, missing, reporters, excluded } = safety;
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  const isAlone = excluded.length > 0 && reporters < 2;
   const broken = rules.filter(({ verdict }) => verdict === 'broken').length;
-  const untold = rules.filter(({ verdict }) => verdict === 'unchecked').length;
-  const look = broken > 0 ? 'broken' : untold > 0 || missing > 0 ? 'unchecked' : 'holds';
-  const words =
+  const unreported = rules.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = broken > 0 ? 'broken' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
+  const summary =
     broken > 0
-      ? text.someBroken(broken, rules.length)
+      ? text.someViolated(broken, rules.length)
       : isAlone
-        ? text.unjudged
+        ? text.uncheckable
         : missing > 0
           ? text.incomplete(missing)
-          : untold > 0
-            ? text.someHold(rules.length - untold, rules.length)
+          : unreported > 0
+            ? text.someHold(rules.length - unreported, rules.length)
             : text.allHold(rules.length);
   return (
     <span class={`verdict ${look}`}>
-      <span aria-hidden="true">{glyphs[look]}</span> {words}
+      <span aria-hidden="true">{glyphs[look]}</span> {summary}
       {/* A violated invariant shows this warning in its own line. */}
-      {broken === 0 && tooMany !== null && `. ${tooMany}`}
+      {broken === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
     </span>
   );
 }
 
 /** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
-function tooManyLie({ leftOut, liarsTolerated: borne }: Judged, screen: Screen): string | null {
+function describeExceededTolerance({ excluded, byzantineTolerated: tolerated }: Judged, screen: Screen): string | null {
   const { voters, protocol } = screen.app.status.value;
-  if (leftOut.length <= borne) return null;
-  return runStrings.value.safety.tooMany(leftOut.length, voters.length, protocolName(protocol ?? ''), borne);
+  if (excluded.length <= tolerated) return null;
+  return runStrings.value.safety.tooMany(excluded.length, voters.length, protocolName(protocol ?? ''), tolerated);
 }
 
-type RuleProps = { readonly rule: RuleVerdict; readonly safety: Judged; readonly screen: Screen };
+type InvariantProps = { readonly invariant: InvariantVerdict; readonly safety: Judged; readonly screen: Screen };
 
-function BrokenRule(props: RuleProps) {
+function ViolatedInvariant(props: InvariantProps) {
   return (
     <li>
-      <Verdict rule={props.rule}>
-        <Because {...props} />
+      <Verdict invariant={props.invariant}>
+        <LikelyCause {...props} />
       </Verdict>
-      <Reasons rule={props.rule} screen={props.screen} />
+      <Reasons invariant={props.invariant} screen={props.screen} />
     </li>
   );
 }
 
-function Verdict(props: { readonly rule: RuleVerdict; readonly children?: ComponentChildren }) {
+function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
   const text = runStrings.value.safety;
-  const { rule, verdict, sentence } = props.rule;
+  const { rule: invariant, verdict, sentence } = props.invariant;
   return (
     <span class={`verdict ${verdict}`}>
-      <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={sentence}>{text.nameOf(rule)}</strong>{' '}
+      <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={sentence}>{text.nameOf(invariant)}</strong>{' '}
       {text.verdicts[verdict]}
       {props.children}
     </span>
@@ -136,34 +136,34 @@ function Verdict(props: { readonly rule: RuleVerdict; readonly children?: Compon
 }
 
 /** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
-function Because({ rule, safety, screen }: RuleProps) {
+function LikelyCause({ invariant, safety, screen }: InvariantProps) {
   const text = runStrings.value.safety;
-  const tooMany = tooManyLie(safety, screen);
-  if (tooMany !== null) return <>: {tooMany}</>;
-  if (rule.kind === 'fresh-reads') return <>: {text.clocks}</>;
-  const suspects = rule.unless.map((id) => isolated(screen.nameOf(id)));
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
+  if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
+  const suspects = invariant.unless.map((id) => markName(screen.nameOf(id)));
   // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
   // cause.
-  const { liarsTolerated: borne } = safety;
+  const { byzantineTolerated: tolerated } = safety;
   const { voters } = screen.app.status.value;
-  const why = borne === 0 ? text.eitherWay(suspects) : text.unless(suspects, borne, voters.length);
+  const why = tolerated === 0 ? text.eitherWay(suspects) : text.unless(suspects, tolerated, voters.length);
   return <Sentence text={`: ${why}`} />;
 }
 
-function Reasons({ rule, screen }: { readonly rule: RuleVerdict; readonly screen: Screen }) {
+function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; readonly screen: Screen }) {
   const text = runStrings.value.safety;
-  const [found] = rule.breaks;
+  const [found] = invariant.breaks;
   if (found === undefined) return null;
-  const said = reasonOf(rule, found, screen);
+  const description = reasonOf(invariant, found, screen);
   return (
     <div class="reason">
       <p>
-        <Sentence text={said} />
-        {rule.count > 1 && <small> {text.andMore(rule.count - 1)}</small>}
+        <Sentence text={description} />
+        {invariant.count > 1 && <small> {text.andMore(invariant.count - 1)}</small>}
       </p>
       <div class="buttons">
         {found.sides.map(({ event }) => (
-          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(screen, event, said)}>
+          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(screen, event, description)}>
             {text.show(screen.nameOf(event.node))}
           </Button>
         ))}
@@ -176,40 +176,40 @@ function Reasons({ rule, screen }: { readonly rule: RuleVerdict; readonly screen
  * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
  * explain.
  */
-export function whyBroken(rule: RuleVerdict, safety: Judged, screen: Screen): string {
-  const tooMany = tooManyLie(safety, screen);
-  return tooMany === null ? describeBreak(rule, screen) : `${tooMany}.`;
+export function explainViolation(invariant: InvariantVerdict, safety: Judged, screen: Screen): string {
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  return toleranceWarning === null ? describeFirstConflict(invariant, screen) : `${toleranceWarning}.`;
 }
 
 /**
  * Describes the first conflict among the reports about an invariant. Returns an empty string if there is
  * none.
  */
-export function describeBreak(rule: RuleVerdict, screen: Screen): string {
-  const [found] = rule.breaks;
-  return found === undefined ? '' : reasonOf(rule, found, screen);
+export function describeFirstConflict(invariant: InvariantVerdict, screen: Screen): string {
+  const [found] = invariant.breaks;
+  return found === undefined ? '' : reasonOf(invariant, found, screen);
 }
 
 /** Describes one conflict between reports, with the names and numbers involved. */
-function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Screen): string {
+function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation, screen: Screen): string {
   const { reasons } = runStrings.value.safety;
-  const name = (id: string): string => isolated(screen.nameOf(id));
+  const name = (id: string): string => markName(screen.nameOf(id));
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';
   const last = subject.split(' ').at(-1) ?? '';
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
-  const { reign } = wordsOf(screen.profile);
+  const { epoch } = protocolTermsOf(screen.profile);
   switch (kind) {
     case 'leads':
-      return reasons.leads(name(one.value), name(other.value), `${reign} ${last}`);
+      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
     case 'votes':
-      return reasons.votes(me, name(one.value), name(other.value), `${reign} ${last}`);
+      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
     case 'fresh-reads':
       return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
     case 'one-value':
-      return subject === '' ? reasons.decided(first, second) : reasons.accepted(last, first, second);
+      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
     case 'applied':
       if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
       return reasons.applied(last, first, one.value.slice(0, 6), second, other.value.slice(0, 6));
@@ -217,8 +217,8 @@ function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Scre
       return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
     case 'in-order':
       return reasons.inOrder(me, other.value, one.value);
-    case 'reign-rises':
-      return reasons.reign(me, `${reign} ${one.value}`, other.value);
+    case 'epoch-monotonic':
+      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
     case 'delivered-once':
       return reasons.twice(me, last);
     case 'same-content':
@@ -232,12 +232,12 @@ function reasonOf({ kind }: RuleVerdict, { subject, sides }: Break, screen: Scre
  * Jumps to a reported event: highlights it in the event log, centres the space-time diagram on it and selects
  * its node.
  */
-function jump(screen: Screen, event: Break['sides'][number]['event'], said: string): void {
+function jump(screen: Screen, event: TraceViolation['sides'][number]['event'], description: string): void {
   const { clock, run } = screen.store.panels.peek();
   if (run === null) return;
-  const atMs = labAt(clock, localAt(clock, event.node, event.wallMs + behindMs(screen)));
-  screen.jumpedTo.value = { run, node: event.node, atMs, said };
+  const atMs = clusterTimeAt(clock, localTimeOfEvent(clock, event.node, event.wallMs + simulationLagMs(screen)));
+  screen.jumpedTo.value = { run, node: event.node, atMs, description };
   screen.chosenNode.value = event.node;
   screen.showPanel('messages');
-  screen.store.stir();
+  screen.store.requestRedraw();
 }

@@ -8,7 +8,7 @@ export function SecretFaultNote() {
   if (scenario === null) return null;
   return (
     <p class="why stage-note" role="status">
-      {runStrings.value.lies.scenarioActive[scenario]}
+      {runStrings.value.byzantine.scenarioActive[scenario]}
     </p>
   );
 }

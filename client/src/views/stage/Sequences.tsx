@@ -1,41 +1,41 @@
-import type { Observation, SlotsShown } from '@quorate/shared/core';
-import { isolated, runStrings } from '../../strings/index.js';
-import { type Member, useCluster } from '../members.js';
+import type { Observation, ObservedSlots } from '@quorate/shared/core';
+import { markName, runStrings } from '../../strings/index.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
 import { leaderOf } from '../model/looks.js';
-import { lackedBy, type SlotCell, slotCellAt, slotRange } from '../model/slots.js';
-import { type Column, columnsOf } from '../model/strip.js';
+import { missingSequenceOf, type SlotCell, slotCellAt, slotRange } from '../model/slots.js';
+import { type LogColumn, logColumnsOf } from '../model/strip.js';
 import { rootFontPx } from '../parts/font.js';
-import { useWords } from '../parts/protocol-words.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
 import { Sentence } from '../parts/Sentence.js';
 import { useSize } from '../parts/useSize.js';
-import { type Profile, tintOf } from '../protocols.js';
+import { type ProtocolProfile, epochColourIndex } from '../protocols.js';
 import { useScreen } from '../screen.js';
-import { reignVar } from '../theme.js';
-import { type ApartBy, ApartLine, batchesApart } from './Apart.js';
-import { RowName } from './RowName.js';
+import { epochColourVar } from '../theme.js';
+import { type DivergenceByColumn, DivergenceLine, batchDivergence } from './Apart.js';
+import { NodeRowHeader } from './RowName.js';
 
 /** The width of one column and of the column of names, in em. */
 const columnEm = 3.9;
 const namesEm = 9;
 /** Rows shorter than this many em use the compact style. */
-const closeEm = 2.55;
+const compactRowEm = 2.55;
 
 /**
  * Shows each PBFT replica's sequence numbers in its own row, with their phases and their prepare and commit
  * counts.
  */
-export function Sequences() {
+export function SequencesPanel() {
   const screen = useScreen();
   const text = runStrings.value.sequences;
-  const title = useWords().record;
+  const title = useProtocolTerms().record;
   const { ref, size } = useSize<HTMLDivElement>();
-  const members = useCluster();
+  const members = useClusterMembers();
   const leader = leaderOf(screen.store.panels.value);
   // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
-  const slots = members.flatMap(({ node }) => (node?.lab === 'running' ? slotsOf(node.observation) : []));
+  const slots = members.flatMap(({ node }) => (node?.nodeState === 'running' ? slotsOf(node.observation) : []));
   const columns = useColumns(size.width, slots, namesEm);
-  const apart = batchesApart(columns, screen.store.panels.value.batches, members);
+  const divergence = batchDivergence(columns, screen.store.panels.value.batches, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     4 * fontPx,
@@ -54,17 +54,17 @@ export function Sequences() {
         {columns.length === 0 && <p class="empty">{text.empty}</p>}
         {columns.length > 0 && (
           <table
-            class={rowPx < closeEm * fontPx ? 'sequences close' : 'sequences'}
+            class={rowPx < compactRowEm * fontPx ? 'sequences close' : 'sequences'}
             style={{ '--row': `${rowPx}px` }}
           >
-            <Head columns={columns} apart={apart} hasNames />
+            <Head columns={columns} divergence={divergence} hasNames />
             <tbody>
               {members.map((member) => (
                 <Row
                   key={member.id}
                   member={member}
                   columns={columns}
-                  apart={apart}
+                  divergence={divergence}
                   isLeader={member.id === leader}
                   profile={screen.profile}
                 />
@@ -73,17 +73,17 @@ export function Sequences() {
           </table>
         )}
       </div>
-      <Lacking members={members} otherwise={<Watermarks slots={slots} />} />
+      <BlockedReplicaLine members={members} otherwise={<Watermarks slots={slots} />} />
     </section>
   );
 }
 
 /** Shows one replica's sequence numbers, for the phone screen. */
-export function OwnSequences(props: { readonly slots: SlotsShown }) {
+export function OwnSequences(props: { readonly slots: ObservedSlots }) {
   const { profile } = useScreen();
   const { ref, size } = useSize<HTMLDivElement>();
   const columns = useColumns(size.width, [props.slots], 0);
-  const lacked = lackedBy(props.slots);
+  const lacked = missingSequenceOf(props.slots);
   return (
     <div class="strips own" ref={ref}>
       <table class="sequences">
@@ -96,22 +96,22 @@ export function OwnSequences(props: { readonly slots: SlotsShown }) {
           </tr>
         </tbody>
       </table>
-      {lacked !== null && <p class="entry-line">{runStrings.value.apart.youLack(lacked)}</p>}
+      {lacked !== null && <p class="entry-line">{runStrings.value.divergence.youLack(lacked)}</p>}
     </div>
   );
 }
 
-function slotsOf(observation: Observation | null): readonly SlotsShown[] {
+function slotsOf(observation: Observation | null): readonly ObservedSlots[] {
   return observation?.slots === undefined ? [] : [observation.slots];
 }
 
-function useColumns(width: number, slots: readonly SlotsShown[], names: number): readonly Column[] {
+function useColumns(width: number, slots: readonly ObservedSlots[], names: number): readonly LogColumn[] {
   const room = Math.max(3, Math.floor(width / rootFontPx() / columnEm - names / columnEm));
   const { first, last } = slotRange(slots, room);
-  return columnsOf(last, room, first);
+  return logColumnsOf(last, room, first);
 }
 
-function keyOf(column: Column): string {
+function keyOf(column: LogColumn): string {
   return column.kind === 'fold' ? 'fold' : String(column.index);
 }
 
@@ -137,21 +137,21 @@ function SequenceLegend(props: { readonly quorum: number; readonly isTentative: 
  * Names the first replica that is blocked by a missing sequence number, or else reports where the batches
  * first diverge.
  */
-function Lacking(props: { readonly members: readonly Member[]; readonly otherwise: preact.JSX.Element }) {
+function BlockedReplicaLine(props: { readonly members: readonly ClusterMember[]; readonly otherwise: preact.JSX.Element }) {
   const { members, otherwise } = props;
-  for (const { name, lacks } of members) {
-    if (lacks === null) continue;
+  for (const { name, missingSequence } of members) {
+    if (missingSequence === null) continue;
     return (
       <p class="entry-line" role="status">
-        <Sentence text={runStrings.value.apart.lacks(isolated(name), lacks)} />
+        <Sentence text={runStrings.value.divergence.lacks(markName(name), missingSequence)} />
       </p>
     );
   }
-  return <ApartLine members={members} of="batches" otherwise={otherwise} />;
+  return <DivergenceLine members={members} of="batches" otherwise={otherwise} />;
 }
 
 /** Shows the newest stable checkpoint among the replicas and its high watermark. */
-function Watermarks(props: { readonly slots: readonly SlotsShown[] }) {
+function Watermarks(props: { readonly slots: readonly ObservedSlots[] }) {
   const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
   return (
     <p class="why entry-line" role="status">
@@ -161,8 +161,8 @@ function Watermarks(props: { readonly slots: readonly SlotsShown[] }) {
 }
 
 function Head(props: {
-  readonly columns: readonly Column[];
-  readonly apart?: ApartBy;
+  readonly columns: readonly LogColumn[];
+  readonly divergence?: DivergenceByColumn;
   readonly hasNames?: boolean;
 }) {
   const text = runStrings.value.sequences;
@@ -176,7 +176,7 @@ function Head(props: {
               …
             </th>
           ) : (
-            <th key={column.index} scope="col" class={props.apart?.has(column.index) === true ? 'apart' : ''}>
+            <th key={column.index} scope="col" class={props.divergence?.has(column.index) === true ? 'apart' : ''}>
               {column.index}
             </th>
           ),
@@ -187,18 +187,18 @@ function Head(props: {
 }
 
 function Row(props: {
-  readonly member: Member;
-  readonly columns: readonly Column[];
-  readonly apart: ApartBy;
+  readonly member: ClusterMember;
+  readonly columns: readonly LogColumn[];
+  readonly divergence: DivergenceByColumn;
   readonly isLeader: boolean;
-  readonly profile: Profile;
+  readonly profile: ProtocolProfile;
 }) {
   const { member, columns } = props;
   const slots = member.node?.observation?.slots;
   const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
   return (
     <tr class={isGone ? 'gone' : ''}>
-      <RowName member={member} isLeader={props.isLeader} />
+      <NodeRowHeader member={member} isLeader={props.isLeader} />
       {slots !== undefined &&
         columns.map((column) => (
           <CellView
@@ -206,7 +206,7 @@ function Row(props: {
             column={column}
             slots={slots}
             profile={props.profile}
-            isApart={column.kind === 'index' && props.apart.get(column.index)?.has(member.id) === true}
+            isDivergent={column.kind === 'index' && props.divergence.get(column.index)?.has(member.id) === true}
           />
         ))}
     </tr>
@@ -214,11 +214,11 @@ function Row(props: {
 }
 
 function CellView(props: {
-  readonly column: Column;
-  readonly slots: SlotsShown;
-  readonly profile: Profile;
+  readonly column: LogColumn;
+  readonly slots: ObservedSlots;
+  readonly profile: ProtocolProfile;
   /** True if the majority of replicas have a different batch at this sequence number. */
-  readonly isApart?: boolean;
+  readonly isDivergent?: boolean;
 }) {
   const text = runStrings.value.sequences;
   const { column, slots } = props;
@@ -241,7 +241,7 @@ function CellView(props: {
         : null;
   return (
     <td>
-      <Slot cell={cell} quorum={slots.quorum} profile={props.profile} isApart={props.isApart === true} />
+      <Slot cell={cell} quorum={slots.quorum} profile={props.profile} isDivergent={props.isDivergent === true} />
       {mark !== null && <span class={`watermark ${mark.class}`} title={mark.title} />}
     </td>
   );
@@ -250,39 +250,39 @@ function CellView(props: {
 function Slot(props: {
   readonly cell: SlotCell;
   readonly quorum: number;
-  readonly profile: Profile;
-  readonly isApart: boolean;
+  readonly profile: ProtocolProfile;
+  readonly isDivergent: boolean;
 }) {
   const text = runStrings.value.sequences;
-  const { cell, quorum, isApart } = props;
-  const mark = isApart && <span class="apart-mark">≠</span>;
+  const { cell, quorum, isDivergent } = props;
+  const mark = isDivergent && <span class="apart-mark">≠</span>;
   if (cell.kind !== 'slot') {
     const isDone = cell.kind === 'stable' || cell.kind === 'executed';
     const title = cell.kind === 'free' ? undefined : text[cell.kind];
     return (
-      <span class={`slot ${cell.kind} ${isApart ? 'apart' : ''}`} title={title}>
+      <span class={`slot ${cell.kind} ${isDivergent ? 'apart' : ''}`} title={title}>
         {mark}
         {isDone && <span class="tick">✓</span>}
       </span>
     );
   }
   const { slot, isSolid } = cell;
-  const { sequence, phase, reign, digest, isNull } = slot;
+  const { sequence, phase, epoch, digest, isNull } = slot;
   const about = text.cell(
     sequence,
     text.phases[phase] ?? phase,
-    reign,
+    epoch,
     isNull ? text.nullRequest : text.digest(digest),
   );
   const counts = text.counts(slot.prepares, slot.commits, quorum);
-  const said = [about, counts, ...(isApart ? [runStrings.value.apart.batchHere] : [])].join('; ');
+  const description = [about, counts, ...(isDivergent ? [runStrings.value.divergence.batchHere] : [])].join('; ');
   return (
     <span
-      class={`slot ${isSolid ? 'solid' : 'open'} ${isApart ? 'apart' : ''}`}
-      style={{ '--reign': reignVar(tintOf(props.profile, reign)) }}
+      class={`slot ${isSolid ? 'solid' : 'open'} ${isDivergent ? 'apart' : ''}`}
+      style={{ '--epoch': epochColourVar(epochColourIndex(props.profile, epoch)) }}
       role="img"
-      aria-label={said}
-      title={said}
+      aria-label={description}
+      title={description}
       data-phase={phase}
     >
       <span class="slot-head">

@@ -1,122 +1,122 @@
-import { partition } from '../../story/index.js';
+import { partitionFaults } from '../../story/index.js';
 import { runStrings } from '../../strings/index.js';
-import { AskNext, AskSomething } from '../ask/AskNext.js';
-import { sayWords } from '../ask/go-on.js';
-import { tellStory } from '../ask/stops.js';
-import { type Member, useCluster } from '../members.js';
+import { SuggestedPollButton, NewPollButton } from '../ask/AskNext.js';
+import { submitPresets } from '../ask/go-on.js';
+import { pauseForScenarioPolls } from '../ask/stops.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
 import { isUp, leaderOf } from '../model/looks.js';
 import { Button } from '../parts/Button.js';
-import { IntroductionsButton } from '../parts/IntroductionsButton.js';
+import { SignalingButton } from '../parts/IntroductionsButton.js';
 import { Menu } from '../parts/Menu.js';
-import { useWords } from '../parts/protocol-words.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useScreen } from '../screen.js';
-import { BroadcastSetups } from './BroadcastSetups.js';
-import { ProposeHalfWay } from './ProposeHalfWay.js';
-import { StopWhen } from './StopWhen.js';
-import { drawLiars, liarStories } from './secret-liars.js';
-import { slowClock } from './slow-clock.js';
-import { splitVote } from './split-vote.js';
+import { BroadcastScenarioButtons } from './BroadcastSetups.js';
+import { InterruptedProposalButton } from './ProposeHalfWay.js';
+import { PauseConditionSelect } from './StopWhen.js';
+import { startByzantineScenario, byzantineScenarios } from './secret-liars.js';
+import { startStaleReadScenario } from './slow-clock.js';
+import { startSplitVoteScenario } from './split-vote.js';
 
 /** The buttons that start preset scenarios, such as crashing the leader or partitioning the network. */
-export function Setups() {
-  const members = useCluster();
+export function ScenarioButtons() {
+  const members = useClusterMembers();
   return useScreen().kind === 'broadcast' ? (
-    <BroadcastSetups members={members} />
+    <BroadcastScenarioButtons members={members} />
   ) : (
-    <LeaderSetups members={members} />
+    <LeaderScenarioButtons members={members} />
   );
 }
 
-function LeaderSetups(props: { readonly members: readonly Member[] }) {
+function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
   const screen = useScreen();
   const text = runStrings.value.cluster;
-  const words = useWords();
+  const terms = useProtocolTerms();
   const leader = leaderOf(screen.store.panels.value);
   const voters = props.members.map((member) => member.id);
-  const hostOnly = screen.labOff();
-  const noLeader = hostOnly ?? (leader === null ? words.noLeader : null);
+  const hostOnly = screen.controlsDisabledReason();
+  const noLeader = hostOnly ?? (leader === null ? terms.noLeader : null);
   const noCut = noLeader ?? (voters.length < 3 ? text.tooFew : null);
   const { quorate } = screen.app;
   /** Starts a scenario, which pauses the run whenever one of its polls becomes applicable. */
-  const tell = (story: 'crash' | 'minority', begin: () => Promise<unknown>): void => {
-    tellStory(screen, story);
+  const startScenario = (scenario: 'crash' | 'minority', begin: () => Promise<unknown>): void => {
+    pauseForScenarioPolls(screen, scenario);
     screen.act(begin);
   };
   const crash = async (node: string): Promise<void> => {
     await quorate.crash(node);
     // PBFT backups suspect the primary only while a request is pending, so submit one.
-    if (screen.bearsLiars) sayWords(screen, 1);
+    if (screen.toleratesByzantine) submitPresets(screen, 1);
   };
-  const cut = (apart: readonly string[]): void => {
-    const rest = voters.filter((id) => !apart.includes(id));
+  const cut = (minority: readonly string[]): void => {
+    const rest = voters.filter((id) => !minority.includes(id));
     const { run } = screen;
-    tell('minority', async () => {
-      await quorate.faults.set(partition(apart, rest, screen.clients), run);
+    startScenario('minority', async () => {
+      await quorate.faults.set(partitionFaults(minority, rest, screen.clients), run);
       // Pause, so that both sides can submit a command before the leader in the minority steps down.
       await quorate.pause(run, 'words');
     });
   };
-  const isNobodyUp = props.members.every(({ look }) => !isUp(look));
+  const areAllDown = props.members.every(({ look }) => !isUp(look));
   const others = voters.filter((id) => id !== leader);
   const leases = runStrings.value.leases;
   const hasLeases = props.members.some(({ node }) => node?.observation?.lease !== undefined);
   // The leader's side is a minority of floor((n - 1) / 2) nodes, including the leader.
   const withLeader = leader === null ? [] : [leader, ...others.slice(0, Math.ceil(voters.length / 2) - 2)];
   return (
-    <fieldset class="setups" aria-label={text.setUp}>
-      {isNobodyUp ? (
-        <Button kind="main" off={hostOnly} onClick={() => screen.act(() => quorate.calm(screen.run))}>
-          {runStrings.value.story.bringAllBack}
+    <fieldset class="setups" aria-label={text.scenarios}>
+      {areAllDown ? (
+        <Button kind="main" disabledReason={hostOnly} onClick={() => screen.act(() => quorate.clearFaults(screen.run))}>
+          {runStrings.value.narration.restartAll}
         </Button>
       ) : (
-        <Button off={noLeader} onClick={() => leader !== null && tell('crash', () => crash(leader))}>
-          {words.crashLeader}
+        <Button disabledReason={noLeader} onClick={() => leader !== null && startScenario('crash', () => crash(leader))}>
+          {terms.crashLeader}
         </Button>
       )}
-      <StopWhen />
+      <PauseConditionSelect />
       <Menu title={text.more}>
-        <AskSomething />
-        {screen.kind === 'decision' && <ProposeHalfWay />}
-        <Button off={noCut} onClick={() => cut(withLeader)}>
-          {text.cutMajority}
+        <NewPollButton />
+        {screen.kind === 'decision' && <InterruptedProposalButton />}
+        <Button disabledReason={noCut} onClick={() => cut(withLeader)}>
+          {text.partitionMinority}
         </Button>
-        <Button off={noCut} onClick={() => leader !== null && cut([leader])}>
-          {words.cutLeader}
+        <Button disabledReason={noCut} onClick={() => leader !== null && cut([leader])}>
+          {terms.isolateLeader}
         </Button>
-        {screen.profile.words === 'raft' && (
-          <Button off={noCut} onClick={() => screen.act(() => splitVote(screen))}>
+        {screen.profile.terminology === 'raft' && (
+          <Button disabledReason={noCut} onClick={() => screen.act(() => startSplitVoteScenario(screen))}>
             {text.splitVote}
           </Button>
         )}
         {hasLeases && (
           <Button
-            off={noCut}
+            disabledReason={noCut}
             title={leases.driftTitle}
-            onClick={() => leader !== null && screen.act(() => slowClock(screen, leader, others))}
+            onClick={() => leader !== null && screen.act(() => startStaleReadScenario(screen, leader, others))}
           >
             {leases.drift}
           </Button>
         )}
-        {screen.bearsLiars &&
-          liarStories.map((story) => (
+        {screen.toleratesByzantine &&
+          byzantineScenarios.map((scenario) => (
             <Button
-              key={story}
-              off={noLeader}
+              key={scenario}
+              disabledReason={noLeader}
               onClick={() =>
                 leader !== null &&
                 screen.act(async () => {
-                  await drawLiars(screen, story, leader);
-                  tellStory(screen, story);
+                  await startByzantineScenario(screen, scenario, leader);
+                  pauseForScenarioPolls(screen, scenario);
                 })
               }
             >
-              {runStrings.value.lies.draw[story]}
+              {runStrings.value.byzantine.scenarios[scenario]}
             </Button>
           ))}
-        <IntroductionsButton />
+        <SignalingButton />
       </Menu>
       {/* This button appears and disappears, so it comes last, where it moves no other button. */}
-      <AskNext />
+      <SuggestedPollButton />
     </fieldset>
   );
 }

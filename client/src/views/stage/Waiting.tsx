@@ -1,12 +1,12 @@
 import type { MessageInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { StepInput } from '../../api/types.js';
-import { num, runStrings } from '../../strings/index.js';
-import { inboxOf, isFirst } from '../model/reduce.js';
-import type { Flight } from '../model/state.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { inboxOf, isNextOnLink } from '../model/reduce.js';
+import type { TrackedMessage } from '../model/state.js';
 import { Button } from '../parts/Button.js';
-import { Mark } from '../parts/Mark.js';
-import { useWords } from '../parts/protocol-words.js';
+import { MessageMarker } from '../parts/Mark.js';
+import { useProtocolTerms } from '../parts/protocol-words.js';
 import { useTick } from '../parts/useTick.js';
 import { useScreen } from '../screen.js';
 
@@ -24,7 +24,7 @@ const messagesShown = 3;
 const messagesShownPaused = 40;
 
 /** A titled section with a node's timers and queued messages. */
-export function Waits(props: { readonly node: string; readonly name: string }) {
+export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
   const screen = useScreen();
   const text = runStrings.value.inspector;
   const inbox = inboxOf(screen.store.panels.value, props.node);
@@ -34,13 +34,13 @@ export function Waits(props: { readonly node: string; readonly name: string }) {
         <h3>{text.waiting(props.name)}</h3>
         {inbox.length > messagesShown && <p class="why">{text.count(inbox.length)}</p>}
       </div>
-      <WaitsList node={props.node} />
+      <PendingEventsList node={props.node} />
     </div>
   );
 }
 
 /** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
-export function WaitsList(props: { readonly node: string }) {
+export function PendingEventsList(props: { readonly node: string }) {
   const screen = useScreen();
   const view = screen.store.panels.value;
   const inbox = inboxOf(view, props.node);
@@ -51,36 +51,36 @@ export function WaitsList(props: { readonly node: string }) {
     <ul class={`waits-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
       {shown.map((flight) => (
-        <Waiting key={flight.id} flight={flight} isFirst={isFirst(view, flight)} />
+        <QueuedMessage key={flight.id} flight={flight} isFirst={isNextOnLink(view, flight)} />
       ))}
-      {isEmpty && <li class="why">{runStrings.value.inspector.nothingWaits}</li>}
+      {isEmpty && <li class="why">{runStrings.value.inspector.nothingPending}</li>}
     </ul>
   );
 }
 
-function Waiting(props: { readonly flight: Flight; readonly isFirst: boolean }) {
+function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirst: boolean }) {
   const screen = useScreen();
   const { id, info, from, to } = props.flight;
   const sender = screen.nameOf(from);
-  const { kinds, mine } = useWords();
+  const { kinds, myNode } = useProtocolTerms();
   const kind = kinds?.[info.kind] ?? info.kind;
   const { ballot } = info.summary;
-  const carries = typeof ballot === 'number' ? mine.reign(ballot) : carriesText(info);
-  const about = [sender, carries].filter((part) => part !== '').join(' · ');
+  const payload = typeof ballot === 'number' ? myNode.epoch(ballot) : describePayload(info);
+  const about = [sender, payload].filter((part) => part !== '').join(' · ');
   return (
     <StepItem
       title={`${kind} ${runStrings.value.inspector.from(sender)}`}
       does={runStrings.value.step.deliver(kind)}
-      off={props.isFirst ? null : runStrings.value.errors['not-first']}
+      disabledReason={props.isFirst ? null : runStrings.value.errors['not-first']}
       next={{ node: to, deliver: id, kind: info.kind }}
       // Dropping a single message is offered only in the playground, because a class would hardly notice it.
       otherwise={
-        screen.app.lab?.exercise === null
-          ? { does: runStrings.value.step.lose(kind), next: { node: to, lose: id, kind: info.kind } }
+        screen.app.playground?.challenge === null
+          ? { does: runStrings.value.step.drop(kind), next: { node: to, lose: id, kind: info.kind } }
           : undefined
       }
     >
-      <Mark info={info} />
+      <MessageMarker info={info} />
       <span class="kind clip">{kind}</span>
       <span class="about clip">{about}</span>
     </StepItem>
@@ -93,7 +93,7 @@ function Waiting(props: { readonly flight: Flight; readonly isFirst: boolean }) 
 function StepItem(props: {
   readonly title: string;
   readonly does: string;
-  readonly off: string | null;
+  readonly disabledReason: string | null;
   readonly next: StepInput;
   readonly otherwise?: { readonly does: string; readonly next: StepInput } | undefined;
   readonly class?: string;
@@ -109,17 +109,17 @@ function StepItem(props: {
       </li>
     );
   }
-  const off = screen.labOff() ?? props.off;
+  const disabledReason = screen.controlsDisabledReason() ?? props.disabledReason;
   const { otherwise } = props;
   return (
     <li class={otherwise === undefined ? '' : 'wait-choice'}>
       <button
         type="button"
         class={`${look} stepping`}
-        title={off ?? props.does}
-        aria-disabled={off !== null}
+        title={disabledReason ?? props.does}
+        aria-disabled={disabledReason !== null}
         onClick={() => {
-          if (off === null) screen.act(() => screen.app.quorate.step(props.next, screen.run));
+          if (disabledReason === null) screen.act(() => screen.app.quorate.step(props.next, screen.run));
         }}
       >
         {props.children}
@@ -127,7 +127,7 @@ function StepItem(props: {
       {otherwise !== undefined && (
         <Button
           kind="quiet"
-          off={off}
+          disabledReason={disabledReason}
           title={otherwise.does}
           label={otherwise.does}
           onClick={() => screen.act(() => screen.app.quorate.step(otherwise.next, screen.run))}
@@ -140,11 +140,11 @@ function StepItem(props: {
 }
 
 /** Describes a message's payload. Returns an empty string for votes and responses, which carry no entries. */
-function carriesText(info: MessageInfo): string {
+function describePayload(info: MessageInfo): string {
   const { sequence, digest } = info.summary;
   // Show the sequence number and digest, so that users can spot a sender that equivocates.
   if (typeof sequence === 'number' && typeof digest === 'string')
-    return `${num(sequence)}: ${digest.slice(0, digitsShown)}`;
+    return `${formatNumber(sequence)}: ${digest.slice(0, digitsShown)}`;
   return info.kind === 'AppendEntries' || info.entries > 0
     ? runStrings.value.inspector.carries(info.entries)
     : '';
@@ -156,9 +156,9 @@ function Timers(props: { readonly node: string }) {
   useTick(200);
   const text = runStrings.value;
   const timers = Object.entries(screen.store.panels.value.nodes.get(props.node)?.timers ?? {});
-  const nowMs = screen.store.labNowMs();
+  const nowMs = screen.store.displayedClusterMs();
   // Show durations in real time, as the user experiences them.
-  const { pace } = screen.store.panels.value.clock;
+  const { timeScale } = screen.store.panels.value.clock;
   return (
     <>
       {timers.map(([name, timer]) => {
@@ -170,7 +170,7 @@ function Timers(props: { readonly node: string }) {
             key={name}
             title={text.timers[name] ?? name}
             does={text.step.fire(text.timers[name] ?? name)}
-            off={null}
+            disabledReason={null}
             next={{ node: props.node, fire: name }}
           >
             <svg class="timer" viewBox="-10 -10 20 20" aria-hidden="true">
@@ -185,7 +185,7 @@ function Timers(props: { readonly node: string }) {
             </svg>
             <span class="kind clip">{text.timers[name] ?? name}</span>
             <span class="about clip">
-              {text.inspector.left(text.common.ms(leftMs / pace), text.common.ms(allMs / pace))}
+              {text.inspector.left(text.common.ms(leftMs / timeScale), text.common.ms(allMs / timeScale))}
             </span>
           </StepItem>
         );

@@ -5,25 +5,25 @@ import type { QuorateApi } from '../../api/types.js';
 /**
  * The interval in real-time ms at which the trace is polled for an event, and the maximum number of polls.
  */
-const lookEveryMs = 100;
-const looksMax = 600;
+const pollIntervalMs = 100;
+const maxPolls = 600;
 
 /**
  * Broadcasts `message` from this tab's node with the links to half of the other nodes cut, and crashes the
  * node once another has delivered it. Rejects if an API call fails. The cuts are always removed afterwards.
  */
-export async function halfWay(quorate: QuorateApi, others: readonly string[], said: string): Promise<void> {
+export async function crashMidBroadcast(quorate: QuorateApi, others: readonly string[], message: string): Promise<void> {
   const self = quorate.nodeId();
-  const { traced, run } = quorate.status();
+  const { traceCursor, run } = quorate.status();
   try {
     // Resume first, because no message is delivered while the run is paused.
     await quorate.resume(run ?? undefined);
     await cutFrom(quorate, others.slice(Math.ceil(others.length / 2)));
-    await quorate.broadcast(said);
-    const isDelivered = await happens(
+    await quorate.broadcast(message);
+    const isDelivered = await waitForTraceEvent(
       quorate,
       run,
-      traced,
+      traceCursor,
       (event) => event.type === 'delivery' && event.origin === self && others.includes(event.node),
     );
     if (isDelivered) await quorate.crash();
@@ -33,31 +33,31 @@ export async function halfWay(quorate: QuorateApi, others: readonly string[], sa
 }
 
 /** A speed that leaves time to crash a node before its next message arrives. */
-const slowPace = 1 / 20;
+const slowTimeScale = 1 / 20;
 
 /**
  * Proposes `value` in Paxos from this tab's node, and crashes the node once exactly one other voter has
  * accepted it. The other nodes that promised crash too, which leaves a bare quorum. Requires an odd number of
  * voters, at least five.
  */
-export async function proposeHalfWay(
+export async function crashMidProposal(
   quorate: QuorateApi,
   others: readonly string[],
   value: string,
 ): Promise<void> {
   const self = quorate.nodeId();
-  const { traced, run, pace } = quorate.status();
+  const { traceCursor, run, pace } = quorate.status();
   const promising = Math.floor((others.length + 1) / 2);
   const [acceptor, ...spared] = others.slice(0, promising);
   try {
     await quorate.resume(run ?? undefined);
-    if (pace > slowPace) await quorate.pace.set(slowPace, run ?? undefined);
+    if (pace > slowTimeScale) await quorate.pace.set(slowTimeScale, run ?? undefined);
     await cutFrom(quorate, others.slice(promising));
     // The proposal never completes, because this node crashes.
     quorate.propose(value).catch(() => undefined);
-    if (!(await happens(quorate, run, traced, (event) => hasNoted(event, self, 'value-free')))) return;
+    if (!(await waitForTraceEvent(quorate, run, traceCursor, (event) => hasNoted(event, self, 'value-free')))) return;
     for (const node of spared) await quorate.crash(node);
-    if (!(await happens(quorate, run, traced, (event) => hasNoted(event, acceptor, 'accepted')))) return;
+    if (!(await waitForTraceEvent(quorate, run, traceCursor, (event) => hasNoted(event, acceptor, 'accepted')))) return;
     await quorate.crash();
     await quorate.pause(run ?? undefined, 'question');
   } finally {
@@ -84,16 +84,16 @@ function isRunning(quorate: QuorateApi, run: string | null): boolean {
 }
 
 /** Resolves to true once a matching event is in the trace, or to false if the run stops first. Rejects with `timeout`. */
-async function happens(
+async function waitForTraceEvent(
   quorate: QuorateApi,
   run: string | null,
   since: number,
-  isIt: (event: TraceEvent) => boolean,
+  matches: (event: TraceEvent) => boolean,
 ): Promise<boolean> {
-  for (let look = 0; look < looksMax; look++) {
+  for (let attempt = 0; attempt < maxPolls; attempt++) {
     if (!isRunning(quorate, run)) return false;
-    if (quorate.trace(since).some(isIt)) return true;
-    await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
+    if (quorate.trace(since).some(matches)) return true;
+    await new Promise((resolve) => setTimeout(resolve, pollIntervalMs));
   }
   throw new QuorateError('timeout', 'The scenario timed out. Clear all faults and try again.');
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Member } from '../members.js';
+import type { ClusterMember } from '../members.js';
 import { passiveViewOf } from '../model/overlay.js';
 import { useScreen } from '../screen.js';
 
@@ -8,10 +8,10 @@ import { useScreen } from '../screen.js';
  * view is empty.
  */
 export function usePassiveView(
-  members: readonly Member[],
+  members: readonly ClusterMember[],
 ): { readonly name: string; readonly nodes: ReadonlySet<NodeId> } | null {
   const screen = useScreen();
-  const chosen = members.find(({ id }) => id === screen.pressed.value);
+  const chosen = members.find(({ id }) => id === screen.inspectedNode.value);
   if (chosen === undefined) return null;
   const nodes = passiveViewOf(chosen);
   return nodes.size === 0 ? null : { name: chosen.name, nodes };

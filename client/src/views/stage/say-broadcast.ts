@@ -1,6 +1,6 @@
 import { broadcastHeadline } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { quote } from '../cover/written.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
 /**
@@ -10,34 +10,34 @@ import type { Screen } from '../screen.js';
 const explanationDelayMs = 3_000;
 
 /** Returns the current headline of a broadcast run and its explanation. */
-export function sayBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
+export function describeBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
   const { store } = screen;
-  const { broadcastStory: text, story } = runStrings.value;
+  const { broadcastNarration: text, narration } = runStrings.value;
   const { protocol } = screen.app.status.value;
   const view = store.panels.value;
-  const spreading = { protocol, underWay: view.flights };
-  const headline = broadcastHeadline(view.story, spreading, store.localNowMs());
-  const name = (node: string): string => isolated(screen.nameOf(node));
+  const context = { protocol, inFlight: view.flights };
+  const headline = broadcastHeadline(view.narration, context, store.localNowMs());
+  const name = (node: string): string => markName(screen.nameOf(node));
   switch (headline.kind) {
     case 'nothing':
       return { text: text.nothing, why: text.nothingWhy };
     case 'crashed':
     case 'back':
-      return { text: story[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
+      return { text: narration[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
   }
   const { has, of } = headline;
-  const [by, said] = [name(headline.origin), quote(headline.text)];
-  const crash = view.story.moments.findLast(({ kind }) => kind === 'crashed');
+  const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
+  const crash = view.narration.events.findLast(({ kind }) => kind === 'crashed');
   const mayExplain = store.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
-  const leftBehindWhy = mayExplain ? (text.leftBehindWhy[protocol ?? ''] ?? '') : '';
+  const leftBehindWhy = mayExplain ? (text.senderCrashedWhy[protocol ?? ''] ?? '') : '';
   switch (headline.kind) {
     case 'spreads':
-      return headline.isGone
-        ? { text: text.leftBehind(by, said, has, of), why: leftBehindWhy }
-        : { text: text.spreads(said, has, of), why: text.spreadsWhy[protocol ?? '']?.(by) ?? '' };
-    case 'all-have':
-      return { text: text.allHave(said), why: text.allHaveWhy(by, of) };
+      return headline.isSenderDown
+        ? { text: text.senderCrashed(by, message, has, of), why: leftBehindWhy }
+        : { text: text.spreads(message, has, of), why: text.spreadsWhy[protocol ?? '']?.(by) ?? '' };
+    case 'delivered-by-all':
+      return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
     case 'half-way':
-      return { text: text.halfWay(by, said, has, of - has), why: mayExplain ? text.halfWayWhy : '' };
+      return { text: text.crashedMidBroadcast(by, message, has, of - has), why: mayExplain ? text.crashedMidBroadcastWhy : '' };
   }
 }

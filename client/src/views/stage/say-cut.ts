@@ -1,5 +1,5 @@
-import { type CutLinks, partingOf } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
+import { type CutLinks, classifyPartition } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
 import { quorumOf } from '../quorum.js';
 import type { Screen } from '../screen.js';
 
@@ -7,24 +7,24 @@ import type { Screen } from '../screen.js';
  * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
  * if no link is cut.
  */
-export function sayCut(
+export function describePartition(
   screen: Screen,
   links: CutLinks,
 ): { readonly text: string; readonly why: string } | null {
-  const text = runStrings.value.story.cut;
+  const text = runStrings.value.narration.cut;
   const { voters } = quorumOf(screen);
-  const name = (node: string): string => isolated(screen.nameOf(node));
-  const parting = partingOf(links, voters);
-  switch (parting.kind) {
+  const name = (node: string): string => markName(screen.nameOf(node));
+  const shape = classifyPartition(links, voters);
+  switch (shape.kind) {
     case 'none':
       return null;
     case 'away':
-      return { text: text.away(parting.nodes.map(name)), why: text.awayWhy };
+      return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
     case 'parts':
-      return { text: text.parts(parting.count), why: text.partsWhy };
+      return { text: text.parts(shape.count), why: text.partsWhy };
     case 'link': {
-      const ends = [name(parting.from), name(parting.to)] as const;
-      return parting.isBoth
+      const ends = [name(shape.from), name(shape.to)] as const;
+      return shape.isBidirectional
         ? { text: text.link(...ends), why: text.linkWhy }
         : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
     }
@@ -34,18 +34,18 @@ export function sayCut(
 }
 
 /** Returns a label of two or three words for a set of cut links. */
-export function cutText(screen: Screen, links: CutLinks): string {
-  const text = runStrings.value.story.moments;
-  const parting = partingOf(links, quorumOf(screen).voters);
-  switch (parting.kind) {
+export function partitionLabel(screen: Screen, links: CutLinks): string {
+  const text = runStrings.value.narration.timeline;
+  const shape = classifyPartition(links, quorumOf(screen).voters);
+  switch (shape.kind) {
     case 'none':
       return text.connected;
     case 'away':
-      return text.away(parting.nodes.map((node) => screen.nameOf(node)));
+      return text.partitioned(shape.nodes.map((node) => screen.nameOf(node)));
     case 'parts':
-      return text.parts(parting.count);
+      return text.parts(shape.count);
     case 'link':
-      return text.link(screen.nameOf(parting.from), screen.nameOf(parting.to), parting.isBoth);
+      return text.link(screen.nameOf(shape.from), screen.nameOf(shape.to), shape.isBidirectional);
     case 'links':
       return text.links;
   }

@@ -1,37 +1,37 @@
-import type { Moment } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { quote } from '../cover/written.js';
+import type { TimelineEvent } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../cover/written.js';
 import type { Screen } from '../screen.js';
-import { sayCut } from './say-cut.js';
-import { sayTwoStories } from './say-two-stories.js';
+import { describePartition } from './say-cut.js';
+import { describeEquivocation } from './say-two-stories.js';
 
 /** Describes a timeline event in one sentence, in the same words as its headline. */
-export function sayMoment(screen: Screen, moment: Moment): string {
-  const { story: text, decisionStory, broadcastStory } = runStrings.value;
-  const name = (node: string): string => isolated(screen.nameOf(node));
-  switch (moment.kind) {
+export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEvent): string {
+  const { narration: text, paxosNarration, broadcastNarration } = runStrings.value;
+  const name = (node: string): string => markName(screen.nameOf(node));
+  switch (timelineEvent.kind) {
     case 'leads':
-      return text.leads(name(moment.node));
+      return text.leads(name(timelineEvent.node));
     case 'crashed':
-      return text.crashed(moment.nodes.map(name));
+      return text.crashed(timelineEvent.nodes.map(name));
     case 'back':
-      return text.back([name(moment.node)]);
+      return text.back([name(timelineEvent.node)]);
     case 'cut':
-      return sayCut(screen, moment.links)?.text ?? text.moments.connected;
+      return describePartition(screen, timelineEvent.links)?.text ?? text.timeline.connected;
     case 'decided':
-      return text.decided(name(moment.word.author), quote(moment.word.text));
+      return text.committed(name(timelineEvent.entry.author), quoteUserText(timelineEvent.entry.text));
     case 'struck':
-      return text.struck(name(moment.node), quote(moment.word.text));
-    case 'two-stories':
-      return sayTwoStories(screen, moment).text;
+      return text.overwritten(name(timelineEvent.node), quoteUserText(timelineEvent.entry.text));
+    case 'equivocation':
+      return describeEquivocation(screen, timelineEvent).text;
     case 'asks':
-      return decisionStory.asks(name(moment.node));
+      return paxosNarration.prepares(name(timelineEvent.node));
     case 'proposes':
-      return decisionStory[moment.isBound ? 'bound' : 'proposes'](name(moment.node), quote(moment.value));
+      return paxosNarration[timelineEvent.isBound ? 'bound' : 'proposes'](name(timelineEvent.node), quoteUserText(timelineEvent.value));
     case 'chosen':
-      return decisionStory.chosen(quote(moment.value));
+      return paxosNarration.chosen(quoteUserText(timelineEvent.value));
     case 'said':
-    case 'all-have':
-      return broadcastStory.said(name(moment.node), quote(moment.text));
+    case 'delivered-by-all':
+      return broadcastNarration.broadcast(name(timelineEvent.node), quoteUserText(timelineEvent.text));
   }
 }

@@ -1,25 +1,25 @@
-import type { Told } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { quote } from '../cover/written.js';
+import type { ReceivedProposal } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../cover/written.js';
 import type { Screen } from '../screen.js';
 
 /**
  * Returns a headline that describes the conflicting proposals that a leader sent to two nodes. It names the
  * leader only if it is publicly known to be Byzantine.
  */
-export function sayTwoStories(
+export function describeEquivocation(
   screen: Screen,
-  { node, told }: { readonly node: string; readonly told: readonly [Told, Told] },
+  { node, proposals }: { readonly node: string; readonly proposals: readonly [ReceivedProposal, ReceivedProposal] },
 ): { readonly text: string; readonly why: string } {
-  const text = runStrings.value.story;
-  const [first, second] = told;
-  const name = (id: string): string => isolated(screen.nameOf(id));
-  const quoteCommand = ({ word }: Told): string | null => (word === null ? null : quote(word.text));
-  const liar = isNamed(screen, node) ? name(node) : null;
+  const text = runStrings.value.narration;
+  const [first, second] = proposals;
+  const name = (id: string): string => markName(screen.nameOf(id));
+  const quoteCommand = ({ command }: ReceivedProposal): string | null => (command === null ? null : quoteUserText(command.text));
+  const byzantineName = isPubliclyKnown(screen, node) ? name(node) : null;
   return {
-    text: text.twoStories(liar, name(first.to), quoteCommand(first) ?? '', name(second.to), quoteCommand(second)),
+    text: text.equivocation(byzantineName, name(first.to), quoteCommand(first) ?? '', name(second.to), quoteCommand(second)),
     // Naming the leader's duty would identify the Byzantine node.
-    why: liar === null ? text.twoStoriesUnnamedWhy : text.twoStoriesWhy,
+    why: byzantineName === null ? text.equivocationUnnamedWhy : text.equivocationWhy,
   };
 }
 
@@ -27,9 +27,9 @@ export function sayTwoStories(
  * Returns whether the room knows that this node is Byzantine, because it was revealed or was the answer to a
  * poll.
  */
-function isNamed(screen: Screen, node: string): boolean {
-  const question = screen.question.value;
-  const isAnswer = question?.topic === 'who-lies' && question.choices[question.right ?? -1] === node;
-  const liars = screen.app.room.value?.liars ?? [];
-  return isAnswer || liars.some((liar) => liar.node === node && liar.revealed);
+function isPubliclyKnown(screen: Screen, node: string): boolean {
+  const question = screen.poll.value;
+  const isAnswer = question?.topic === 'who-lies' && question.choices[question.correctChoice ?? -1] === node;
+  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+  return isAnswer || byzantineNodes.some((byzantineNode) => byzantineNode.node === node && byzantineNode.revealed);
 }

@@ -1,37 +1,37 @@
-import type { Break } from '@quorate/shared/check';
-import { commandsOf } from '../../story/index.js';
-import { isolated, runStrings } from '../../strings/index.js';
-import { quote } from '../cover/written.js';
+import type { TraceViolation } from '@quorate/shared/check';
+import { commandsOfProposal } from '../../story/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../cover/written.js';
 import type { Screen } from '../screen.js';
-import { describeBreak } from './Safety.js';
-import { violationOf } from './violation.js';
+import { describeFirstConflict } from './Safety.js';
+import { agreementViolationOf } from './violation.js';
 
 /** Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine. Null without a violation. */
-export function sayViolation(screen: Screen): { readonly text: string; readonly why: string } | null {
-  const violation = violationOf(screen);
+export function describeViolation(screen: Screen): { readonly text: string; readonly why: string } | null {
+  const violation = agreementViolationOf(screen);
   if (violation === null) return null;
   const text = runStrings.value.safety.violation;
   const { rule, safety } = violation;
-  const inWords =
+  const descriptions =
     rule.kind === 'prepared' ? rule.breaks.flatMap((each) => describeConflict(screen, each) ?? []) : [];
-  const conflict = inWords[0] ?? describeBreak(rule, screen);
-  if (safety.leftOut.length === 0) return { text: text.title, why: conflict };
-  const byzantine = namesOf(screen, safety.leftOut);
+  const conflict = descriptions[0] ?? describeFirstConflict(rule, screen);
+  if (safety.excluded.length === 0) return { text: text.title, why: conflict };
+  const byzantine = namesOf(screen, safety.excluded);
   const { voters } = screen.app.status.value;
   return {
     text: text.title,
-    why: `${conflict} ${text.byzantine(byzantine, voters.length, safety.liarsTolerated)}`,
+    why: `${conflict} ${text.byzantine(byzantine, voters.length, safety.byzantineTolerated)}`,
   };
 }
 
 /** Names the commands on both sides of a conflict. Returns null if the trace no longer has them. */
-function describeConflict(screen: Screen, { subject, sides }: Break): string | null {
+function describeConflict(screen: Screen, { subject, sides }: TraceViolation): string | null {
   const [view = 0, sequence = 0] = subject.split(' ').map(Number);
-  const { proposals } = screen.store.panels.value.story;
+  const { proposals } = screen.store.panels.value.narration;
   const [first, second] = sides
     .flatMap(({ nodes, value }) => {
-      const commands = commandsOf(proposals, view, sequence, value);
-      return commands === null ? [] : [{ nodes: namesOf(screen, nodes), commands: commands.map(quote) }];
+      const commands = commandsOfProposal(proposals, view, sequence, value);
+      return commands === null ? [] : [{ nodes: namesOf(screen, nodes), commands: commands.map(quoteUserText) }];
     })
     .sort((a, b) => b.commands.length - a.commands.length);
   if (first === undefined || second === undefined) return null;
@@ -42,5 +42,5 @@ function namesOf(screen: Screen, nodes: readonly string[]): readonly string[] {
   return nodes
     .map((node) => screen.nameOf(node))
     .sort()
-    .map(isolated);
+    .map(markName);
 }

@@ -1,34 +1,34 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks';
-import type { Place } from '../model/geometry.js';
+import type { NodePlacement } from '../model/geometry.js';
 import { reducedMotion } from '../parts/motion.js';
 
 /** The duration of the animation in ms, long enough to follow each node. */
-const glideMs = 700;
+const animationMs = 700;
 
 /**
  * Animates the nodes from their previous positions to `places` whenever `key` changes. With reduced motion
  * they move at once.
  */
-export function useGlide(places: readonly Place[], key: string): readonly Place[] {
+export function useAnimatedPositions(places: readonly NodePlacement[], key: string): readonly NodePlacement[] {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
-  const glide = useRef({ key, from: places, begunMs: -glideMs });
+  const glide = useRef({ key, from: places, begunMs: -animationMs });
   const drawn = useRef(places);
   const nowMs = performance.now();
   if (glide.current.key !== key) glide.current = { key, from: drawn.current, begunMs: nowMs };
   const { from, begunMs } = glide.current;
-  const share = reducedMotion.value ? 1 : Math.min(1, (nowMs - begunMs) / glideMs);
-  const isThere = share === 1 || from.length !== places.length;
+  const share = reducedMotion.value ? 1 : Math.min(1, (nowMs - begunMs) / animationMs);
+  const isFinished = share === 1 || from.length !== places.length;
   useEffect(() => {
-    if (isThere) return undefined;
+    if (isFinished) return undefined;
     const frame = requestAnimationFrame(() => redraw(undefined));
     return () => cancelAnimationFrame(frame);
   });
-  drawn.current = isThere ? places : places.map((place, i) => between(from[i] ?? place, place, share));
+  drawn.current = isFinished ? places : places.map((place, i) => between(from[i] ?? place, place, share));
   return drawn.current;
 }
 
-function between(from: Place, to: Place, share: number): Place {
+function between(from: NodePlacement, to: NodePlacement, share: number): NodePlacement {
   // Smoothstep easing.
-  const way = share * share * (3 - 2 * share);
-  return { ...to, x: from.x + (to.x - from.x) * way, y: from.y + (to.y - from.y) * way };
+  const eased = share * share * (3 - 2 * share);
+  return { ...to, x: from.x + (to.x - from.x) * eased, y: from.y + (to.y - from.y) * eased };
 }

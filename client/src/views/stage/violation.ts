@@ -1,17 +1,17 @@
-import type { RuleVerdict } from '@quorate/shared/check';
-import type { Safety } from '../../api/types.js';
+import type { InvariantVerdict } from '@quorate/shared/check';
+import type { SafetyReport } from '../../api/types.js';
 import type { Screen } from '../screen.js';
-import { safetyShown } from './safety-shown.js';
+import { displayedSafety } from './safety-shown.js';
 
 /**
  * A violated invariant whose reports show that nodes have decided differently. Nothing later in the run can
  * undo it.
  */
-export type Violation = { readonly rule: RuleVerdict; readonly safety: Safety };
+export type AgreementViolation = { readonly rule: InvariantVerdict; readonly safety: SafetyReport };
 
 /** Returns the agreement violation that had occurred by the displayed time, or null. */
-export function violationOf(screen: Screen): Violation | null {
-  const safety = safetyShown(screen);
+export function agreementViolationOf(screen: Screen): AgreementViolation | null {
+  const safety = displayedSafety(screen);
   const violated = safety?.rules.filter((rule) => rule.verdict === 'broken' && isAgreement(rule)) ?? [];
   // Conflicting prepared certificates identify the requests. The other invariants only compare digests of
   // state.
@@ -19,7 +19,7 @@ export function violationOf(screen: Screen): Violation | null {
   return safety === null || rule === undefined ? null : { rule, safety };
 }
 
-function isAgreement({ kind, breaks }: RuleVerdict): boolean {
+function isAgreement({ kind, breaks }: InvariantVerdict): boolean {
   // With a subject, the invariant is about one Paxos ballot and not about the chosen value.
   if (kind === 'one-value') return breaks[0]?.subject === '';
   return kind === 'applied' || kind === 'prepared' || kind === 'same-content';

@@ -1,11 +1,11 @@
 import { runStrings, strings } from '../../strings/index.js';
-import { spoken, useInvite } from '../parts/invite.js';
-import { Qr } from '../parts/Qr.js';
+import { formatRoomCode, useInvite } from '../parts/invite.js';
+import { QrCode } from '../parts/Qr.js';
 import { tabName } from '../parts/tab-words.js';
 import { useScreen } from '../screen.js';
 
 /** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
-export function Gathering() {
+export function ProjectorLobby() {
   const screen = useScreen();
   const text = strings.value;
   const invite = useInvite();
@@ -14,16 +14,16 @@ export function Gathering() {
     <main class="gathering">
       <section>
         <h1>{text.lobby.scan}</h1>
-        <Qr text={invite.link} label={invite.link} />
+        <QrCode text={invite.link} label={invite.link} />
         <p>
           {text.lobby.orOpen} <strong>{invite.address}</strong>
         </p>
         <p>
-          {text.lobby.andType} <strong class="code">{spoken(invite.code)}</strong>
+          {text.lobby.andType} <strong class="code">{formatRoomCode(invite.code)}</strong>
         </p>
       </section>
       <section aria-live="polite">
-        <h2>{runStrings.value.story.areHere(here.length)}</h2>
+        <h2>{runStrings.value.narration.joinedCount(here.length)}</h2>
         <ul>
           {here.map((tab) => {
             const group = screen.groups.find(({ voters }) => voters.includes(tab.id));

@@ -1,10 +1,10 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { timeOf } from '../../story/index.js';
+import { timeAtPosition } from '../../story/index.js';
 import { type Screen, useScreen } from '../screen.js';
 
 /** Makes this page follow the host's replays for as long as it is a projector view. Renders nothing. */
-export function Replays() {
+export function ReplayFollower() {
   const screen = useScreen();
   useEffect(() => followReplays(screen), [screen]);
   return null;
@@ -17,12 +17,12 @@ export function Replays() {
 export function followReplays(screen: Screen): () => void {
   const { store, app, self } = screen;
   const replayed = computed(() => {
-    const told = app.room.value?.replayed ?? null;
-    if (told === null || told.by === self?.id) return null;
+    const request = app.room.value?.projectorReplay ?? null;
+    if (request === null || request.by === self?.id) return null;
     const view = store.now.value;
     // A newly opened projector view must first receive the timeline event that is to be shown.
-    const last = view.run === told.run ? view.story.moments[Math.floor(told.to)] : undefined;
-    return last === undefined ? null : { ...told, lastAtMs: last.atMs };
+    const last = view.run === request.run ? view.narration.events[Math.floor(request.to)] : undefined;
+    return last === undefined ? null : { ...request, lastAtMs: last.atMs };
   });
   // Traces arrive node by node, so an earlier event may still be inserted and shift the timeline positions.
   const serial = computed(() => replayed.value && `${replayed.value.serial} ${replayed.value.lastAtMs}`);
@@ -31,11 +31,11 @@ export function followReplays(screen: Screen): () => void {
     if (serial.value === null && !shows) return;
     shows = serial.value !== null;
     untracked(() => {
-      const told = replayed.value;
-      if (told === null) return store.past.show(null);
-      const { moments } = store.told.peek().story;
-      const time = (place: number): number => timeOf(moments, place, store.liveMs());
-      store.past.replay(time(told.from), time(told.to), told.forMs);
+      const request = replayed.value;
+      if (request === null) return store.past.show(null);
+      const { events: timelineEvents } = store.timelineView.peek().narration;
+      const time = (position: number): number => timeAtPosition(timelineEvents, position, store.liveMs());
+      store.past.replay(time(request.from), time(request.to), request.durationMs);
     });
   });
 }

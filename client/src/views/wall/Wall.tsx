@@ -1,33 +1,33 @@
-import { Overview } from '../groups/Overview.js';
-import { spoken, useInvite } from '../parts/invite.js';
+import { GroupOverview } from '../groups/Overview.js';
+import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { useScreen } from '../screen.js';
-import { Cluster } from '../stage/Cluster.js';
-import { Headline } from '../stage/Headline.js';
-import { PaceMark } from '../stage/PaceMark.js';
-import { Shown } from '../stage/Record.js';
-import { Gathering } from './Gathering.js';
+import { ClusterPanel } from '../stage/Cluster.js';
+import { HeadlineBar } from '../stage/Headline.js';
+import { PlaybackIndicator } from '../stage/PaceMark.js';
+import { ProtocolResults } from '../stage/Record.js';
+import { ProjectorLobby } from './Gathering.js';
 
 /**
  * The projector view of a run: the headline, the cluster diagram and the results in large type, with no
  * controls.
  */
-export function Wall() {
+export function ProjectorView() {
   const screen = useScreen();
   const invite = useInvite();
   const { protocol } = screen.app.status.value;
-  if (screen.view.value === 'lobby') return <Gathering />;
+  if (screen.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="wall">
       {screen.isOverview.value ? (
-        <Overview />
+        <GroupOverview />
       ) : (
         <>
-          <Headline />
+          <HeadlineBar />
           <div class="wall-halves" inert>
-            <Cluster />
+            <ClusterPanel />
             <div class="panel record">
-              <Shown />
+              <ProtocolResults />
             </div>
           </div>
         </>
@@ -35,9 +35,9 @@ export function Wall() {
       {/* The join address, for students who arrive late. */}
       <footer class="wall-foot">
         <p>
-          {invite.address} <strong>{spoken(invite.code)}</strong>
+          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>
-        <PaceMark />
+        <PlaybackIndicator />
         {protocol !== null && <p>{protocolName(protocol)}</p>}
       </footer>
     </main>

@@ -1,13 +1,13 @@
-import { placeOf, type Replay } from '../../story/index.js';
+import { timelinePositionAt, type ReplayRange } from '../../story/index.js';
 import type { Screen } from '../screen.js';
 
 /**
  * Makes every projector view show the same replay as this screen. Pass null to return them to the live view.
  */
-export function showOnWalls({ run, store, app, mayManage }: Screen, replay: Replay | null): void {
-  if (!mayManage) return;
+export function publishReplayToProjectors({ run, store, app, canManageRoom }: Screen, replay: ReplayRange | null): void {
+  if (!canManageRoom) return;
   if (replay === null || run === undefined) return app.replay(null);
-  const { moments } = store.told.peek().story;
-  const place = (labMs: number): number => placeOf(moments, labMs, store.liveMs());
-  app.replay({ run, from: place(replay.fromMs), to: place(replay.toMs), forMs: Math.round(replay.forMs) });
+  const { events: timelineEvents } = store.timelineView.peek().narration;
+  const positionOf = (clusterMs: number): number => timelinePositionAt(timelineEvents, clusterMs, store.liveMs());
+  app.replay({ run, from: positionOf(replay.fromMs), to: positionOf(replay.toMs), durationMs: Math.round(replay.durationMs) });
 }

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { Solo, sent } from '../../testing/index.js';
+import { ProcessHarness, sentMessages } from '../../testing/index.js';
 import { bestEffortServer } from './best-effort.js';
 import type { BestEffortMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
-type Server = Solo<BestEffortState, BestEffortMessage>;
+type Server = ProcessHarness<BestEffortState, BestEffortMessage>;
 const broadcast: BestEffortMessage = {
   type: 'broadcast',
-  incarnation: 1,
+  originIncarnation: 1,
   sequence: 1,
   base: 1,
   payload: new Uint8Array(),
 };
 const acknowledge = (sequence: number, reaches?: readonly string[]): BestEffortMessage => ({
   type: 'acknowledge',
-  incarnation: 1,
+  originIncarnation: 1,
   sequence,
   ...(reaches === undefined ? {} : { reaches }),
 });
@@ -24,13 +24,13 @@ const acknowledge = (sequence: number, reaches?: readonly string[]): BestEffortM
 const names = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
 
 function started(...linked: readonly string[]): Server {
-  const server: Server = new Solo(bestEffortServer, { options: parseOptions({}) });
+  const server: Server = new ProcessHarness(bestEffortServer, { options: parseOptions({}) });
   server.start(...linked);
   return server;
 }
 
 /** Lists the link requests and releases among the effects, as `+node` and `-node`. */
-function wishes(effects: readonly Effect<unknown>[]): string[] {
+function linkRequests(effects: readonly Effect<unknown>[]): string[] {
   return effects.flatMap((effect) => {
     if (effect.type === 'connect') return [`+${effect.peer}`];
     return effect.type === 'disconnect' ? [`-${effect.peer}`] : [];
@@ -41,15 +41,15 @@ describe('a voter', () => {
   test('lists its other connected peers when it acknowledges a non-voter’s broadcast', () => {
     const a = started('b', 'guest', 'other', 'gone');
     a.step({ type: 'peerDown', peer: 'gone' });
-    expect(sent(a.deliver('guest', broadcast))).toEqual([['guest', acknowledge(1, ['b', 'other'])]]);
-    expect(sent(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
+    expect(sentMessages(a.deliver('guest', broadcast))).toEqual([['guest', acknowledge(1, ['b', 'other'])]]);
+    expect(sentMessages(a.deliver('b', broadcast))).toEqual([['b', acknowledge(1)]]);
   });
 
   test('omits the peer list if it has no other peers, and a non-voter never sends one', () => {
-    expect(sent(started('guest').deliver('guest', broadcast))).toEqual([['guest', acknowledge(1)]]);
-    const guest: Server = new Solo(bestEffortServer, { options: parseOptions({}), voters: ['b', 'c'] });
+    expect(sentMessages(started('guest').deliver('guest', broadcast))).toEqual([['guest', acknowledge(1)]]);
+    const guest: Server = new ProcessHarness(bestEffortServer, { options: parseOptions({}), voters: ['b', 'c'] });
     guest.start('b', 'other');
-    expect(sent(guest.deliver('other', broadcast))).toEqual([['other', acknowledge(1)]]);
+    expect(sentMessages(guest.deliver('other', broadcast))).toEqual([['other', acknowledge(1)]]);
   });
 });
 
@@ -58,9 +58,9 @@ describe('a sender', () => {
     const a = started('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     const effects = a.deliver('b', acknowledge(2, ['a', 'b', 'c', 'new']));
-    expect(wishes(effects)).toEqual(['+new']);
-    expect(sent(a.step({ type: 'peerUp', peer: 'new' })).map(([, { sequence }]) => sequence)).toEqual([2, 3]);
-    expect(sent(a.step({ type: 'peerUp', peer: 'c' })).map(([, { sequence }]) => sequence)).toEqual([
+    expect(linkRequests(effects)).toEqual(['+new']);
+    expect(sentMessages(a.step({ type: 'peerUp', peer: 'new' })).map(([, { sequence }]) => sequence)).toEqual([2, 3]);
+    expect(sentMessages(a.step({ type: 'peerUp', peer: 'c' })).map(([, { sequence }]) => sequence)).toEqual([
       1, 2, 3,
     ]);
   });
@@ -69,16 +69,16 @@ describe('a sender', () => {
     const a = started('b');
     a.propose(1, 'x');
     const named = names(66);
-    expect(wishes(a.deliver('b', acknowledge(1, named)))).toEqual(
+    expect(linkRequests(a.deliver('b', acknowledge(1, named)))).toEqual(
       named.slice(0, 64).map((node) => `+${node}`),
     );
     a.step({ type: 'peerUp', peer: 'n5' });
-    expect(wishes(a.deliver('n5', acknowledge(1)))).toEqual(['-n5', '+n64']);
+    expect(linkRequests(a.deliver('n5', acknowledge(1)))).toEqual(['-n5', '+n64']);
     a.step({ type: 'peerUp', peer: 'n6' });
-    expect(wishes(a.deliver('n6', acknowledge(1)))).toEqual(['-n6', '+n65']);
+    expect(linkRequests(a.deliver('n6', acknowledge(1)))).toEqual(['-n6', '+n65']);
     a.step({ type: 'peerUp', peer: 'n7' });
     // No node is waiting for a slot, so the link stays open for the next broadcast.
-    expect(wishes(a.deliver('n7', acknowledge(1)))).toEqual([]);
+    expect(linkRequests(a.deliver('n7', acknowledge(1)))).toEqual([]);
   });
 
   test.each(['connectFailed', 'peerDown'] as const)(
@@ -87,12 +87,12 @@ describe('a sender', () => {
       const a = started('b');
       a.propose(1, 'x');
       a.deliver('b', acknowledge(1, names(65)));
-      expect(wishes(a.step({ type, peer: 'n5' }))).toEqual(['-n5', '+n64']);
+      expect(linkRequests(a.step({ type, peer: 'n5' }))).toEqual(['-n5', '+n64']);
       // Unreachable nodes do not evict each other.
-      expect(wishes(a.step({ type, peer: 'n6' }))).toEqual([]);
+      expect(linkRequests(a.step({ type, peer: 'n6' }))).toEqual([]);
       // A voter that reaches the node again makes it worth another attempt.
       a.propose(2, 'y');
-      expect(wishes(a.deliver('b', acknowledge(2, ['n5'])))).toEqual(['-n6', '+n5']);
+      expect(linkRequests(a.deliver('b', acknowledge(2, ['n5'])))).toEqual(['-n6', '+n5']);
     },
   );
 
@@ -104,7 +104,7 @@ describe('a sender', () => {
     for (const peer of ['n5', 'n6']) a.step({ type: 'peerUp', peer });
     a.step({ type: 'connectFailed', peer: 'n6' });
     a.propose(2, 'y');
-    expect(wishes(a.deliver('b', acknowledge(2, ['new'])))).toEqual([]);
+    expect(linkRequests(a.deliver('b', acknowledge(2, ['new'])))).toEqual([]);
   });
 
   test('evicts an unreachable node to make space for a newly listed one', () => {
@@ -113,7 +113,7 @@ describe('a sender', () => {
     a.deliver('b', acknowledge(1, names(254)));
     for (const peer of names(254)) a.step({ type: 'connectFailed', peer });
     a.propose(2, 'y');
-    expect(wishes(a.deliver('b', acknowledge(2, ['new'])))).toContain('+new');
+    expect(linkRequests(a.deliver('b', acknowledge(2, ['new'])))).toContain('+new');
     expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
@@ -125,7 +125,7 @@ describe('a sender', () => {
     a.step({ type: 'peerUp', peer: 'm' });
     a.deliver('m', acknowledge(1));
     const after = a.fire('let-go', 60_000);
-    expect(wishes(after)).toEqual(['-m']);
+    expect(linkRequests(after)).toEqual(['-m']);
     expect(after).toContainEqual({ type: 'setTimer', timer: 'let-go', afterMs: 60_000 });
     a.step({ type: 'peerUp', peer: 'n' });
     a.deliver('n', acknowledge(1));
@@ -136,12 +136,12 @@ describe('a sender', () => {
     const a = started('b');
     a.step({ type: 'peerUp', peer: 'guest' });
     a.propose(1, 'x');
-    expect(wishes(a.step({ type: 'peerDown', peer: 'guest' }))).toEqual(['+guest']);
+    expect(linkRequests(a.step({ type: 'peerDown', peer: 'guest' }))).toEqual(['+guest']);
     a.step({ type: 'peerUp', peer: 'guest' });
     a.deliver('guest', acknowledge(1));
-    expect(wishes(a.step({ type: 'peerDown', peer: 'guest' }))).toEqual([]);
-    expect(wishes(a.step({ type: 'peerDown', peer: 'b' }))).toEqual([]);
-    expect(wishes(a.step({ type: 'peerDown', peer: 'stranger' }))).toEqual([]);
+    expect(linkRequests(a.step({ type: 'peerDown', peer: 'guest' }))).toEqual([]);
+    expect(linkRequests(a.step({ type: 'peerDown', peer: 'b' }))).toEqual([]);
+    expect(linkRequests(a.step({ type: 'peerDown', peer: 'stranger' }))).toEqual([]);
   });
 });
 
@@ -152,7 +152,7 @@ test('evicts disconnected peers first when the peer table is full, non-voters be
   a.step({ type: 'peerDown', peer: 'n9' });
   const come = (peer: string): string[] => {
     const before = Object.keys(a.state.peers);
-    expect(wishes(a.step({ type: 'peerUp', peer }))).toEqual([]);
+    expect(linkRequests(a.step({ type: 'peerUp', peer }))).toEqual([]);
     return before.filter((node) => a.state.peers[node] === undefined);
   };
   expect(['n8', 'x', 'y', 'z'].map(come)).toEqual([[], ['n9'], ['c'], ['n0']]);

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
-import { nodesMax } from './messages.js';
-import { createPeer, type Pending } from './state.js';
+import { maxNodes } from './messages.js';
+import { createPeer, type PendingMessage } from './state.js';
 import type { Step } from './step.js';
 
 /**
@@ -9,21 +9,21 @@ import type { Step } from './step.js';
  * lacks.
  */
 
-export const letGoTimer = 'let-go';
+export const releaseLinksTimer = 'let-go';
 /** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
-const linksKeptMs = 60_000;
+const linkIdleTimeoutMs = 60_000;
 
 /**
  * Maximum number of links requested at a time. Each costs the tab a connection, and the node may already have
  * left.
  */
-const soughtMax = 64;
+const maxRequestedLinks = 64;
 
 /**
  * Returns the `reaches` field of a voter's acknowledgement to a non-voter: the voter's other connected peers.
  * The field is omitted if there are none.
  */
-export function reached({ state }: Step, sender: NodeId): { readonly reaches?: readonly NodeId[] } {
+export function reachablePeersFor({ state }: Step, sender: NodeId): { readonly reaches?: readonly NodeId[] } {
   const { self, voters, peers } = state;
   if (!voters.includes(self) || voters.includes(sender)) return {};
   const reaches = Object.keys(peers).filter((node) => node !== sender && peers[node]?.isUp === true);
@@ -34,14 +34,14 @@ export function reached({ state }: Step, sender: NodeId): { readonly reaches?: r
  * Adds the nodes that a voter has listed. Each new node is queued the message that was just acknowledged and
  * all later ones.
  */
-export function meet(step: Step, nodes: readonly NodeId[], owed: readonly Pending[]): void {
+export function addDiscoveredPeers(step: Step, nodes: readonly NodeId[], owed: readonly PendingMessage[]): void {
   const { self, peers } = step.state;
   for (const node of nodes) {
     const known = Object.hasOwn(peers, node) ? peers[node] : undefined;
     // A voter reaches it, so it is worth requesting the link again.
-    if (known?.isSought === false) known.isUnreachable = false;
+    if (known?.isLinkRequested === false) known.isUnreachable = false;
     if (node === self || known !== undefined) continue;
-    if (Object.keys(peers).length >= nodesMax) {
+    if (Object.keys(peers).length >= maxNodes) {
       const unreachable = Object.keys(peers).find((other) => peers[other]?.isUnreachable);
       if (unreachable === undefined) continue;
       forgetPeer(step, unreachable);
@@ -55,53 +55,53 @@ export function meet(step: Step, nodes: readonly NodeId[], owed: readonly Pendin
  * the slot of an unreachable node, or else of one that has acknowledged everything. Links to voters are
  * requested at start-up.
  */
-export function seekLinks(step: Step): void {
+export function requestLinks(step: Step): void {
   const { state, effects } = step;
-  const holders = Object.entries(state.peers).filter(([, { isSought }]) => isSought);
+  const holders = Object.entries(state.peers).filter(([, { isLinkRequested }]) => isLinkRequested);
   const done = holders.filter(([, { pending }]) => pending.length === 0);
   const unreachable = holders.filter(([, { pending, isUnreachable }]) => pending.length > 0 && isUnreachable);
-  let sought = holders.length;
+  let requested = holders.length;
   for (const [node, peer] of Object.entries(state.peers)) {
-    if (peer.isUp || peer.isSought || peer.pending.length === 0 || state.voters.includes(node)) continue;
-    if (sought >= soughtMax) {
+    if (peer.isUp || peer.isLinkRequested || peer.pending.length === 0 || state.voters.includes(node)) continue;
+    if (requested >= maxRequestedLinks) {
       // Unreachable nodes must not evict each other: every failed attempt would start another.
       const evicted = (peer.isUnreachable ? undefined : unreachable.shift()) ?? done.shift();
       if (evicted === undefined) continue;
       const [other, holder] = evicted;
-      holder.isSought = false;
+      holder.isLinkRequested = false;
       effects.push({ type: 'disconnect', peer: other });
-      sought -= 1;
+      requested -= 1;
     }
-    sought += 1;
-    peer.isSought = true;
+    requested += 1;
+    peer.isLinkRequested = true;
     effects.push({ type: 'connect', peer: node });
   }
-  keepLinks(step);
+  restartIdleTimer(step);
 }
 
 /** Marks a node as unreachable if the link that was requested for it has failed or ended. */
 export function onLinkFailed(step: Step, node: NodeId): void {
   const peer = step.state.peers[node];
-  if (peer?.isSought === true && !peer.isUp) peer.isUnreachable = true;
-  seekLinks(step);
+  if (peer?.isLinkRequested === true && !peer.isUp) peer.isUnreachable = true;
+  requestLinks(step);
 }
 
 /** Closes the requested links that have no pending messages. */
-export function letLinksGo(step: Step): void {
+export function releaseIdleLinks(step: Step): void {
   const { state, effects } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
-    if (!peer.isSought || peer.pending.length > 0) continue;
-    peer.isSought = false;
+    if (!peer.isLinkRequested || peer.pending.length > 0) continue;
+    peer.isLinkRequested = false;
     effects.push({ type: 'disconnect', peer: node });
   }
-  seekLinks(step);
+  requestLinks(step);
 }
 
 /** Evicts one peer if the peer table is full, preferring disconnected peers and then non-voters. */
-export function forgetPeerBeyond(step: Step): void {
+export function evictPeerIfFull(step: Step): void {
   const { peers, voters } = step.state;
   const nodes = Object.keys(peers);
-  if (nodes.length < nodesMax) return;
+  if (nodes.length < maxNodes) return;
   const isDown = (node: NodeId): boolean => peers[node]?.isUp !== true;
   const isGuest = (node: NodeId): boolean => !voters.includes(node);
   const oldest =
@@ -110,11 +110,11 @@ export function forgetPeerBeyond(step: Step): void {
 }
 
 function forgetPeer({ state: { peers }, effects }: Step, node: NodeId): void {
-  if (peers[node]?.isSought === true) effects.push({ type: 'disconnect', peer: node });
+  if (peers[node]?.isLinkRequested === true) effects.push({ type: 'disconnect', peer: node });
   delete peers[node];
 }
 
-function keepLinks({ state, effects }: Step): void {
-  if (Object.values(state.peers).some(({ isSought }) => isSought))
-    effects.push({ type: 'setTimer', timer: letGoTimer, afterMs: linksKeptMs });
+function restartIdleTimer({ state, effects }: Step): void {
+  if (Object.values(state.peers).some(({ isLinkRequested }) => isLinkRequested))
+    effects.push({ type: 'setTimer', timer: releaseLinksTimer, afterMs: linkIdleTimeoutMs });
 }

@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { bytes, delivered, Solo, sent } from '../../testing/index.js';
-import { decodeAccepted } from '../common/accepted.js';
+import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
+import { decodeBroadcastReply } from '../common/accepted.js';
 import { bestEffortServer } from './best-effort.js';
 import type { BestEffortMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
-function solo(options: object = {}): Solo<BestEffortState, BestEffortMessage> {
-  return new Solo<BestEffortState, BestEffortMessage>(bestEffortServer, { options: parseOptions(options) });
+function solo(options: object = {}): ProcessHarness<BestEffortState, BestEffortMessage> {
+  return new ProcessHarness<BestEffortState, BestEffortMessage>(bestEffortServer, { options: parseOptions(options) });
 }
 
-const message = (sequence: number, base = 1, incarnation = 1): BestEffortMessage => ({
+const message = (sequence: number, base = 1, originIncarnation = 1): BestEffortMessage => ({
   type: 'broadcast',
-  incarnation,
+  originIncarnation,
   sequence,
   base,
   payload: bytes(`${sequence}`),
@@ -23,29 +23,29 @@ describe('broadcasting', () => {
     const a = solo();
     a.start('b', 'c');
     const effects = a.propose(7, 'hi');
-    expect(sent(effects).map(([to]) => to)).toEqual(['b', 'c']);
-    expect(delivered(effects)).toEqual(['a/1 hi']);
+    expect(sentMessages(effects).map(([to]) => to)).toEqual(['b', 'c']);
+    expect(deliveredBroadcasts(effects)).toEqual(['a/1 hi']);
     const [result] = effects.flatMap((effect) => (effect.type === 'reply' ? [effect.result] : []));
-    expect(decodeAccepted(result ?? bytes(''))).toEqual({ origin: 'a', incarnation: 1, sequence: 1 });
+    expect(decodeBroadcastReply(result ?? bytes(''))).toEqual({ origin: 'a', originIncarnation: 1, sequence: 1 });
   });
 
   test('holds a broadcast until the incarnation number is durable, so that a restart cannot reuse its id', () => {
     const a = solo();
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     expect(a.propose(1, 'early')).toEqual([]);
-    expect(delivered(a.flush())).toEqual(['a/1 early']);
+    expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 early']);
     a.restart('b');
-    const [[, again] = []] = sent(a.propose(1, 'late'));
-    expect(again).toMatchObject({ incarnation: 2, sequence: 1 });
+    const [[, again] = []] = sentMessages(a.propose(1, 'late'));
+    expect(again).toMatchObject({ originIncarnation: 2, sequence: 1 });
   });
 
   test('retransmits a message until it is acknowledged', () => {
     const a = solo({ retransmitMs: 100 });
     a.start('b');
     a.propose(1, 'x');
-    expect(sent(a.fire('retransmit', 99))).toEqual([]);
-    expect(sent(a.fire('retransmit', 1))).toHaveLength(1);
-    a.deliver('b', { type: 'acknowledge', incarnation: 1, sequence: 1 });
+    expect(sentMessages(a.fire('retransmit', 99))).toEqual([]);
+    expect(sentMessages(a.fire('retransmit', 1))).toHaveLength(1);
+    a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 });
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
@@ -53,7 +53,7 @@ describe('broadcasting', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     const effects = a.propose(1, 'x');
-    expect(sent(effects)).toHaveLength(1);
+    expect(sentMessages(effects)).toHaveLength(1);
     expect(effects.some(({ type }) => type === 'setTimer')).toBe(false);
   });
 
@@ -62,7 +62,7 @@ describe('broadcasting', () => {
     a.start('b');
     for (const text of ['1', '2', '3']) a.propose(1, text);
     expect(bestEffortServer.observe(a.state).detail).toMatchObject({ pending: 4, givenUp: 2 });
-    const late = sent(a.step({ type: 'peerUp', peer: 'c' }));
+    const late = sentMessages(a.step({ type: 'peerUp', peer: 'c' }));
     expect(late.map(([, { sequence }]) => sequence)).toEqual([2, 3]);
     expect(late[0]?.[1]).toMatchObject({ base: 2 });
   });
@@ -71,13 +71,13 @@ describe('broadcasting', () => {
     const a = solo();
     a.start('b', 'n');
     a.propose(1, 'x');
-    const acknowledge = { type: 'acknowledge', incarnation: 1, sequence: 1 } as const;
+    const acknowledge = { type: 'acknowledge', originIncarnation: 1, sequence: 1 } as const;
     expect(a.deliver('n', { ...acknowledge, reaches: ['p'] })).toEqual([]);
     expect(a.deliver('b', { ...acknowledge, reaches: ['a', 'n', 'm'] })).toContainEqual({
       type: 'connect',
       peer: 'm',
     });
-    expect(sent(a.step({ type: 'peerUp', peer: 'm' }))).toMatchObject([['m', { sequence: 1 }]]);
+    expect(sentMessages(a.step({ type: 'peerUp', peer: 'm' }))).toMatchObject([['m', { sequence: 1 }]]);
   });
 
   test('requests at most 64 links however many nodes a voter lists, and releases them on eviction', () => {
@@ -85,17 +85,17 @@ describe('broadcasting', () => {
     a.start('b');
     a.propose(1, 'x');
     const reaches = Array.from({ length: 256 }, (_, i) => `made-up-${i}`);
-    const wished = new Set<string>();
+    const requested = new Set<string>();
     const follow = (effects: ReturnType<typeof a.step>): void => {
       for (const effect of effects) {
-        if (effect.type === 'connect') wished.add(effect.peer);
-        if (effect.type === 'disconnect') wished.delete(effect.peer);
+        if (effect.type === 'connect') requested.add(effect.peer);
+        if (effect.type === 'disconnect') requested.delete(effect.peer);
       }
     };
-    follow(a.deliver('b', { type: 'acknowledge', incarnation: 1, sequence: 1, reaches }));
-    expect(wished.size).toBe(64);
+    follow(a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1, reaches }));
+    expect(requested.size).toBe(64);
     for (let i = 0; i < 300; i++) follow(a.step({ type: 'peerUp', peer: `real-${i}` }));
-    expect(wished.size).toBe(0);
+    expect(requested.size).toBe(0);
     expect(Object.keys(a.state.peers)).toHaveLength(256);
   });
 
@@ -113,17 +113,17 @@ describe('exactly-once delivery', () => {
   test('acknowledges a duplicate again but does not deliver it again', () => {
     const a = solo();
     a.start('b');
-    expect(delivered(a.deliver('b', message(1)))).toEqual(['b/1 1']);
+    expect(deliveredBroadcasts(a.deliver('b', message(1)))).toEqual(['b/1 1']);
     const again = a.deliver('b', message(1));
-    expect(delivered(again)).toEqual([]);
-    expect(sent(again)).toEqual([['b', { type: 'acknowledge', incarnation: 1, sequence: 1 }]]);
+    expect(deliveredBroadcasts(again)).toEqual([]);
+    expect(sentMessages(again)).toEqual([['b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }]]);
   });
 
   test('delivers messages in arrival order without waiting for gaps', () => {
     const a = solo();
     a.start('b');
     const effects = [3, 1, 2, 3, 1].flatMap((sequence) => a.deliver('b', message(sequence)));
-    expect(delivered(effects)).toEqual(['b/3 3', 'b/1 1', 'b/2 2']);
+    expect(deliveredBroadcasts(effects)).toEqual(['b/3 3', 'b/1 1', 'b/2 2']);
   });
 
   test('ignores messages from an earlier incarnation of the sender', () => {
@@ -131,7 +131,7 @@ describe('exactly-once delivery', () => {
     a.start('b');
     a.deliver('b', message(1, 1, 2));
     expect(a.deliver('b', message(5, 1, 1))).toEqual([]);
-    expect(delivered(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
+    expect(deliveredBroadcasts(a.deliver('b', message(2, 1, 2)))).toEqual(['b/2 2']);
   });
 
   test('advances the watermark to the sender’s base and ignores messages below it', () => {
@@ -139,7 +139,7 @@ describe('exactly-once delivery', () => {
     a.start('b');
     a.deliver('b', message(500, 500));
     expect(a.state.origins['b']?.received).toEqual({ upTo: 500, ahead: [] });
-    expect(delivered(a.deliver('b', message(499, 499)))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('b', message(499, 499)))).toEqual([]);
   });
 
   test('ignores a sequence number far beyond the maximum window', () => {
@@ -150,8 +150,8 @@ describe('exactly-once delivery', () => {
 });
 
 describe('links', () => {
-  const sequences = (effects: Parameters<typeof sent<BestEffortMessage>>[0]): number[] =>
-    sent(effects).map(([, { sequence }]) => sequence);
+  const sequences = (effects: Parameters<typeof sentMessages<BestEffortMessage>>[0]): number[] =>
+    sentMessages(effects).map(([, { sequence }]) => sequence);
 
   test('requests links to all voters at start-up', () => {
     const effects = solo().start();
@@ -166,9 +166,9 @@ describe('links', () => {
     a.start('b');
     expect(['1', '2', '3'].map((text) => sequences(a.propose(1, text)))).toEqual([[1], [2], []]);
     a.nowMs += 50;
-    expect(sequences(a.deliver('b', { type: 'acknowledge', incarnation: 1, sequence: 1 }))).toEqual([3]);
+    expect(sequences(a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }))).toEqual([3]);
     const late = a.fire('retransmit', 50);
-    expect(sent(late)).toEqual([['b', { ...message(2, 2), payload: bytes('2') }]]);
+    expect(sentMessages(late)).toEqual([['b', { ...message(2, 2), payload: bytes('2') }]]);
     expect(late).toContainEqual({ type: 'setTimer', timer: 'retransmit', afterMs: 100 });
   });
 
@@ -177,12 +177,12 @@ describe('links', () => {
     a.start('b');
     a.restart('b');
     a.propose(1, 'x');
-    for (const [from, incarnation, sequence] of [
+    for (const [from, originIncarnation, sequence] of [
       ['stranger', 2, 1],
       ['b', 1, 1],
       ['b', 2, 2],
     ] as const)
-      expect(a.deliver(from, { type: 'acknowledge', incarnation, sequence })).toEqual([]);
+      expect(a.deliver(from, { type: 'acknowledge', originIncarnation, sequence })).toEqual([]);
     expect(sequences(a.fire('retransmit', 100))).toEqual([1]);
   });
 
@@ -204,16 +204,16 @@ describe('without retransmission', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.propose(1, '1');
-    expect(sent(a.propose(1, '2'))).toEqual([['b', { ...message(2), payload: bytes('2') }]]);
-    expect(sent(a.deliver('b', message(1)))).toEqual([]);
+    expect(sentMessages(a.propose(1, '2'))).toEqual([['b', { ...message(2), payload: bytes('2') }]]);
+    expect(sentMessages(a.deliver('b', message(1)))).toEqual([]);
   });
 
   test('ignores a message that arrives 256 or more sequence numbers late', () => {
     const a = solo({ retransmitMs: 0 });
     a.start('b');
     a.deliver('b', message(300));
-    expect(delivered(a.deliver('b', message(45)))).toEqual(['b/45 45']);
-    expect(delivered(a.deliver('b', message(44)))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('b', message(45)))).toEqual(['b/45 45']);
+    expect(deliveredBroadcasts(a.deliver('b', message(44)))).toEqual([]);
   });
 });
 
@@ -223,7 +223,7 @@ describe('limits', () => {
     a.step({ type: 'start', disk: { values: {}, log: [], snapshot: null } });
     for (let i = 1; i <= 256; i++) expect(a.propose(i, 'x'.repeat(256))).toEqual([]);
     expect(a.propose(257, 'xy')).toEqual([{ type: 'refuse', request: 257, error: 'busy' }]);
-    expect(delivered(a.flush())).toHaveLength(256);
+    expect(deliveredBroadcasts(a.flush())).toHaveLength(256);
   });
 
   test('emits a note when it drops a message for a peer that does not acknowledge', () => {
@@ -233,15 +233,15 @@ describe('limits', () => {
     expect(a.propose(2, 'y')).toContainEqual({
       type: 'note',
       code: 'broadcast-given-up',
-      data: { to: 'b', incarnation: 1, sequence: 1 },
+      data: { to: 'b', originIncarnation: 1, sequence: 1 },
     });
   });
 
   test('accepts a sequence number up to one maximum window ahead, but none beyond', () => {
     const a = solo();
     a.start('b');
-    expect(delivered(a.deliver('b', message(1_025)))).toEqual([]);
-    expect(delivered(a.deliver('b', message(1_024)))).toEqual(['b/1024 1024']);
+    expect(deliveredBroadcasts(a.deliver('b', message(1_025)))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('b', message(1_024)))).toEqual(['b/1024 1024']);
   });
 
   test('evicts a disconnected origin when the origin table is full', () => {
@@ -250,8 +250,8 @@ describe('limits', () => {
     a.deliver('b', message(1));
     for (let i = 0; i < 256; i++) a.deliver(`n${i}`, message(1));
     expect(Object.keys(a.state.origins)).toHaveLength(256);
-    expect(delivered(a.deliver('b', message(1)))).toEqual([]);
-    expect(delivered(a.deliver('n0', message(1)))).toEqual(['n0/1 1']);
+    expect(deliveredBroadcasts(a.deliver('b', message(1)))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('n0', message(1)))).toEqual(['n0/1 1']);
     const before = Object.keys(a.state.origins);
     a.deliver('n0', message(1, 1, 2));
     expect(Object.keys(a.state.origins)).toEqual(before);
@@ -269,7 +269,7 @@ test('reports the number of deliveries per origin across its incarnations', () =
   ] as const)
     a.deliver('b', message(sequence, 1, incarnation));
   expect(bestEffortServer.observe(a.state).detail).toEqual({
-    incarnation: 1,
+    originIncarnation: 1,
     broadcast: 1,
     pending: 2,
     givenUp: 0,

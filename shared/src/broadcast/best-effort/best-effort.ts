@@ -2,34 +2,34 @@ import {
   assert,
   type Effect,
   type NodeId,
-  noLog,
+  emptyLogObservation,
   type Observation,
   type Process,
   type ProcessEvent,
   type RequestId,
 } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/incarnation.js';
-import { deliveredShown } from '../common/observe.js';
-import { add, advance, createReceived } from '../common/received.js';
+import { summariseDeliveries } from '../common/observe.js';
+import { addSequence, advanceWatermark, createSequenceSet } from '../common/received.js';
 import {
-  forgetPeerBeyond,
-  letGoTimer,
-  letLinksGo,
-  meet,
+  evictPeerIfFull,
+  releaseLinksTimer,
+  releaseIdleLinks,
+  addDiscoveredPeers,
   onLinkFailed,
-  reached,
-  seekLinks,
+  reachablePeersFor,
+  requestLinks,
 } from './audience.js';
-import { type Acknowledge, type BestEffortMessage, type Broadcast, nodesMax } from './messages.js';
+import { type AcknowledgeMessage, type BestEffortMessage, type BroadcastMessage, maxNodes } from './messages.js';
 import type { BestEffortOptions } from './options.js';
 import {
   type BestEffortState,
   createPeer,
   createState,
-  type Origin,
-  type Peer,
-  type Pending,
+  type OriginState,
+  type PeerState,
+  type PendingMessage,
 } from './state.js';
 import type { Step } from './step.js';
 
@@ -37,7 +37,7 @@ import type { Step } from './step.js';
  * Maximum number of broadcasts that wait for the incarnation number to become durable. Further ones are
  * refused with `busy`.
  */
-const waitingMax = 256;
+const maxWaitingBroadcasts = 256;
 const retransmitTimer = 'retransmit';
 const incarnationWrite = 1;
 
@@ -84,7 +84,7 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
     case 'connectFailed':
       return onLinkFailed(step, event.peer);
     case 'timeout':
-      if (event.timer === letGoTimer) return letLinksGo(step);
+      if (event.timer === releaseLinksTimer) return releaseIdleLinks(step);
       state.isTimerSet = false;
       for (const node of Object.keys(state.peers)) sendPending(step, node);
       return setTimer(step);
@@ -107,7 +107,7 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
     effects.push({ type: 'refuse', request, error: 'too-large' });
   } else if (state.isIncarnationDurable) {
     broadcast(step, request, payload);
-  } else if (waiting.length < waitingMax) {
+  } else if (waiting.length < maxWaitingBroadcasts) {
     waiting.push({ request, payload });
   } else {
     effects.push({ type: 'refuse', request, error: 'busy' });
@@ -118,30 +118,30 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
 function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   state.lastSequence += 1;
-  const id = { origin: state.self, incarnation: state.incarnation, sequence: state.lastSequence };
+  const id = { origin: state.self, originIncarnation: state.incarnation, sequence: state.lastSequence };
   effects.push({ type: 'indicate', output: { type: 'delivery', ...id, payload } });
-  effects.push({ type: 'reply', request, result: encodeAccepted(id) });
+  effects.push({ type: 'reply', request, result: encodeBroadcastReply(id) });
   for (const [node, peer] of Object.entries(state.peers)) {
     if (state.options.retransmitMs === 0) {
       sendOnce(step, node, peer, id.sequence, payload);
       continue;
     }
     peer.pending.push({ sequence: id.sequence, payload, sentAtMs: null });
-    giveUpBeyond(step, node, peer);
+    dropExcessPending(step, node, peer);
     sendPending(step, node);
   }
-  seekLinks(step);
+  requestLinks(step);
   setTimer(step);
 }
 
 /** Sends a message without retransmission, so that it is lost if the network drops it. */
-function sendOnce(step: Step, to: NodeId, { isUp }: Peer, sequence: number, payload: Uint8Array): void {
-  const { incarnation } = step.state;
-  const message: Broadcast = { type: 'broadcast', incarnation, sequence, base: 1, payload };
+function sendOnce(step: Step, to: NodeId, { isUp }: PeerState, sequence: number, payload: Uint8Array): void {
+  const { incarnation: originIncarnation } = step.state;
+  const message: BroadcastMessage = { type: 'broadcast', originIncarnation, sequence, base: 1, payload };
   if (isUp) step.effects.push({ type: 'send', to, message });
 }
 
-function giveUpBeyond(step: Step, node: NodeId, { pending }: Peer): void {
+function dropExcessPending(step: Step, node: NodeId, { pending }: PeerState): void {
   const { options } = step.state;
   while (pending.length > options.pendingMax) {
     const oldest = pending.shift();
@@ -166,15 +166,15 @@ function sendPending(step: Step, to: NodeId): void {
   }
 }
 
-function transmit(step: Step, to: NodeId, { pending }: Peer, message: Pending): void {
-  const { incarnation } = step.state;
+function transmit(step: Step, to: NodeId, { pending }: PeerState, message: PendingMessage): void {
+  const { incarnation: originIncarnation } = step.state;
   const { sequence, payload } = message;
   const base = pending[0]?.sequence ?? sequence;
   message.sentAtMs = step.now;
   step.effects.push({
     type: 'send',
     to,
-    message: { type: 'broadcast', incarnation, sequence, base, payload },
+    message: { type: 'broadcast', originIncarnation, sequence, base, payload },
   });
 }
 
@@ -187,26 +187,26 @@ function setTimer(step: Step): void {
   step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
 }
 
-function onBroadcast(step: Step, from: NodeId, message: Broadcast): void {
+function onBroadcast(step: Step, from: NodeId, message: BroadcastMessage): void {
   const { state, effects } = step;
-  const { incarnation, sequence, base, payload } = message;
-  const origin = originOf(state, from, incarnation);
+  const { originIncarnation, sequence, base, payload } = message;
+  const origin = originOf(state, from, originIncarnation);
   // The message is from an earlier incarnation, which needs no acknowledgement and whose state has been
   // discarded.
   if (origin === null) return;
   const isOnce = state.options.retransmitMs === 0;
-  if (isOnce) advance(origin.received, sequence - windowWithoutLinks);
-  else advance(origin.received, base - 1);
+  if (isOnce) advanceWatermark(origin.received, sequence - reorderWindow);
+  else advanceWatermark(origin.received, base - 1);
   if (sequence > origin.received.upTo + windowLimit) return;
   if (!isOnce) {
-    const acknowledge: Acknowledge = { type: 'acknowledge', incarnation, sequence, ...reached(step, from) };
+    const acknowledge: AcknowledgeMessage = { type: 'acknowledge', originIncarnation, sequence, ...reachablePeersFor(step, from) };
     effects.push({ type: 'send', to: from, message: acknowledge });
   }
-  if (!add(origin.received, sequence)) return;
+  if (!addSequence(origin.received, sequence)) return;
   origin.delivered += 1;
   effects.push({
     type: 'indicate',
-    output: { type: 'delivery', origin: from, incarnation, sequence, payload },
+    output: { type: 'delivery', origin: from, incarnation: originIncarnation, sequence, payload },
   });
 }
 
@@ -215,41 +215,41 @@ function onBroadcast(step: Step, from: NodeId, message: Broadcast): void {
  */
 const windowLimit = 1_024;
 /** Without retransmission, a message is assumed never to arrive more than this many sequence numbers late. */
-const windowWithoutLinks = 256;
+const reorderWindow = 256;
 
 /**
  * Returns the receive state for this incarnation of an origin, creating it if necessary. Returns null if a
  * later incarnation has been seen.
  */
-function originOf(state: BestEffortState, node: NodeId, incarnation: number): Origin | null {
+function originOf(state: BestEffortState, node: NodeId, incarnation: number): OriginState | null {
   const { origins } = state;
   const known = Object.hasOwn(origins, node) ? origins[node] : undefined;
   if (known !== undefined && known.incarnation > incarnation) return null;
   if (known?.incarnation === incarnation) return known;
-  if (known === undefined) forgetOriginBeyond(state);
-  const origin: Origin = { incarnation, received: createReceived(), delivered: known?.delivered ?? 0 };
+  if (known === undefined) evictOriginIfFull(state);
+  const origin: OriginState = { incarnation, received: createSequenceSet(), delivered: known?.delivered ?? 0 };
   origins[node] = origin;
   return origin;
 }
 
-function onAcknowledge(step: Step, from: NodeId, { incarnation, sequence, reaches }: Acknowledge): void {
+function onAcknowledge(step: Step, from: NodeId, { originIncarnation, sequence, reaches }: AcknowledgeMessage): void {
   const { state } = step;
   const peer = Object.hasOwn(state.peers, from) ? state.peers[from] : undefined;
-  if (peer === undefined || incarnation !== state.incarnation) return;
+  if (peer === undefined || originIncarnation !== state.incarnation) return;
   const at = peer.pending.findIndex((message) => message.sequence === sequence);
   if (at < 0) return;
   if (reaches !== undefined && state.voters.includes(from)) {
-    meet(step, reaches, peer.pending.slice(at));
-    seekLinks(step);
+    addDiscoveredPeers(step, reaches, peer.pending.slice(at));
+    requestLinks(step);
   }
   peer.pending.splice(at, 1);
-  if (peer.isSought && peer.pending.length === 0) seekLinks(step);
+  if (peer.isLinkRequested && peer.pending.length === 0) requestLinks(step);
   sendPending(step, from);
 }
 
 function onPeerUp(step: Step, node: NodeId): void {
   const { peers } = step.state;
-  if (!Object.hasOwn(peers, node)) forgetPeerBeyond(step);
+  if (!Object.hasOwn(peers, node)) evictPeerIfFull(step);
   const peer = peers[node] ?? createPeer();
   peers[node] = peer;
   peer.isUp = true;
@@ -268,9 +268,9 @@ function onPeerDown(step: Step, node: NodeId): void {
 }
 
 /** Evicts one origin if the origin table is full, preferring a disconnected one. */
-function forgetOriginBeyond({ origins, peers }: BestEffortState): void {
+function evictOriginIfFull({ origins, peers }: BestEffortState): void {
   const nodes = Object.keys(origins);
-  if (nodes.length < nodesMax) return;
+  if (nodes.length < maxNodes) return;
   const oldest = nodes.find((node) => peers[node]?.isUp !== true) ?? nodes[0];
   if (oldest !== undefined) delete origins[oldest];
 }
@@ -280,14 +280,14 @@ function observe(state: BestEffortState): Observation {
   const counts = Object.entries(origins).map(([node, { delivered }]): [NodeId, number] => [node, delivered]);
   const pending = Object.values(peers).reduce((sum, peer) => sum + peer.pending.length, 0);
   return {
-    ...noLog,
+    ...emptyLogObservation,
     role: 'member',
     detail: {
       incarnation,
       broadcast: lastSequence,
       pending,
       givenUp,
-      ...deliveredShown([[self, lastSequence], ...counts]),
+      ...summariseDeliveries([[self, lastSequence], ...counts]),
     },
   };
 }

@@ -1,13 +1,13 @@
-import type { ProtocolFacts } from '../../core/index.js';
-import { deliveryRules } from '../common/report-rules.js';
+import type { ProtocolManifest } from '../../core/index.js';
+import { deliveryInvariants } from '../common/report-rules.js';
 import type { BestEffortMessage } from './messages.js';
 import { type BestEffortOptions, parseOptions } from './options.js';
-import { sayings } from './sayings.js';
+import { claimsOf } from './sayings.js';
 
 /**
  * The manifest of best-effort broadcast: the metadata that the UI needs without loading the implementation.
  */
-export const facts = {
+export const manifest = {
   name: 'best-effort',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' } },
@@ -18,8 +18,8 @@ export const facts = {
     canChange: false,
   },
   parseOptions,
-  forgery: { strategies: ['equivocating', 'corrupt-digest', 'colluding'] },
+  mutator: { strategies: ['equivocating', 'corrupt-digest', 'colluding'] },
   // Any number of remaining nodes can continue.
-  bears: { crashes: (voters) => voters - 1 },
-  rules: { ofReports: () => deliveryRules(null), sayings },
-} satisfies ProtocolFacts<BestEffortMessage, BestEffortOptions>;
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: { traceInvariants: () => deliveryInvariants(null), claims: claimsOf },
+} satisfies ProtocolManifest<BestEffortMessage, BestEffortOptions>;

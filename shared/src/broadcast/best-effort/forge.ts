@@ -1,5 +1,5 @@
-import type { Forgery } from '../../core/index.js';
-import { forgeCarried } from '../common/forge.js';
+import type { MessageMutator } from '../../core/index.js';
+import { mutateBroadcast } from '../common/forge.js';
 import type { BestEffortMessage } from './messages.js';
 
 /**
@@ -7,11 +7,11 @@ import type { BestEffortMessage } from './messages.js';
  * Acknowledgements are not mutated, because a false one only harms its sender. Impersonation is impossible,
  * because messages do not name their origin.
  */
-export const forgery: Forgery<BestEffortMessage> = {
-  wordOf: ({ type }) => ({ kind: type === 'broadcast' ? 'proposal' : 'other', leader: null }),
-  learn: () => undefined,
-  forge: (message, lie, { random }) =>
-    message.type === 'broadcast' ? forgeCarried(message, lie, random) : null,
-  agree: () => [],
+export const bestEffortMutator: MessageMutator<BestEffortMessage> = {
+  classify: ({ type }) => ({ kind: type === 'broadcast' ? 'proposal' : 'other', leader: null }),
+  recordProposal: () => undefined,
+  mutate: (message, mutation, { random }) =>
+    message.type === 'broadcast' ? mutateBroadcast(message, mutation, random) : null,
+  voteFor: () => [],
   impersonate: () => null,
 };

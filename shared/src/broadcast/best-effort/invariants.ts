@@ -1,19 +1,19 @@
 import {
-  broadcastName,
+  formatBroadcastId,
   type Effect,
   isDelivery,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
+  defineInvariants,
   type Violation,
 } from '../../core/index.js';
-import { BroadcastChecker, sharedSentences } from '../common/checker.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
 import type { BestEffortMessage } from './messages.js';
 import type { BestEffortOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
-const sentences = {
-  ...sharedSentences,
+const descriptions = {
+  ...commonInvariantDescriptions,
   'no-duplication': 'No node delivers a broadcast twice in one incarnation.',
   validity:
     'If the sender does not crash, every node that it knew and that does not crash eventually delivers the broadcast, unless the sender dropped it from a full queue.',
@@ -24,14 +24,14 @@ const sentences = {
  * creation. Agreement is not guaranteed.
  */
 export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEffortMessage> {
-  readonly rules = rulesOf(sentences);
+  readonly invariants = defineInvariants(descriptions);
   readonly #options: BestEffortOptions;
   readonly #givenUp = new Set<string>();
   /**
    * For each broadcast, the nodes that its origin knew when it was accepted, with their incarnations at that
    * time.
    */
-  readonly #audiences = new Map<string, ReadonlyMap<NodeId, number>>();
+  readonly #receivers = new Map<string, ReadonlyMap<NodeId, number>>();
 
   constructor(nodes: readonly NodeId[], options: BestEffortOptions) {
     super(nodes, false);
@@ -51,8 +51,8 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
       }
       if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node) {
         const known = [node, ...Object.keys(state.peers)];
-        const lives = known.map((other) => [other, this.memberOf(other).life] as const);
-        this.#audiences.set(broadcastName(effect.output), new Map(lives));
+        const incarnations = known.map((other) => [other, this.memberOf(other).crashCount] as const);
+        this.#receivers.set(formatBroadcastId(effect.output), new Map(incarnations));
       }
     }
     return null;
@@ -62,15 +62,15 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
    * Checks validity at the end of a run. The check is skipped if retransmission is off, because any message
    * may then be lost.
    */
-  protected judge(remaining: readonly NodeId[]): Violation | null {
+  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.retransmitMs === 0) return null;
     for (const [name, { id, acceptedIn }] of this.known) {
       if (acceptedIn === null || !remaining.includes(id.origin)) continue;
-      if (!this.hasLivedOn(id.origin, acceptedIn)) continue;
+      if (!this.hasNotCrashedSince(id.origin, acceptedIn)) continue;
       for (const node of remaining) {
         if (this.memberOf(node).delivered.has(name) || this.#givenUp.has(`${name} to ${node}`)) continue;
-        const lifeThen = this.#audiences.get(name)?.get(node);
-        if (lifeThen === undefined || !this.hasLivedOn(node, lifeThen)) continue;
+        const incarnationThen = this.#receivers.get(name)?.get(node);
+        if (incarnationThen === undefined || !this.hasNotCrashedSince(node, incarnationThen)) continue;
         return {
           rule: 'validity',
           node,

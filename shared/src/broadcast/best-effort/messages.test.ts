@@ -4,12 +4,12 @@ import { type BestEffortMessage, describe, parseMessage } from './messages.js';
 
 const broadcast: BestEffortMessage = {
   type: 'broadcast',
-  incarnation: 2,
+  originIncarnation: 2,
   sequence: 3,
   base: 1,
   payload: bytes('xy'),
 };
-const acknowledge: BestEffortMessage = { type: 'acknowledge', incarnation: 2, sequence: 3 };
+const acknowledge: BestEffortMessage = { type: 'acknowledge', originIncarnation: 2, sequence: 3 };
 const naming: BestEffortMessage = { ...acknowledge, reaches: ['b', 'c'] };
 
 group('best-effort broadcast messages', () => {
@@ -19,7 +19,7 @@ group('best-effort broadcast messages', () => {
 
   test.each([
     ['sequence number 0', { ...broadcast, sequence: 0 }],
-    ['incarnation 0', { ...acknowledge, incarnation: 0 }],
+    ['incarnation 0', { ...acknowledge, originIncarnation: 0 }],
     ['base 0', { ...broadcast, base: 0 }],
     ['a string payload', { ...broadcast, payload: 'xy' }],
     ['an extra field', { ...acknowledge, more: 1 }],
@@ -31,8 +31,8 @@ group('best-effort broadcast messages', () => {
 
   test('describes a message by its id, and a broadcast also by its size', () => {
     expect([broadcast, naming].map(describe)).toEqual([
-      { kind: 'Broadcast', reign: 0, entries: 1, summary: { incarnation: 2, sequence: 3, bytes: 2 } },
-      { kind: 'Acknowledge', reign: 0, entries: 0, answer: 'yes', summary: { incarnation: 2, sequence: 3 } },
+      { kind: 'Broadcast', epoch: 0, entries: 1, summary: { originIncarnation: 2, sequence: 3, bytes: 2 } },
+      { kind: 'Acknowledge', epoch: 0, entries: 0, answer: 'yes', summary: { originIncarnation: 2, sequence: 3 } },
     ]);
   });
 });

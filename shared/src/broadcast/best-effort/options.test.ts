@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { drawOptions, parseOptions } from './options.js';
+import { sampleOptions, parseOptions } from './options.js';
 
 test('samples each option over its full range, including both ends', () => {
-  const drawn = Array.from({ length: 500 }, (_, seed) => drawOptions(seedRandom(seed)));
+  const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
   const span = (name: keyof ReturnType<typeof parseOptions>): readonly number[] => {
-    const values = drawn.map((options) => options[name]);
+    const values = sampled.map((options) => options[name]);
     return [Math.min(...values), Math.max(...values)];
   };
   expect(span('retransmitMs')).toEqual([0, 5_000]);

@@ -1,4 +1,4 @@
-import { nextChance, nextMagnitude, OptionsError, parseNamed, type RandomState } from '../../core/index.js';
+import { nextChance, nextLogUniformInt, OptionsError, parseNamedOptions, type RandomState } from '../../core/index.js';
 import { payloadBytesLimit } from '../common/schemas.js';
 
 /** Options of best-effort broadcast. Durations are in milliseconds of cluster time. */
@@ -12,23 +12,23 @@ export type BestEffortOptions = {
   readonly payloadBytesMax: number;
 };
 
-const known = {
+const optionSpecs = {
   retransmitMs: { byDefault: 200, min: 0, max: 5_000 },
   windowMax: { byDefault: 64, min: 1, max: 1_024 },
   pendingMax: { byDefault: 1_024, min: 1, max: 16_384 },
   payloadBytesMax: { byDefault: 16 * 1024, min: 256, max: payloadBytesLimit },
 } as const;
 
-const retransmitMsMin = 10;
+const minRetransmitMs = 10;
 
 /**
  * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
 export function parseOptions(given: unknown): BestEffortOptions {
-  const options = parseNamed('best-effort', known, given);
-  if (options.retransmitMs > 0 && options.retransmitMs < retransmitMsMin) {
-    throw new OptionsError(`retransmitMs must be 0, or at least ${retransmitMsMin}, because no acknowledgement arrives sooner.`);
+  const options = parseNamedOptions('best-effort', optionSpecs, given);
+  if (options.retransmitMs > 0 && options.retransmitMs < minRetransmitMs) {
+    throw new OptionsError(`retransmitMs must be 0, or at least ${minRetransmitMs}, because no acknowledgement arrives sooner.`);
   }
   return options;
 }
@@ -36,15 +36,15 @@ export function parseOptions(given: unknown): BestEffortOptions {
 export const defaultOptions: BestEffortOptions = parseOptions({});
 
 /** Samples random options for one simulation, each from its full range. */
-export function drawOptions(random: RandomState): BestEffortOptions {
-  const draw = (name: keyof typeof known): number => nextMagnitude(random, known[name].min, known[name].max);
+export function sampleOptions(random: RandomState): BestEffortOptions {
+  const sample = (name: keyof typeof optionSpecs): number => nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
   return parseOptions({
     // Without retransmission messages may be lost, so few properties can be checked.
     retransmitMs: nextChance(random, 0.3)
       ? 0
-      : nextMagnitude(random, retransmitMsMin, known.retransmitMs.max),
-    windowMax: draw('windowMax'),
-    pendingMax: draw('pendingMax'),
-    payloadBytesMax: draw('payloadBytesMax'),
+      : nextLogUniformInt(random, minRetransmitMs, optionSpecs.retransmitMs.max),
+    windowMax: sample('windowMax'),
+    pendingMax: sample('pendingMax'),
+    payloadBytesMax: sample('payloadBytesMax'),
   });
 }

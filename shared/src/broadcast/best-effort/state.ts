@@ -1,30 +1,30 @@
 import type { NodeId, ProcessInit, RequestId } from '../../core/index.js';
-import type { Received } from '../common/received.js';
+import type { SequenceSet } from '../common/received.js';
 import type { BestEffortOptions } from './options.js';
 
 /**
  * A message that a peer has not acknowledged. `sentAtMs` is the time it was last sent, or null if it has not
  * been sent.
  */
-export type Pending = {
+export type PendingMessage = {
   readonly sequence: number;
   readonly payload: Uint8Array;
   sentAtMs: number | null;
 };
 
 /** The link state and send queue for one peer. */
-export type Peer = {
+export type PeerState = {
   isUp: boolean;
   /** True if the peer is a non-voter to which this node has requested a link in order to send messages. */
-  isSought: boolean;
+  isLinkRequested: boolean;
   /** True if the requested link failed or ended, so the peer may have left permanently. */
   isUnreachable: boolean;
   /** Unacknowledged messages, oldest first. */
-  readonly pending: Pending[];
+  readonly pending: PendingMessage[];
 };
 
 /** The messages received from one origin in its latest known incarnation. */
-export type Origin = { incarnation: number; received: Received; delivered: number };
+export type OriginState = { incarnation: number; received: SequenceSet; delivered: number };
 
 export type BestEffortState = {
   readonly self: NodeId;
@@ -41,8 +41,8 @@ export type BestEffortState = {
   lastSequence: number;
   /** Broadcasts requested before the incarnation number was durable, oldest first. */
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
-  readonly peers: { [node: NodeId]: Peer };
-  readonly origins: { [node: NodeId]: Origin };
+  readonly peers: { [node: NodeId]: PeerState };
+  readonly origins: { [node: NodeId]: OriginState };
   /** Number of messages dropped because a peer's queue of unacknowledged messages was full. */
   givenUp: number;
   isTimerSet: boolean;
@@ -53,7 +53,7 @@ export type BestEffortState = {
  * voter lists them.
  */
 export function createState({ self, voters, options }: ProcessInit<BestEffortOptions>): BestEffortState {
-  const peers: { [node: NodeId]: Peer } = {};
+  const peers: { [node: NodeId]: PeerState } = {};
   for (const node of voters) if (node !== self) peers[node] = createPeer();
   return {
     self,
@@ -70,6 +70,6 @@ export function createState({ self, voters, options }: ProcessInit<BestEffortOpt
   };
 }
 
-export function createPeer(pending: Pending[] = []): Peer {
-  return { isUp: false, isSought: false, isUnreachable: false, pending };
+export function createPeer(pending: PendingMessage[] = []): PeerState {
+  return { isUp: false, isLinkRequested: false, isUnreachable: false, pending };
 }

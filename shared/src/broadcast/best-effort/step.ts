@@ -1,5 +1,5 @@
-import type { StepOf } from '../../core/index.js';
+import type { StepContext } from '../../core/index.js';
 import type { BestEffortMessage } from './messages.js';
 import type { BestEffortState } from './state.js';
 
-export type Step = StepOf<BestEffortState, BestEffortMessage>;
+export type Step = StepContext<BestEffortState, BestEffortMessage>;

@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import type { BroadcastId } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import { positive, sender } from './schemas.js';
+import { positiveIntegerSchema, nodeIdSchema } from './schemas.js';
 
-const acceptedSchema = v.strictObject({ origin: sender, incarnation: positive, sequence: positive });
+const acceptedSchema = v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema });
 
 /** Encodes the reply to a broadcast request, which is the id assigned to the broadcast. */
-export function encodeAccepted({ origin, incarnation, sequence }: BroadcastId): Uint8Array {
-  return encodeValue({ origin, incarnation, sequence });
+export function encodeBroadcastReply({ origin, originIncarnation, sequence }: BroadcastId): Uint8Array {
+  return encodeValue({ origin, incarnation: originIncarnation, sequence });
 }
 
 /** Decodes the reply to a broadcast request. Throws if the bytes are not a valid reply. */
-export function decodeAccepted(result: Uint8Array): BroadcastId {
+export function decodeBroadcastReply(result: Uint8Array): BroadcastId {
   return v.parse(acceptedSchema, decodeValue(result));
 }

@@ -4,25 +4,25 @@ import {
   type Delivery,
   type Effect,
   type ProcessEvent,
-  rulesOf,
+  defineInvariants,
   type Violation,
 } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
-import { encodeAccepted } from './accepted.js';
-import { BroadcastChecker, sharedSentences } from './checker.js';
+import { encodeBroadcastReply } from './accepted.js';
+import { BroadcastChecker, commonInvariantDescriptions } from './checker.js';
 
 class Checker extends BroadcastChecker<null, never> {
-  readonly rules = rulesOf(sharedSentences);
+  readonly invariants = defineInvariants(commonInvariantDescriptions);
 
-  constructor(acrossLives = true) {
-    super(['a', 'b'], acrossLives);
+  constructor(acrossRestarts = true) {
+    super(['a', 'b'], acrossRestarts);
   }
 
   protected checkStep(): null {
     return null;
   }
 
-  protected judge(): null {
+  protected checkAtQuiescence(): null {
     return null;
   }
 
@@ -36,7 +36,7 @@ class Checker extends BroadcastChecker<null, never> {
   }
 }
 
-const id = (sequence: number, incarnation = 1): BroadcastId => ({ origin: 'a', incarnation, sequence });
+const id = (sequence: number, originIncarnation = 1): BroadcastId => ({ origin: 'a', originIncarnation, sequence });
 const deliver = (sequence: number, text: string, incarnation = 1): Effect<never> => ({
   type: 'indicate',
   output: { type: 'delivery', ...id(sequence, incarnation), payload: bytes(text) } satisfies Delivery,
@@ -44,12 +44,12 @@ const deliver = (sequence: number, text: string, incarnation = 1): Effect<never>
 const reply = (request: number, sequence: number, incarnation = 1): Effect<never> => ({
   type: 'reply',
   request,
-  result: encodeAccepted(id(sequence, incarnation)),
+  result: encodeBroadcastReply(id(sequence, incarnation)),
 });
 
 /** Returns a checker that has seen `a` broadcast x and both nodes deliver it. */
-function watched(acrossLives = true): Checker {
-  const checker = new Checker(acrossLives);
+function checkerAfterOneBroadcast(acrossRestarts = true): Checker {
+  const checker = new Checker(acrossRestarts);
   checker.propose('a', 1, 'x');
   expect(checker.does('a', reply(1, 1), deliver(1, 'x'))).toBeNull();
   expect(checker.does('b', deliver(1, 'x'))).toBeNull();
@@ -58,19 +58,19 @@ function watched(acrossLives = true): Checker {
 
 describe('the integrity invariant', () => {
   test('is violated when a node delivers a message that was never broadcast', () => {
-    expect(watched().does('b', deliver(2, 'y'))?.rule).toBe('integrity');
+    expect(checkerAfterOneBroadcast().does('b', deliver(2, 'y'))?.rule).toBe('integrity');
   });
 
   test('is violated when a payload that was broadcast once is delivered under a second id', () => {
-    const checker = watched();
+    const checker = checkerAfterOneBroadcast();
     expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
-    const twice = watched();
+    const twice = checkerAfterOneBroadcast();
     twice.propose('a', 2, 'x');
     expect(twice.does('b', deliver(2, 'x'))).toBeNull();
   });
 
   test('is violated when one id is delivered with different payloads', () => {
-    const checker = watched();
+    const checker = checkerAfterOneBroadcast();
     checker.propose('a', 2, 'y');
     expect(new Checker().does('b', deliver(1, 'y'))?.rule).toBe('integrity');
     checker.does('a', reply(2, 2), deliver(2, 'y'));
@@ -84,25 +84,25 @@ describe('the integrity invariant', () => {
 
 describe('the no-duplication invariant', () => {
   test('is violated when a node delivers a broadcast twice', () => {
-    expect(watched().does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
+    expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
   });
 
   test('is violated by a redelivery after a restart only if the protocol guarantees it across restarts', () => {
-    const logged = watched();
+    const logged = checkerAfterOneBroadcast();
     logged.afterCrash('b');
     expect(logged.does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
-    const forgetful = watched(false);
+    const forgetful = checkerAfterOneBroadcast(false);
     forgetful.afterCrash('b');
     expect(forgetful.does('b', deliver(1, 'x'))).toBeNull();
   });
 });
 
 test('the new-incarnation invariant is violated when a restarted node reuses its incarnation number', () => {
-  const checker = watched();
+  const checker = checkerAfterOneBroadcast();
   checker.afterCrash('a');
   checker.propose('a', 1, 'y');
   expect(checker.does('a', reply(1, 2, 1))?.rule).toBe('new-incarnation');
-  const fresh = watched();
+  const fresh = checkerAfterOneBroadcast();
   fresh.afterCrash('a');
   fresh.propose('a', 1, 'y');
   expect(fresh.does('a', reply(1, 2, 2))).toBeNull();

@@ -1,6 +1,6 @@
 import {
   type BroadcastId,
-  broadcastName,
+  formatBroadcastId,
   type Delivery,
   type Effect,
   type InvariantChecker,
@@ -8,20 +8,20 @@ import {
   type NodeId,
   type ProcessEvent,
   type RequestId,
-  type Rule,
+  type Invariant,
   type Violation,
 } from '../../core/index.js';
-import { decodeAccepted } from './accepted.js';
+import { decodeBroadcastReply } from './accepted.js';
 
 /** The invariants that all broadcast protocols share, with their descriptions. */
-export const sharedSentences = {
+export const commonInvariantDescriptions = {
   integrity: 'A node delivers only messages that their origin broadcast, with the original payload and id.',
   'no-duplication': 'No node delivers a broadcast twice.',
   'new-incarnation': 'After every restart, a node broadcasts with a higher incarnation number than before.',
 } as const;
 
 /** A broadcast that the checker has seen accepted by its origin or delivered by any node. */
-export type Known = {
+export type KnownBroadcast = {
   readonly id: BroadcastId;
   readonly payload: string;
   /** The origin's crash count when it accepted the broadcast, or null if it has not replied yet. */
@@ -29,43 +29,43 @@ export type Known = {
 };
 
 /** The checker's record of one node. */
-export type Member = {
+export type MemberHistory = {
   /** Number of times the node has crashed. */
-  life: number;
+  crashCount: number;
   /**
    * The ids of the broadcasts that the node has delivered, in order, each with the node's crash count at that
    * time.
    */
   readonly delivered: Map<string, number>;
   /** The highest incarnation number that the node has broadcast with, and its crash count at that time. */
-  incarnation: { readonly number: number; readonly life: number };
+  incarnation: { readonly number: number; readonly crashCount: number };
   /** The payloads of the node's unanswered broadcast requests since its last crash, by request id. */
-  readonly asked: Map<RequestId, string>;
+  readonly requested: Map<RequestId, string>;
 };
 
 /**
  * How many times an origin was asked to broadcast one payload, and the broadcast ids that have carried it.
  */
-type Broadcasts = { asked: number; readonly names: Set<string> };
+type PayloadRecord = { requestCount: number; readonly names: Set<string> };
 
 /**
  * Base class for the invariant checkers of broadcast protocols. It checks the common invariants from
  * requests, replies and deliveries alone. Subclasses add their own in `checkStep` and `checkAtQuiescence`.
  */
 export abstract class BroadcastChecker<State, Message> implements InvariantChecker<State, Message> {
-  abstract readonly rules: readonly Rule[];
-  protected readonly members = new Map<NodeId, Member>();
-  protected readonly known = new Map<string, Known>();
-  readonly #broadcasts = new Map<string, Broadcasts>();
-  readonly #acrossLives: boolean;
+  abstract readonly invariants: readonly Invariant[];
+  protected readonly members = new Map<NodeId, MemberHistory>();
+  protected readonly known = new Map<string, KnownBroadcast>();
+  readonly #broadcasts = new Map<string, PayloadRecord>();
+  readonly #acrossRestarts: boolean;
 
   /**
    * If `acrossRestarts` is true, a restarted node must not redeliver anything that it delivered before its
    * crash.
    */
-  constructor(nodes: readonly NodeId[], acrossLives: boolean) {
+  constructor(nodes: readonly NodeId[], acrossRestarts: boolean) {
     for (const node of nodes) this.memberOf(node);
-    this.#acrossLives = acrossLives;
+    this.#acrossRestarts = acrossRestarts;
   }
 
   afterStep(
@@ -74,7 +74,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     event: ProcessEvent<Message>,
     effects: readonly Effect<Message>[],
   ): Violation | null {
-    if (event.type === 'propose') this.#ask(node, event.request, event.operation);
+    if (event.type === 'propose') this.#recordRequest(node, event.request, event.operation);
     let first: Violation | null = null;
     for (const effect of effects) {
       const violation =
@@ -93,34 +93,34 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
 
   afterCrash(node: NodeId): void {
     const member = this.memberOf(node);
-    member.life += 1;
-    member.asked.clear();
+    member.crashCount += 1;
+    member.requested.clear();
   }
 
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
-    return this.judge(remaining);
+    return this.checkAtQuiescence(remaining);
   }
 
   /** Returns whether the node's crash count is still the given one. */
-  protected hasLivedOn(node: NodeId, life: number | null): boolean {
-    return this.memberOf(node).life === life;
+  protected hasNotCrashedSince(node: NodeId, crashCount: number | null): boolean {
+    return this.memberOf(node).crashCount === crashCount;
   }
 
-  protected memberOf(node: NodeId): Member {
+  protected memberOf(node: NodeId): MemberHistory {
     let member = this.members.get(node);
     if (member === undefined) {
-      member = { life: 0, delivered: new Map(), incarnation: { number: 0, life: -1 }, asked: new Map() };
+      member = { crashCount: 0, delivered: new Map(), incarnation: { number: 0, crashCount: -1 }, requested: new Map() };
       this.members.set(node, member);
     }
     return member;
   }
 
   /** Records a delivery that the node recovered from its log after a restart without indicating it. */
-  protected adopt(node: NodeId, delivery: Delivery): Violation | null {
-    const { delivered, life } = this.memberOf(node);
-    const name = broadcastName(delivery);
-    if (!delivered.has(name)) delivered.set(name, life);
-    return this.#know(node, delivery);
+  protected recordRecoveredDelivery(node: NodeId, delivery: Delivery): Violation | null {
+    const { delivered, crashCount } = this.memberOf(node);
+    const name = formatBroadcastId(delivery);
+    if (!delivered.has(name)) delivered.set(name, crashCount);
+    return this.#checkIntegrity(node, delivery);
   }
 
   protected abstract checkStep(
@@ -130,59 +130,59 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     effects: readonly Effect<Message>[],
   ): Violation | null;
 
-  protected abstract judge(remaining: readonly NodeId[]): Violation | null;
+  protected abstract checkAtQuiescence(remaining: readonly NodeId[]): Violation | null;
 
-  #ask(node: NodeId, request: RequestId, payload: Uint8Array): void {
+  #recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
     const key = textOf(payload);
-    this.memberOf(node).asked.set(request, key);
+    this.memberOf(node).requested.set(request, key);
     const broadcasts = this.#broadcastsOf(node, key);
-    broadcasts.asked += 1;
+    broadcasts.requestCount += 1;
   }
 
   #accept(node: NodeId, request: RequestId, result: Uint8Array): Violation | null {
     const member = this.memberOf(node);
-    const { asked, life, incarnation: last } = member;
-    const payload = asked.get(request);
-    asked.delete(request);
-    const id = decodeAccepted(result);
-    const name = broadcastName(id);
+    const { requested, crashCount, incarnation: last } = member;
+    const payload = requested.get(request);
+    requested.delete(request);
+    const id = decodeBroadcastReply(result);
+    const name = formatBroadcastId(id);
     if (payload === undefined || id.origin !== node) {
       return { rule: 'integrity', node, why: `it accepted ${name}, which was never requested` };
     }
-    const { incarnation } = id;
-    if (incarnation < last.number || (incarnation === last.number && life > last.life)) {
+    const { originIncarnation } = id;
+    if (originIncarnation < last.number || (originIncarnation === last.number && crashCount > last.crashCount)) {
       const why = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
       return { rule: 'new-incarnation', node, why };
     }
-    member.incarnation = { number: incarnation, life };
-    const violation = this.#name(node, id, payload);
+    member.incarnation = { number: originIncarnation, crashCount };
+    const violation = this.#checkIdAndPayload(node, id, payload);
     const known = this.known.get(name);
-    if (known !== undefined) known.acceptedIn = life;
+    if (known !== undefined) known.acceptedIn = crashCount;
     return violation;
   }
 
   #deliver(node: NodeId, delivery: Delivery): Violation | null {
-    const { delivered, life } = this.memberOf(node);
-    const name = broadcastName(delivery);
+    const { delivered, crashCount } = this.memberOf(node);
+    const name = formatBroadcastId(delivery);
     const before = delivered.get(name);
-    if (before !== undefined && (this.#acrossLives || before === life)) {
-      const when = before === life ? 'twice' : 'again after a restart';
+    if (before !== undefined && (this.#acrossRestarts || before === crashCount)) {
+      const when = before === crashCount ? 'twice' : 'again after a restart';
       return { rule: 'no-duplication', node, why: `it delivers ${name} ${when}` };
     }
-    delivered.set(name, life);
-    return this.#know(node, delivery);
+    delivered.set(name, crashCount);
+    return this.#checkIntegrity(node, delivery);
   }
 
   /**
    * Checks that a delivered message was requested at its origin and has the same id and payload everywhere.
    */
-  #know(node: NodeId, delivery: Delivery): Violation | null {
-    return this.#name(node, delivery, textOf(delivery.payload));
+  #checkIntegrity(node: NodeId, delivery: Delivery): Violation | null {
+    return this.#checkIdAndPayload(node, delivery, textOf(delivery.payload));
   }
 
-  #name(node: NodeId, { origin, incarnation, sequence }: BroadcastId, payload: string): Violation | null {
-    const id = { origin, incarnation, sequence };
-    const name = broadcastName(id);
+  #checkIdAndPayload(node: NodeId, { origin, originIncarnation, sequence }: BroadcastId, payload: string): Violation | null {
+    const id = { origin, originIncarnation, sequence };
+    const name = formatBroadcastId(id);
     const known = this.known.get(name);
     if (known !== undefined) {
       if (known.payload === payload) return null;
@@ -190,19 +190,19 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     }
     const broadcasts = this.#broadcastsOf(origin, payload);
     broadcasts.names.add(name);
-    if (broadcasts.names.size > broadcasts.asked) {
-      const often = `${origin} was asked to broadcast its payload ${broadcasts.asked} times`;
+    if (broadcasts.names.size > broadcasts.requestCount) {
+      const often = `${origin} was asked to broadcast its payload ${broadcasts.requestCount} times`;
       return { rule: 'integrity', node, why: `${name} was not broadcast: ${often}` };
     }
     this.known.set(name, { id, payload, acceptedIn: null });
     return null;
   }
 
-  #broadcastsOf(origin: NodeId, payload: string): Broadcasts {
+  #broadcastsOf(origin: NodeId, payload: string): PayloadRecord {
     const key = `${origin} ${payload}`;
     let broadcasts = this.#broadcasts.get(key);
     if (broadcasts === undefined) {
-      broadcasts = { asked: 0, names: new Set() };
+      broadcasts = { requestCount: 0, names: new Set() };
       this.#broadcasts.set(key, broadcasts);
     }
     return broadcasts;

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { type AnyProtocol, type LiarContext, type Lie, seedRandom } from '../../core/index.js';
+import { type AnyProtocol, type MutationContext, type MutationKind, seedRandom } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
 import { bestEffort, gossip, reliable } from '../index.js';
-import { forgeCarried } from './forge.js';
+import { mutateBroadcast } from './forge.js';
 
-const context = (seed = 1): LiarContext => ({
+const context = (seed = 1): MutationContext => ({
   self: 'a',
   voters: ['a', 'b', 'c'],
   random: seedRandom(seed),
-  otherOrders: new Map(),
-  kept: new Map<string, never>(),
+  reorderedDigests: new Map(),
+  savedMessages: new Map<string, never>(),
 });
 const named = { incarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
 const message = { origin: 'a', ...named };
 const holdings = [{ origin: 'b', upTo: 4, ahead: [7] }];
 const id = { origin: 'b', incarnation: 1, sequence: 5 };
 
-const changed: readonly Lie[] = ['other-order', 'other-digest', 'other-sequence'];
-type Truth = { readonly type: string; readonly [field: string]: unknown };
-const cases: readonly (readonly [AnyProtocol, Truth, readonly Lie[]])[] = [
+const changed: readonly MutationKind[] = ['other-order', 'other-digest', 'other-sequence'];
+type OriginalMessage = { readonly type: string; readonly [field: string]: unknown };
+const cases: readonly (readonly [AnyProtocol, OriginalMessage, readonly MutationKind[]])[] = [
   [bestEffort, { type: 'broadcast', base: 1, ...named }, changed],
   [bestEffort, { type: 'acknowledge', incarnation: 1, sequence: 5 }, []],
   [reliable, { type: 'broadcast', messages: [message] }, changed],
@@ -42,34 +42,34 @@ const cases: readonly (readonly [AnyProtocol, Truth, readonly Lie[]])[] = [
   ],
   [gossip, { type: 'keepalive' }, []],
 ];
-const lies: readonly Lie[] = [...changed, 'left-out', 'other-state', 'other-result'];
+const mutations: readonly MutationKind[] = [...changed, 'left-out', 'other-state', 'other-result'];
 
 describe('broadcast message mutators', () => {
   it.each(
-    cases.map(([protocol, truth, told]) => [protocol.name, truth.type, { protocol, truth, told }] as const),
+    cases.map(([protocol, original, applicable]) => [protocol.name, original.type, { protocol, original, applicable }] as const),
   )(
     '%s: turns a %s into a different valid message and leaves the original unchanged',
-    (_name, _type, { protocol, truth, told }) => {
-      const before = structuredClone(truth);
-      for (const lie of lies) {
+    (_name, _type, { protocol, original, applicable }) => {
+      const before = structuredClone(original);
+      for (const mutation of mutations) {
         for (let seed = 1; seed <= 10; seed++) {
-          const lied = protocol.forgery?.forge(truth, lie, context(seed)) ?? null;
-          expect(lied !== null, lie).toBe(told.includes(lie));
-          expect(truth).toEqual(before);
-          if (lied === null) continue;
-          expect(lied).not.toEqual(truth);
-          expect(protocol.parseMessage(structuredClone(lied), 'server')).toEqual(lied);
+          const mutated = protocol.mutator?.mutate(original, mutation, context(seed)) ?? null;
+          expect(mutated !== null, mutation).toBe(applicable.includes(mutation));
+          expect(original).toEqual(before);
+          if (mutated === null) continue;
+          expect(mutated).not.toEqual(original);
+          expect(protocol.parseMessage(structuredClone(mutated), 'server')).toEqual(mutated);
         }
       }
     },
   );
 
   it('produces the same conflicting payload regardless of the random seed', () => {
-    const told = [1, 2, 3].map((seed) => forgeCarried(message, 'other-order', seedRandom(seed)));
-    expect(told.map((lied) => decodeValue(lied?.payload ?? new Uint8Array()))).toEqual(
+    const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'other-order', seedRandom(seed)));
+    expect(applicable.map((mutated) => decodeValue(mutated?.payload ?? new Uint8Array()))).toEqual(
       Array(3).fill('meet at 4'),
     );
-    const nothing = forgeCarried({ ...message, payload: new Uint8Array() }, 'other-order', seedRandom(1));
+    const nothing = mutateBroadcast({ ...message, payload: new Uint8Array() }, 'other-order', seedRandom(1));
     expect(nothing?.payload).toHaveLength(1);
   });
 });

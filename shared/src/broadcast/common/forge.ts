@@ -1,33 +1,33 @@
-import { type Lie, nextInt, type RandomState } from '../../core/index.js';
+import { type MutationKind, nextInt, type RandomState } from '../../core/index.js';
 
 /** The fields that a broadcast message has in every protocol: a sequence number and a payload. */
-type Carried = { readonly sequence: number; readonly payload: Uint8Array };
+type SequencedPayload = { readonly sequence: number; readonly payload: Uint8Array };
 
 /**
  * Corrupts a broadcast message. `other-order` alters the payload in the same way for all receivers,
  * `other-digest` alters a random byte, and `other-sequence` changes the sequence number. Returns null for
  * other mutations.
  */
-export function forgeCarried<Message extends Carried>(
+export function mutateBroadcast<Message extends SequencedPayload>(
   message: Message,
-  lie: Lie,
+  mutation: MutationKind,
   random: RandomState,
 ): Message | null {
   const { payload, sequence } = message;
-  switch (lie) {
+  switch (mutation) {
     case 'other-order':
-      return { ...message, payload: flipped(payload, payload.length - 1) };
+      return { ...message, payload: flipBit(payload, payload.length - 1) };
     case 'other-digest':
-      return { ...message, payload: flipped(payload, nextInt(random, 0, Math.max(0, payload.length - 1))) };
+      return { ...message, payload: flipBit(payload, nextInt(random, 0, Math.max(0, payload.length - 1))) };
     case 'other-sequence':
-      return { ...message, sequence: further(sequence, random) };
+      return { ...message, sequence: inflateSequence(sequence, random) };
     default:
       return null;
   }
 }
 
 /** Returns the sequence number increased by a random amount from 1 to 3. */
-export function further(sequence: number, random: RandomState): number {
+export function inflateSequence(sequence: number, random: RandomState): number {
   return sequence + nextInt(random, 1, 3);
 }
 
@@ -35,7 +35,7 @@ export function further(sequence: number, random: RandomState): number {
  * Returns a copy with the lowest bit of one byte flipped, so that text remains text. An empty payload becomes
  * a single byte.
  */
-function flipped(payload: Uint8Array, at: number): Uint8Array {
+function flipBit(payload: Uint8Array, at: number): Uint8Array {
   if (payload.length === 0) return Uint8Array.of(0);
   const other = payload.slice();
   other[at] = (other[at] ?? 0) ^ 1;

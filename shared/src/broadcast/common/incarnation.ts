@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { DiskImage, Effect, WriteId } from '../../core/index.js';
-import { whole } from './schemas.js';
+import type { DiskContents, Effect, WriteId } from '../../core/index.js';
+import { nonNegativeIntegerSchema } from './schemas.js';
 
 const incarnationKey = 'incarnation';
 
@@ -8,8 +8,8 @@ const incarnationKey = 'incarnation';
  * Returns the node's last incarnation number from disk, or 0 if there is none. Throws if the stored value is
  * invalid.
  */
-export function readIncarnation(disk: DiskImage): number {
-  return v.parse(whole, disk.values[incarnationKey] ?? 0);
+export function readIncarnation(disk: DiskContents): number {
+  return v.parse(nonNegativeIntegerSchema, disk.values[incarnationKey] ?? 0);
 }
 
 /**

@@ -1,15 +1,15 @@
 import type { NodeId } from '../../core/index.js';
 
 /** Maximum number of origins that the UI lists. Further origins only count towards the total. */
-const originsMax = 64;
+const maxOriginsShown = 64;
 
 /** Returns the number of delivered broadcasts for display, in total and per origin. */
-export function deliveredShown(counts: readonly (readonly [origin: NodeId, delivered: number])[]): {
+export function summariseDeliveries(counts: readonly (readonly [origin: NodeId, delivered: number])[]): {
   readonly [name: string]: number;
 } {
   const shown: { [name: string]: number } = {
     delivered: counts.reduce((sum, [, delivered]) => sum + delivered, 0),
   };
-  for (const [origin, delivered] of counts.slice(0, originsMax)) shown[`delivered of ${origin}`] = delivered;
+  for (const [origin, delivered] of counts.slice(0, maxOriginsShown)) shown[`delivered of ${origin}`] = delivered;
   return shown;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { add, advance, count, createReceived, includes, missing } from './received.js';
+import { addSequence, advanceWatermark, countSequences, createSequenceSet, hasSequence, findMissingSequences } from './received.js';
 
 const last = 30;
 const move = fc.oneof(
@@ -11,23 +11,23 @@ const move = fc.oneof(
 test('a sequence set behaves like a plain set of numbers and stays compact', () => {
   fc.assert(
     fc.property(fc.array(move, { maxLength: 40 }), (moves) => {
-      const received = createReceived();
+      const received = createSequenceSet();
       const model = new Set<number>();
       for (const { type, sequence } of moves) {
         if (type === 'add') {
-          expect(add(received, sequence)).toBe(!model.has(sequence));
+          expect(addSequence(received, sequence)).toBe(!model.has(sequence));
           model.add(sequence);
         } else {
-          advance(received, sequence);
+          advanceWatermark(received, sequence);
           for (let each = 1; each <= sequence; each++) model.add(each);
         }
       }
       const all = Array.from({ length: last }, (_, i) => i + 1);
-      expect(all.filter((sequence) => includes(received, sequence))).toEqual(
+      expect(all.filter((sequence) => hasSequence(received, sequence))).toEqual(
         all.filter((sequence) => model.has(sequence)),
       );
-      expect(missing(received, last, last)).toEqual(all.filter((sequence) => !model.has(sequence)));
-      expect(count(received)).toBe(model.size);
+      expect(findMissingSequences(received, last, last)).toEqual(all.filter((sequence) => !model.has(sequence)));
+      expect(countSequences(received)).toBe(model.size);
       expect(received.ahead).toEqual([...received.ahead].sort((a, b) => a - b));
       expect(received.ahead).not.toContain(received.upTo + 1);
     }),

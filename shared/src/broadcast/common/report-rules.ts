@@ -1,11 +1,11 @@
-import type { ReportRule } from '../../core/index.js';
+import type { TraceInvariant } from '../../core/index.js';
 
 /**
  * Returns the invariants that can be checked from the deliveries in a trace. `fifo` is the name of the
  * ordering invariant, or null if the options guarantee no order.
  */
-export function deliveryRules(fifo: string | null): readonly ReportRule[] {
-  const order: readonly ReportRule[] =
+export function deliveryInvariants(fifo: string | null): readonly TraceInvariant[] {
+  const order: readonly TraceInvariant[] =
     fifo === null
       ? []
       : [

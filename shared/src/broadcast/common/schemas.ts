@@ -8,10 +8,10 @@ export const payloadBytesLimit = 64 * 1024;
  */
 export const windowLimit = 1_024;
 
-export const whole = CounterSchema;
-export const positive = v.pipe(CounterSchema, v.minValue(1));
-export const sender = NodeNameSchema;
-export const payload = v.pipe(
+export const nonNegativeIntegerSchema = CounterSchema;
+export const positiveIntegerSchema = v.pipe(CounterSchema, v.minValue(1));
+export const nodeIdSchema = NodeNameSchema;
+export const payloadSchema = v.pipe(
   v.instance(Uint8Array),
   v.check((bytes) => bytes.length <= payloadBytesLimit, 'a payload is too large'),
 );

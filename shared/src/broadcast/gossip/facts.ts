@@ -1,11 +1,11 @@
-import type { ProtocolFacts } from '../../core/index.js';
-import { deliveryRules } from '../common/report-rules.js';
+import type { ProtocolManifest } from '../../core/index.js';
+import { deliveryInvariants } from '../common/report-rules.js';
 import type { GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
-import { sayings } from './sayings.js';
+import { claimsOf } from './sayings.js';
 
 /** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
-export const facts = {
+export const manifest = {
   name: 'gossip',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' } },
@@ -15,7 +15,7 @@ export const facts = {
     canChange: false,
   },
   parseOptions,
-  forgery: {
+  mutator: {
     strategies: [
       'equivocating',
       'corrupt-digest',
@@ -26,6 +26,6 @@ export const facts = {
     ],
   },
   // Any number of remaining nodes can continue.
-  bears: { crashes: (voters) => voters - 1 },
-  rules: { ofReports: ({ fifo }) => deliveryRules(fifo ? 'fifo' : null), sayings },
-} satisfies ProtocolFacts<GossipMessage, GossipOptions>;
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: { traceInvariants: ({ fifo }) => deliveryInvariants(fifo ? 'fifo' : null), claims: claimsOf },
+} satisfies ProtocolManifest<GossipMessage, GossipOptions>;

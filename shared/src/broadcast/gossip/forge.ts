@@ -1,20 +1,20 @@
-import type { Forgery, LiarContext, Lie, NodeId, Word } from '../../core/index.js';
-import { forgeCarried, further } from '../common/forge.js';
+import type { MessageMutator, MutationContext, MutationKind, NodeId, MessageClass } from '../../core/index.js';
+import { mutateBroadcast, inflateSequence } from '../common/forge.js';
 import type { GossipMessage, StreamDigest } from './messages.js';
 
 /**
  * The message mutator for gossip broadcast. It alters only Plumtree messages, so a Byzantine relay corrupts a
  * broadcast for its whole subtree. Membership messages are unchanged.
  */
-export const forgery: Forgery<GossipMessage> = {
-  wordOf,
-  learn: () => undefined,
-  forge,
-  agree,
+export const gossipMutator: MessageMutator<GossipMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
   impersonate,
 };
 
-function wordOf({ type }: GossipMessage): Word {
+function classify({ type }: GossipMessage): MessageClass {
   switch (type) {
     case 'gossip':
     case 'repair':
@@ -28,33 +28,33 @@ function wordOf({ type }: GossipMessage): Word {
   }
 }
 
-function forge(message: GossipMessage, lie: Lie, { random }: LiarContext): GossipMessage | null {
+function mutate(message: GossipMessage, mutation: MutationKind, { random }: MutationContext): GossipMessage | null {
   switch (message.type) {
     case 'gossip': {
-      const lied = forgeCarried(message.message, lie, random);
-      return lied === null ? null : { ...message, message: lied };
+      const mutated = mutateBroadcast(message.message, mutation, random);
+      return mutated === null ? null : { ...message, message: mutated };
     }
     case 'repair': {
       const messages = message.messages.flatMap((missed) => {
-        const lied = forgeCarried(missed.message, lie, random);
-        return lied === null ? [] : [{ ...missed, message: lied }];
+        const mutated = mutateBroadcast(missed.message, mutation, random);
+        return mutated === null ? [] : [{ ...missed, message: mutated }];
       });
       return messages.length === 0 ? null : { ...message, messages };
     }
     case 'ihave': {
-      if (lie !== 'other-sequence') return null;
+      if (mutation !== 'other-sequence') return null;
       const announcements = message.announcements.map((each) => ({
         ...each,
-        sequence: further(each.sequence, random),
+        sequence: inflateSequence(each.sequence, random),
       }));
       return { ...message, announcements };
     }
     case 'digest': {
-      if (lie !== 'other-state' || message.streams.length === 0) return null;
+      if (mutation !== 'other-state' || message.streams.length === 0) return null;
       const streams = message.streams.map(
         (stream): StreamDigest => ({
           ...stream,
-          ranges: [[1, further(stream.ranges.at(-1)?.[1] ?? 0, random)]],
+          ranges: [[1, inflateSequence(stream.ranges.at(-1)?.[1] ?? 0, random)]],
         }),
       );
       return { ...message, streams };
@@ -68,12 +68,12 @@ function forge(message: GossipMessage, lie: Lie, { random }: LiarContext): Gossi
  * Repeats another node's IHAVE to all nodes without having the message, so that their GRAFT requests go
  * unanswered.
  */
-function agree(message: GossipMessage): readonly GossipMessage[] {
+function voteFor(message: GossipMessage): readonly GossipMessage[] {
   return message.type === 'ihave' ? [message] : [];
 }
 
 /** Disguises the node's own broadcast as a relayed one from another origin. */
-function impersonate(message: GossipMessage, as: NodeId, { self }: LiarContext): GossipMessage | null {
+function impersonate(message: GossipMessage, as: NodeId, { self }: MutationContext): GossipMessage | null {
   if (message.type !== 'gossip' || message.message.origin !== self) return null;
   return { ...message, round: message.round + 1, message: { ...message.message, origin: as } };
 }

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk, type NodeId, OptionsError } from '../../core/index.js';
-import { decodeAccepted } from '../common/accepted.js';
+import { decodeBroadcastReply } from '../common/accepted.js';
 import { gossipServer } from './gossip.js';
 import { parseOptions } from './options.js';
 import { gossip } from './protocol.js';
 import type { FanOutState } from './state.js';
-import { broadcastOf, bytes, delivered, gossipOf, receivers, sent, TestNode } from './testing/node.js';
+import { makeBroadcast, textToBytes, deliveriesIn, makeGossip, receiversOf, sentMessages, TestNode } from './testing/node.js';
 
 describe('broadcasting', () => {
-  const start = (incarnation: number) =>
+  const start = (originIncarnation: number) =>
     ({
       type: 'start',
       now: 0,
-      disk: { ...emptyDisk, values: incarnation > 0 ? { incarnation } : {} },
+      disk: { ...emptyDisk, values: originIncarnation > 0 ? { originIncarnation } : {} },
     }) as const;
-  const ask = (request: number) => ({ type: 'propose', now: 0, request, operation: bytes('m') }) as const;
+  const ask = (request: number) => ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;
 
   it('holds a broadcast until the incremented incarnation number is durable', () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
@@ -26,20 +26,20 @@ describe('broadcasting', () => {
     });
     expect(gossipServer.step(state, ask(7))).toEqual([]);
     const effects = gossipServer.step(state, { type: 'persisted', now: 0, write: 1 });
-    expect(delivered(effects)).toMatchObject([{ origin: 'a', incarnation: 5, sequence: 1 }]);
+    expect(deliveriesIn(effects)).toMatchObject([{ origin: 'a', originIncarnation: 5, sequence: 1 }]);
     const reply = effects.find((effect) => effect.type === 'reply');
-    expect(reply?.type === 'reply' && decodeAccepted(reply.result)).toEqual({
+    expect(reply?.type === 'reply' && decodeBroadcastReply(reply.result)).toEqual({
       origin: 'a',
-      incarnation: 5,
+      originIncarnation: 5,
       sequence: 1,
     });
   });
 
   it('refuses an oversized payload and any read', () => {
     const node = new TestNode({ payloadBytesMax: 1_024 });
-    expect(delivered(node.propose('.'.repeat(1_024)))).toHaveLength(1);
+    expect(deliveriesIn(node.propose('.'.repeat(1_024)))).toHaveLength(1);
     expect(node.propose('.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
-    const read = { type: 'read', now: 0, request: 2, operation: bytes('m') } as const;
+    const read = { type: 'read', now: 0, request: 2, operation: textToBytes('m') } as const;
     expect(node.step(read)).toEqual([{ type: 'refuse', request: 2, error: 'unsupported' }]);
   });
 
@@ -59,53 +59,53 @@ describe('fan-out gossip', () => {
 
   it('sends each message to ln N + c distinct random peers', () => {
     const node = fanOut({ fanOutAmong: 'voters', fanOutExtra: 2 });
-    const chosen = receivers(node.propose('m'), 'gossip');
+    const chosen = receiversOf(node.propose('m'), 'gossip');
     expect(chosen).toHaveLength(Math.ceil(Math.log(100) + 2));
     expect(new Set(chosen).size).toBe(chosen.length);
     expect(chosen).not.toContain('n0');
-    expect(receivers(node.propose('m'), 'gossip')).not.toEqual(chosen);
+    expect(receiversOf(node.propose('m'), 'gossip')).not.toEqual(chosen);
   });
 
   it('neither delivers nor forwards a duplicate', () => {
     const node = fanOut({ fanOutAmong: 'voters' });
-    const message = broadcastOf('n5', 1);
+    const message = makeBroadcast('n5', 1);
     // Fan-out nodes handle only gossip messages and ignore the rest.
     expect(node.deliver('n5', { type: 'ihave', announcements: [{ ...message, round: 1 }] })).toEqual([]);
-    const effects = node.deliver('n5', gossipOf(message));
-    expect(delivered(effects)).toHaveLength(1);
-    expect(sent(effects)[0]?.message).toEqual(gossipOf(message, 1));
-    expect(node.deliver('n6', gossipOf(message))).toEqual([]);
+    const effects = node.deliver('n5', makeGossip(message));
+    expect(deliveriesIn(effects)).toHaveLength(1);
+    expect(sentMessages(effects)[0]?.message).toEqual(makeGossip(message, 1));
+    expect(node.deliver('n6', makeGossip(message))).toEqual([]);
   });
 
   it('sends to at most the available peers and never to itself', () => {
     const node = fanOut({ fanOutAmong: 'links', fanOutExtra: 0 }, ['n0']);
     for (const peer of ids.slice(1, 9)) node.peer(peer, true);
     // ln 9 is about 2.2.
-    expect(receivers(node.propose('m'), 'gossip')).toHaveLength(3);
+    expect(receiversOf(node.propose('m'), 'gossip')).toHaveLength(3);
     const few = fanOut({ fanOutAmong: 'voters', fanOutExtra: 32 }, ids.slice(0, 5));
     few.peer('stranger', true);
     few.peer('stranger', false);
-    expect(receivers(few.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
-    expect(receivers(fanOut({}, ['n0']).propose('m'), 'gossip')).toEqual([]);
+    expect(receiversOf(few.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
+    expect(receiversOf(fanOut({}, ['n0']).propose('m'), 'gossip')).toEqual([]);
     const left = fanOut({}, ids.slice(0, 5));
     for (const peer of ['n1', 'n2', 'n3', 'n4']) left.peer(peer, true);
     left.peer('n4', false);
-    expect(receivers(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
+    expect(receiversOf(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
   });
 
   it('picks only connected peers when fanOutAmong is links', () => {
     const node = fanOut({}, ['n0', 'x']);
     for (const peer of ['p', 'q', 'r']) node.peer(peer, true);
     node.peer('q', false);
-    expect(receivers(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
+    expect(receiversOf(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
   });
 
   it('skips disconnected voters when fanOutAmong is voters', () => {
     const node = fanOut({ fanOutAmong: 'voters' }, ['n0', 'n1', 'n2', 'n3']);
     node.peer('n2', false);
-    expect(receivers(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
+    expect(receiversOf(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
     node.peer('n2', true);
-    expect(receivers(node.propose('m'), 'gossip')).toHaveLength(3);
+    expect(receiversOf(node.propose('m'), 'gossip')).toHaveLength(3);
   });
 });
 
@@ -126,7 +126,7 @@ describe('gossip options', () => {
 });
 
 describe('gossip messages', () => {
-  const id = { origin: 'x', incarnation: 1, sequence: 1 };
+  const id = { origin: 'x', originIncarnation: 1, sequence: 1 };
   const good = [
     { type: 'join' },
     { type: 'forwardJoin', newNode: 'n', timeToLive: 6 },
@@ -136,13 +136,13 @@ describe('gossip messages', () => {
     { type: 'keepalive' },
     { type: 'shuffle', shuffle: 1, timeToLive: 6, path: ['a'], nodes: ['a', 'b'] },
     { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: [] },
-    { type: 'gossip', message: { ...id, payload: bytes('m') }, round: 0, isRepair: false },
+    { type: 'gossip', message: { ...id, payload: textToBytes('m') }, round: 0, isRepair: false },
     { type: 'ihave', announcements: [{ ...id, round: 1 }] },
     { type: 'graft', message: id, round: 1 },
     { type: 'graft', message: null, round: 1 },
     { type: 'prune' },
     { type: 'digest', after: null, upTo: 'x 1', streams: [], isReply: false },
-    { type: 'repair', messages: [{ message: { ...id, payload: bytes('m') }, round: 1 }], more: false },
+    { type: 'repair', messages: [{ message: { ...id, payload: textToBytes('m') }, round: 1 }], more: false },
   ];
 
   it.each(good)('parses and describes a $type message', (message) => {
@@ -157,7 +157,7 @@ describe('gossip messages', () => {
     type: 'digest',
     after: null,
     upTo: null,
-    streams: [{ origin: 'x', incarnation: 1, ranges }],
+    streams: [{ origin: 'x', originIncarnation: 1, ranges }],
     isReply: false,
   });
   it.each([

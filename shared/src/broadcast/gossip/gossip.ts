@@ -1,21 +1,21 @@
 import type { Effect, Process, ProcessEvent } from '../../core/index.js';
-import { onPeer, onRumour, spread } from './fan-out/fan-out.js';
+import { onFanOutPeerChange, onFanOutGossip, spreadToRandomPeers } from './fan-out/fan-out.js';
 import {
   onMembershipMessage,
   onMembershipTimeout,
   onPeerDown,
-  onPeerUnreached,
+  onPeerUnreachable,
   onPeerUp,
   startMembership,
 } from './hyparview/hyparview.js';
-import { hear } from './hyparview/keepalives.js';
-import type { Broadcast, GossipMessage, MembershipMessage, TreeMessage } from './messages.js';
+import { markNeighbourAlive } from './hyparview/keepalives.js';
+import type { BroadcastMessage, GossipMessage, MembershipMessage, TreeMessage } from './messages.js';
 import { observe } from './observe.js';
 import type { GossipOptions } from './options.js';
 import { setAntiEntropyTimer } from './plumtree/anti-entropy.js';
-import { followMembership, onTreeMessage, onTreeTimeout } from './plumtree/plumtree.js';
+import { applyMembershipChanges, onTreeMessage, onTreeTimeout } from './plumtree/plumtree.js';
 import { broadcast } from './plumtree/push.js';
-import { accept, claimIncarnation, onIncarnationDurable } from './receipt/origin.js';
+import { acceptLocalBroadcast, claimIncarnation, onIncarnationDurable } from './receipt/origin.js';
 import { onGapsTimeout } from './receipt/receive.js';
 import { createState, type FanOutState, type GossipState, type OverlayState } from './state.js';
 import { type FanOutStep, type OverlayStep, type Step, timers } from './step.js';
@@ -35,7 +35,7 @@ function step(state: GossipState, event: ProcessEvent<GossipMessage>): Effect<Go
 }
 
 function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): void {
-  for (const message of broadcastsOf(step, event)) broadcast(step, message);
+  for (const message of handleCommonEvent(step, event)) broadcast(step, message);
   switch (event.type) {
     case 'start':
       startMembership(step);
@@ -55,22 +55,22 @@ function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): v
       onPeerDown(step, event.peer);
       break;
     case 'connectFailed':
-      onPeerUnreached(step, event.peer);
+      onPeerUnreachable(step, event.peer);
       break;
     default:
       break;
   }
-  followMembership(step);
+  applyMembershipChanges(step);
 }
 
 function onDeliver(step: OverlayStep, from: string, message: GossipMessage): void {
   if (from === step.state.self) return;
-  hear(step, from);
-  if (isAboutMembership(message)) onMembershipMessage(step, from, message);
+  markNeighbourAlive(step, from);
+  if (isMembershipMessage(message)) onMembershipMessage(step, from, message);
   else onTreeMessage(step, from, message);
 }
 
-function isAboutMembership(message: GossipMessage): message is Exclude<GossipMessage, TreeMessage> {
+function isMembershipMessage(message: GossipMessage): message is Exclude<GossipMessage, TreeMessage> {
   return membershipTypes.has(message.type);
 }
 
@@ -86,14 +86,14 @@ const membershipTypes: ReadonlySet<string> = new Set<MembershipMessage['type']>(
 ]);
 
 function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): void {
-  for (const message of broadcastsOf(step, event)) spread(step, message, 0);
+  for (const message of handleCommonEvent(step, event)) spreadToRandomPeers(step, message, 0);
   switch (event.type) {
     case 'deliver':
-      if (event.message.type === 'gossip') onRumour(step, event.message);
+      if (event.message.type === 'gossip') onFanOutGossip(step, event.message);
       return;
     case 'peerUp':
     case 'peerDown':
-      return onPeer(step, event.peer, event.type === 'peerUp');
+      return onFanOutPeerChange(step, event.peer, event.type === 'peerUp');
     default:
       return;
   }
@@ -103,10 +103,10 @@ function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): voi
  * Handles the events that all variants treat alike: incarnations, user requests and FIFO timeouts. Returns
  * the local broadcasts that are ready to send.
  */
-function broadcastsOf(
+function handleCommonEvent(
   step: Step<OverlayState> | Step<FanOutState>,
   event: ProcessEvent<GossipMessage>,
-): readonly Broadcast[] {
+): readonly BroadcastMessage[] {
   switch (event.type) {
     case 'start':
       claimIncarnation(step, event.disk);
@@ -114,7 +114,7 @@ function broadcastsOf(
     case 'persisted':
       return onIncarnationDurable(step, event.write);
     case 'propose': {
-      const message = accept(step, event.request, event.operation);
+      const message = acceptLocalBroadcast(step, event.request, event.operation);
       return message === null ? [] : [message];
     }
     case 'read':

@@ -1,6 +1,6 @@
-export { facts as gossipFacts } from './facts.js';
+export { manifest as gossipFacts } from './facts.js';
 export { gossipServer } from './gossip.js';
-export type { Gossip, GossipMessage } from './messages.js';
+export type { GossipPush, GossipMessage } from './messages.js';
 export { parseOptions as parseGossipOptions } from './options.js';
 export { gossip } from './protocol.js';
 export { hasReceived } from './receipt/streams.js';

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { GossipChecker } from './invariants.js';
-import { missingMax } from './limits.js';
-import type { Broadcast, GossipMessage } from './messages.js';
+import { maxMissingMessages } from './limits.js';
+import type { BroadcastMessage, GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
 import { createState, type OverlayState } from './state.js';
 import { timers } from './step.js';
-import { bytes, gossipOf } from './testing/node.js';
+import { textToBytes, makeGossip } from './testing/node.js';
 
 type Event = ProcessEvent<GossipMessage>;
 const tick: Event = { type: 'timeout', now: 0, timer: 'repair' };
@@ -21,7 +21,7 @@ const persist: Effect<GossipMessage> = {
  * Wraps a checker that has seen `a`, `b` and `c` start. Each test feeds it a step that violates one
  * invariant.
  */
-class Watched {
+class CheckerHarness {
   readonly checker: GossipChecker;
   readonly #states = new Map<string, OverlayState>();
 
@@ -32,8 +32,8 @@ class Watched {
       const state = createState({ self, run: 'run', voters: [], options, seed: 1 });
       if (state.kind !== 'overlay') throw new Error('only overlays have views');
       this.#states.set(self, state);
-      this.see(self, { type: 'start', now: 0, disk: emptyDisk }, [persist]);
-      this.see(self, { type: 'persisted', now: 0, write: 1 });
+      this.checkStep(self, { type: 'start', now: 0, disk: emptyDisk }, [persist]);
+      this.checkStep(self, { type: 'persisted', now: 0, write: 1 });
     }
   }
 
@@ -43,7 +43,7 @@ class Watched {
     return state;
   }
 
-  see(node: string, event: Event = tick, effects: readonly Effect<GossipMessage>[] = []): string | null {
+  checkStep(node: string, event: Event = tick, effects: readonly Effect<GossipMessage>[] = []): string | null {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
 
@@ -52,7 +52,7 @@ class Watched {
     const { membership, tree } = this.state(from);
     membership.active.push({ node: to, silentRounds: 0 });
     tree.eager.push(to);
-    return this.see(from);
+    return this.checkStep(from);
   }
 
   linkAll(): void {
@@ -67,120 +67,120 @@ class Watched {
     const message = this.message(origin, sequence);
     const propose: Event = { type: 'propose', now: 0, request: sequence, operation: message.payload };
     this.keep(origin, message);
-    return this.see(origin, propose, [
-      { type: 'reply', request: sequence, result: encodeAccepted(message) },
+    return this.checkStep(origin, propose, [
+      { type: 'reply', request: sequence, result: encodeBroadcastReply(message) },
       this.delivery(message),
     ]);
   }
 
-  message(origin: string, sequence: number): Broadcast {
-    return { origin, incarnation: 1, sequence, payload: bytes(`${origin}${sequence}`) };
+  message(origin: string, sequence: number): BroadcastMessage {
+    return { origin, originIncarnation: 1, sequence, payload: textToBytes(`${origin}${sequence}`) };
   }
 
-  keep(node: string, message: Broadcast): void {
-    const key = `${message.origin} ${message.incarnation} ${message.sequence}`;
-    this.state(node).receipt.order.push(key);
+  keep(node: string, message: BroadcastMessage): void {
+    const key = `${message.origin} ${message.originIncarnation} ${message.sequence}`;
+    this.state(node).store.order.push(key);
   }
 
-  delivery(message: Broadcast): Effect<GossipMessage> {
+  delivery(message: BroadcastMessage): Effect<GossipMessage> {
     return { type: 'indicate', output: { type: 'delivery', ...message } };
   }
 
-  deliver(node: string, message: Broadcast): string | null {
-    return this.see(node, tick, [this.delivery(message)]);
+  deliver(node: string, message: BroadcastMessage): string | null {
+    return this.checkStep(node, tick, [this.delivery(message)]);
   }
 
-  quiet(remaining: readonly string[] = ['a', 'b', 'c']): string | null {
+  checkAtQuiescence(remaining: readonly string[] = ['a', 'b', 'c']): string | null {
     return this.checker.atQuiescence(remaining)?.rule ?? null;
   }
 }
 
-let watched: Watched;
+let harness: CheckerHarness;
 beforeEach(() => {
-  watched = new Watched();
+  harness = new CheckerHarness();
 });
 
 describe('invariants checked after each step', () => {
   it('reports no violation in a healthy run', () => {
-    watched.linkAll();
-    expect(watched.broadcast('a')).toBeNull();
-    for (const node of ['b', 'c']) expect(watched.deliver(node, watched.message('a', 1))).toBeNull();
-    expect(watched.quiet()).toBeNull();
+    harness.linkAll();
+    expect(harness.broadcast('a')).toBeNull();
+    for (const node of ['b', 'c']) expect(harness.deliver(node, harness.message('a', 1))).toBeNull();
+    expect(harness.checkAtQuiescence()).toBeNull();
   });
 
   it('reports an integrity violation when a delivered message was never broadcast', () => {
-    expect(watched.deliver('b', watched.message('a', 1))).toBe('integrity');
+    expect(harness.deliver('b', harness.message('a', 1))).toBe('integrity');
   });
 
   it('reports a duplicate delivery within one incarnation, but not across a crash', () => {
-    watched.broadcast('a');
-    watched.deliver('b', watched.message('a', 1));
-    expect(watched.deliver('b', watched.message('a', 1))).toBe('no-duplication');
-    watched.checker.afterCrash('b');
-    expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
+    harness.broadcast('a');
+    harness.deliver('b', harness.message('a', 1));
+    expect(harness.deliver('b', harness.message('a', 1))).toBe('no-duplication');
+    harness.checker.afterCrash('b');
+    expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
   });
 
   it('reports a validity violation when an accepted broadcast is not delivered locally', () => {
-    const message = watched.message('a', 1);
+    const message = harness.message('a', 1);
     const propose: Event = { type: 'propose', now: 0, request: 1, operation: message.payload };
-    const reply = { type: 'reply', request: 1, result: encodeAccepted(message) } as const;
-    expect(watched.see('a', propose, [reply])).toBe('validity');
+    const reply = { type: 'reply', request: 1, result: encodeBroadcastReply(message) } as const;
+    expect(harness.checkStep('a', propose, [reply])).toBe('validity');
   });
 
   it('reports a broadcast that is sent before its incarnation number is durable', () => {
-    watched.checker.afterCrash('a');
-    watched.see('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
-    const send = { type: 'send', to: 'b', message: gossipOf(watched.message('a', 1)) } as const;
-    expect(watched.see('a', tick, [send])).toBe('durable-incarnation');
+    harness.checker.afterCrash('a');
+    harness.checkStep('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
+    const send = { type: 'send', to: 'b', message: makeGossip(harness.message('a', 1)) } as const;
+    expect(harness.checkStep('a', tick, [send])).toBe('durable-incarnation');
   });
 
   it('reports a FIFO violation when a message is skipped without abandoning the gap', () => {
-    watched = new Watched({ fifo: true });
-    for (const sequence of [1, 2, 3, 4]) watched.broadcast('a', sequence);
-    expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
-    expect(watched.deliver('b', watched.message('a', 3))).toBe('fifo');
-    const data = { origin: 'a', incarnation: 1, from: 1, to: 3 };
-    watched.see('c', tick, [{ type: 'note', code: 'gap-given-up', data }]);
-    expect(watched.deliver('c', watched.message('a', 4))).toBeNull();
+    harness = new CheckerHarness({ fifo: true });
+    for (const sequence of [1, 2, 3, 4]) harness.broadcast('a', sequence);
+    expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
+    expect(harness.deliver('b', harness.message('a', 3))).toBe('fifo');
+    const data = { origin: 'a', originIncarnation: 1, from: 1, to: 3 };
+    harness.checkStep('c', tick, [{ type: 'note', code: 'gap-given-up', data }]);
+    expect(harness.deliver('c', harness.message('a', 4))).toBeNull();
   });
 
   it('reports a passive view that contains a neighbour or the node itself', () => {
-    watched.link('a', 'b');
-    watched.state('a').membership.passive.push('b');
-    expect(watched.see('a')).toBe('views-disjoint');
-    watched.state('b').membership.passive.push('b');
-    expect(watched.see('b')).toBe('views-disjoint');
+    harness.link('a', 'b');
+    harness.state('a').membership.passive.push('b');
+    expect(harness.checkStep('a')).toBe('views-disjoint');
+    harness.state('b').membership.passive.push('b');
+    expect(harness.checkStep('b')).toBe('views-disjoint');
   });
 
   it('reports an active or passive view that exceeds its maximum size', () => {
-    for (const node of 'defgh') expect(watched.link('a', node)).toBeNull();
-    expect(watched.link('a', 'i')).toBe('views-capped');
-    for (let i = 0; i < 31; i++) watched.state('b').membership.passive.push(`n${i}`);
-    expect(watched.see('b')).toBe('views-capped');
+    for (const node of 'defgh') expect(harness.link('a', node)).toBeNull();
+    expect(harness.link('a', 'i')).toBe('views-capped');
+    for (let i = 0; i < 31; i++) harness.state('b').membership.passive.push(`n${i}`);
+    expect(harness.checkStep('b')).toBe('views-capped');
   });
 
   it('reports a neighbour that is both eager and lazy, or neither', () => {
-    watched.link('a', 'b');
-    const { tree } = watched.state('a');
+    harness.link('a', 'b');
+    const { tree } = harness.state('a');
     tree.lazy.push('b');
-    expect(watched.see('a')).toBe('tree-on-active-view');
+    expect(harness.checkStep('a')).toBe('tree-on-active-view');
     tree.lazy.length = 0;
     tree.eager.length = 0;
-    expect(watched.see('a')).toBe('tree-on-active-view');
+    expect(harness.checkStep('a')).toBe('tree-on-active-view');
   });
 
   it('reports too many missing messages or stored bytes', () => {
-    watched.state('a').tree.missingCount = missingMax + 1;
-    expect(watched.see('a')).toBe('stores-bounded');
-    watched.state('b').receipt.storedBytes = 9 * 1024 * 1024;
-    expect(watched.see('b')).toBe('stores-bounded');
+    harness.state('a').tree.missingCount = maxMissingMessages + 1;
+    expect(harness.checkStep('a')).toBe('stores-bounded');
+    harness.state('b').store.storedBytes = 9 * 1024 * 1024;
+    expect(harness.checkStep('b')).toBe('stores-bounded');
   });
 
   it('reports too many connection attempts at one instant', () => {
     const connect = Array.from({ length: 100 }, () => ({ type: 'connect', peer: 'b' }) as const);
-    for (let now = 1; now <= 10; now++) expect(watched.see('a', { ...tick, now }, connect)).toBeNull();
-    for (let i = 0; i < 4; i++) expect(watched.see('a', { ...tick, now: 10 }, connect)).toBeNull();
-    expect(watched.see('a', { ...tick, now: 10 }, connect)).toBe('few-tries');
+    for (let now = 1; now <= 10; now++) expect(harness.checkStep('a', { ...tick, now }, connect)).toBeNull();
+    for (let i = 0; i < 4; i++) expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBeNull();
+    expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBe('few-tries');
   });
 });
 
@@ -188,118 +188,118 @@ describe('invariants checked at quiescence', () => {
   it.each([false, true])(
     'reports an undelivered message that a neighbour stores, unless abandoned under FIFO (fifo: %s)',
     (fifo) => {
-      watched = new Watched({ fifo });
-      watched.linkAll();
-      watched.broadcast('a');
-      watched.deliver('c', watched.message('a', 1));
-      expect(watched.quiet()).toBe('agreement');
-      const data = { origin: 'a', incarnation: 1, from: 1, to: 1 };
-      watched.see('b', tick, [{ type: 'note', code: 'gap-given-up', data }]);
-      expect(watched.quiet()).toBe(fifo ? null : 'agreement');
+      harness = new CheckerHarness({ fifo });
+      harness.linkAll();
+      harness.broadcast('a');
+      harness.deliver('c', harness.message('a', 1));
+      expect(harness.checkAtQuiescence()).toBe('agreement');
+      const data = { origin: 'a', originIncarnation: 1, from: 1, to: 1 };
+      harness.checkStep('b', tick, [{ type: 'note', code: 'gap-given-up', data }]);
+      expect(harness.checkAtQuiescence()).toBe(fifo ? null : 'agreement');
     },
   );
 
   it('does not count deliveries from before a crash towards agreement', () => {
-    watched.linkAll();
-    watched.broadcast('a');
-    for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', 1));
-    watched.checker.afterCrash('b');
-    watched.see('b');
-    expect(watched.quiet()).toBe('agreement');
+    harness.linkAll();
+    harness.broadcast('a');
+    for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', 1));
+    harness.checker.afterCrash('b');
+    harness.checkStep('b');
+    expect(harness.checkAtQuiescence()).toBe('agreement');
   });
 
   it('reports a neighbour relation that is one-sided or involves a stopped node', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    expect(watched.quiet()).toBe('symmetry');
-    watched.link('c', 'a');
-    expect(watched.quiet()).toBeNull();
-    expect(watched.quiet(['a', 'b'])).toBe('symmetry');
+    harness.linkAll();
+    harness.link('a', 'c');
+    expect(harness.checkAtQuiescence()).toBe('symmetry');
+    harness.link('c', 'a');
+    expect(harness.checkAtQuiescence()).toBeNull();
+    expect(harness.checkAtQuiescence(['a', 'b'])).toBe('symmetry');
   });
 
   it('tolerates a one-sided neighbour relation for three keepalive rounds after a DISCONNECT', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    watched.see('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
-    expect(watched.quiet()).toBeNull();
+    harness.linkAll();
+    harness.link('a', 'c');
+    harness.checkStep('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
+    expect(harness.checkAtQuiescence()).toBeNull();
     const keepalive: Event = { type: 'timeout', now: 0, timer: timers.keepalive };
-    for (let i = 0; i < 3; i++) watched.see('a', keepalive);
-    expect(watched.quiet()).toBe('symmetry');
+    for (let i = 0; i < 3; i++) harness.checkStep('a', keepalive);
+    expect(harness.checkAtQuiescence()).toBe('symmetry');
   });
 
   it('tolerates a one-sided neighbour relation while a NEIGHBOR request is outstanding', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    watched.state('c').membership.requests.push({ peer: 'a', ask: 'low', sent: true, deadlineAt: 0 });
-    watched.see('c');
-    expect(watched.quiet()).toBeNull();
+    harness.linkAll();
+    harness.link('a', 'c');
+    harness.state('c').membership.requests.push({ peer: 'a', ask: 'low', sent: true, deadlineAt: 0 });
+    harness.checkStep('c');
+    expect(harness.checkAtQuiescence()).toBeNull();
   });
 
   it('reports a node that the active views do not connect to the others', () => {
-    watched.link('a', 'b');
-    watched.link('b', 'a');
-    watched.see('c');
-    expect(watched.quiet()).toBe('connectivity');
-    expect(watched.quiet(['a', 'b'])).toBeNull();
+    harness.link('a', 'b');
+    harness.link('b', 'a');
+    harness.checkStep('c');
+    expect(harness.checkAtQuiescence()).toBe('connectivity');
+    expect(harness.checkAtQuiescence(['a', 'b'])).toBeNull();
   });
 
   describe('the spanning-tree invariant after a broadcast that started at quiescence', () => {
     const spread = (sequence: number): void => {
-      watched.broadcast('a', sequence);
-      for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', sequence));
+      harness.broadcast('a', sequence);
+      for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', sequence));
     };
     const makeLazy = (node: string, peer: string): void => {
-      const { tree } = watched.state(node);
+      const { tree } = harness.state(node);
       tree.eager.splice(tree.eager.indexOf(peer), 1);
       tree.lazy.push(peer);
-      watched.see(node);
+      harness.checkStep(node);
     };
     beforeEach(() => {
-      watched.linkAll();
-      watched.link('a', 'c');
-      watched.link('c', 'a');
-      expect(watched.quiet()).toBeNull();
+      harness.linkAll();
+      harness.link('a', 'c');
+      harness.link('c', 'a');
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(1);
     });
 
     it('reports an eager link that is redundant, one-sided or missing', () => {
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       makeLazy('a', 'c');
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       makeLazy('c', 'a');
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       makeLazy('b', 'c');
       makeLazy('c', 'b');
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
     });
 
     it('skips the check after concurrent broadcasts, an optimisation, an old GRAFT or a membership change', () => {
       spread(2);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(3);
-      expect(watched.quiet()).toBe('spanning-tree');
-      watched.see('b', tick, [{ type: 'note', code: 'tree-optimized', data: {} }]);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
+      harness.checkStep('b', tick, [{ type: 'note', code: 'tree-optimized', data: {} }]);
+      expect(harness.checkAtQuiescence()).toBeNull();
       const graftOf = (sequence: number): void => {
-        const message = { origin: 'a', incarnation: 1, sequence };
+        const message = { origin: 'a', originIncarnation: 1, sequence };
         const graft = { type: 'graft', message, round: 1 } as const;
-        watched.see('b', tick, [{ type: 'send', to: 'c', message: graft }]);
+        harness.checkStep('b', tick, [{ type: 'send', to: 'c', message: graft }]);
       };
       spread(4);
       graftOf(4);
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       graftOf(3);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(5);
-      expect(watched.quiet()).toBe('spanning-tree');
-      watched.state('a').membership.active.reverse();
-      watched.see('a');
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
+      harness.state('a').membership.active.reverse();
+      harness.checkStep('a');
+      expect(harness.checkAtQuiescence()).toBeNull();
     });
   });
 
   it('checks nothing at quiescence for fan-out gossip', () => {
-    watched = new Watched();
+    harness = new CheckerHarness();
     const checker = new GossipChecker(['a', 'b'], parseOptions({ variant: 'fan-out' }));
     expect(checker.atQuiescence(['a', 'b'])).toBeNull();
   });

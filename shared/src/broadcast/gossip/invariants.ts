@@ -1,23 +1,23 @@
 import {
-  broadcastName,
+  formatBroadcastId,
   type Effect,
   isDelivery,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
+  defineInvariants,
   type Violation,
 } from '../../core/index.js';
-import { BroadcastChecker, sharedSentences } from '../common/checker.js';
-import { heldMax, incarnationsMax, lostMax, missingMax, rangesMax, requestsMax, triedMax } from './limits.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
+import { maxHeldMessages, maxIncarnationsPerOrigin, maxLostPeers, maxMissingMessages, maxRangesPerStream, maxNeighbourRequests, maxJoinAttempts } from './limits.js';
 import { type GossipMessage, streamKey } from './messages.js';
 import type { GossipOptions } from './options.js';
-import { OverlayWatch } from './overlay-watch.js';
-import { contains, type ReadonlyRanges } from './receipt/ranges.js';
+import { OverlayChecker } from './overlay-watch.js';
+import { rangesContain, type ReadonlyRanges } from './receipt/ranges.js';
 import type { GossipState, OverlayState } from './state.js';
-import { TreeWatch } from './tree-watch.js';
+import { TreeChecker } from './tree-watch.js';
 
-const sentences = {
-  ...sharedSentences,
+const descriptions = {
+  ...commonInvariantDescriptions,
   'no-duplication': 'No node delivers a broadcast twice in one incarnation.',
   validity: 'A node that accepts a broadcast delivers it locally at once.',
   'durable-incarnation': 'An incarnation number is durable before any broadcast uses it.',
@@ -34,16 +34,16 @@ const sentences = {
     'After an undisturbed broadcast, the eager links form a spanning tree.',
 } as const;
 
-type Rule = keyof typeof sentences;
+type InvariantName = keyof typeof descriptions;
 
 /**
  * Maximum number of connection attempts by one node at one instant. A full passive view and some contacts may
  * all fail in a row.
  */
-const triesMax = 512;
+const maxConnectAttempts = 512;
 
 /** The checker's record of a node since its last start. */
-type Life = {
+type IncarnationRecord = {
   /** The incarnation number that is being written. `durable` is the one already on disk. */
   claimed: number;
   durable: number;
@@ -52,7 +52,7 @@ type Life = {
   /** The abandoned ranges of sequence numbers, by stream. */
   readonly givenUp: Map<string, [number, number][]>;
   /** The keys of the messages that the node stores. */
-  kept: readonly string[];
+  storedKeys: readonly string[];
   /** The number of connection attempts that the node has made at local time `at`. */
   tries: { readonly at: number; count: number };
 };
@@ -62,11 +62,11 @@ type Life = {
  * probability, so agreement is not checked for it.
  */
 export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> {
-  readonly rules = rulesOf(sentences);
+  readonly invariants = defineInvariants(descriptions);
   readonly #options: GossipOptions;
-  readonly #lives = new Map<NodeId, Life>();
-  readonly #overlay = new OverlayWatch();
-  readonly #tree = new TreeWatch();
+  readonly #records = new Map<NodeId, IncarnationRecord>();
+  readonly #overlay = new OverlayChecker();
+  readonly #tree = new TreeChecker();
 
   constructor(nodes: readonly NodeId[], options: GossipOptions) {
     super(nodes, false);
@@ -75,9 +75,9 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
 
   override afterCrash(node: NodeId): void {
     super.afterCrash(node);
-    this.#lives.delete(node);
-    this.#overlay.crashed(node);
-    this.#tree.crashed(node);
+    this.#records.delete(node);
+    this.#overlay.afterCrash(node);
+    this.#tree.afterCrash(node);
   }
 
   protected checkStep(
@@ -86,72 +86,72 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): Violation | null {
-    const life = this.#lifeOf(node);
-    if (event.type === 'persisted') life.durable = life.claimed;
+    const record = this.#recordOf(node);
+    if (event.type === 'persisted') record.durable = record.claimed;
     const why =
-      this.#checkEffects(node, life, effects) ??
-      triesWithoutEnd(life, event.now, effects) ??
-      boundsBroken(state) ??
-      (state.kind === 'overlay' ? overlayBroken(state) : null);
+      this.#checkEffects(node, record, effects) ??
+      checkConnectAttempts(record, event.now, effects) ??
+      checkBounds(state) ??
+      (state.kind === 'overlay' ? checkOverlay(state) : null);
     if (state.kind === 'overlay') {
-      this.#overlay.see(node, state, event, effects);
-      this.#tree.see(node, state, event, effects);
+      this.#overlay.afterStep(node, state, event, effects);
+      this.#tree.afterStep(node, state, event, effects);
     }
-    const { order } = state.receipt;
-    if (order.length !== life.kept.length || order[0] !== life.kept[0] || order.at(-1) !== life.kept.at(-1))
-      life.kept = [...order];
+    const { order } = state.store;
+    if (order.length !== record.storedKeys.length || order[0] !== record.storedKeys[0] || order.at(-1) !== record.storedKeys.at(-1))
+      record.storedKeys = [...order];
     return why === null ? null : { node, ...why };
   }
 
-  protected judge(remaining: readonly NodeId[]): Violation | null {
+  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.variant === 'fan-out') return null;
-    const open = this.#overlay.judge(remaining) ?? this.#judgeAgreement(remaining);
+    const open = this.#overlay.checkAtQuiescence(remaining) ?? this.#checkAgreement(remaining);
     if (open !== null || this.#options.variant === 'flooding') return open;
-    this.#tree.quiet();
-    return this.#tree.judge(remaining);
+    this.#tree.markQuiescent();
+    return this.#tree.checkAtQuiescence(remaining);
   }
 
-  #lifeOf(node: NodeId): Life {
-    let life = this.#lives.get(node);
-    if (life === undefined) {
-      life = {
+  #recordOf(node: NodeId): IncarnationRecord {
+    let record = this.#records.get(node);
+    if (record === undefined) {
+      record = {
         claimed: 0,
         durable: 0,
         last: new Map(),
         givenUp: new Map(),
-        kept: [],
+        storedKeys: [],
         tries: { at: 0, count: 0 },
       };
-      this.#lives.set(node, life);
+      this.#records.set(node, record);
     }
-    return life;
+    return record;
   }
 
-  #checkEffects(node: NodeId, life: Life, effects: readonly Effect<GossipMessage>[]): Broken | null {
+  #checkEffects(node: NodeId, record: IncarnationRecord, effects: readonly Effect<GossipMessage>[]): InvariantFinding | null {
     let taken = 0;
     let own = 0;
     for (const effect of effects) {
       if (effect.type === 'persist') {
-        for (const op of effect.ops) if (op.kind === 'set') life.claimed = Number(op.value);
+        for (const op of effect.ops) if (op.kind === 'set') record.claimed = Number(op.value);
       }
       if (effect.type === 'reply') taken += 1;
-      if (effect.type === 'note' && effect.code === 'gap-given-up') giveUp(life, effect.data);
+      if (effect.type === 'note' && effect.code === 'gap-given-up') recordSkippedGap(record, effect.data);
       if (effect.type === 'send' && effect.message.type === 'gossip') {
-        const { origin, incarnation } = effect.message.message;
-        if (origin === node && incarnation > life.durable && incarnation >= life.claimed)
-          return broken('durable-incarnation', `it sends a broadcast before incarnation ${incarnation} is durable`);
+        const { origin, originIncarnation } = effect.message.message;
+        if (origin === node && originIncarnation > record.durable && originIncarnation >= record.claimed)
+          return finding('durable-incarnation', `it sends a broadcast before incarnation ${originIncarnation} is durable`);
       }
       if (effect.type !== 'indicate' || !isDelivery(effect.output)) continue;
       const { output } = effect;
-      if (output.origin === node && output.incarnation === life.claimed) {
+      if (output.origin === node && output.originIncarnation === record.claimed) {
         own += 1;
-        if (life.durable < life.claimed)
-          return broken('durable-incarnation', `it delivers its own ${broadcastName(output)} before the incarnation is durable`);
+        if (record.durable < record.claimed)
+          return finding('durable-incarnation', `it delivers its own ${formatBroadcastId(output)} before the incarnation is durable`);
       }
-      const order = this.#options.fifo ? outOfOrder(life, output) : null;
+      const order = this.#options.fifo ? checkFifo(record, output) : null;
       if (order !== null) return order;
     }
-    return own < taken ? broken('validity', `it accepted ${taken} broadcasts but delivered only ${own} of them`) : null;
+    return own < taken ? finding('validity', `it accepted ${taken} broadcasts but delivered only ${own} of them`) : null;
   }
 
   /**
@@ -159,14 +159,14 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
    * under the `fifo` option. The check is skipped without anti-entropy, because nothing else recovers a
    * message that both push and announcements missed.
    */
-  #judgeAgreement(remaining: readonly NodeId[]): Violation | null {
+  #checkAgreement(remaining: readonly NodeId[]): Violation | null {
     if (this.#options.antiEntropyMs === 0) return null;
     for (const node of remaining) {
-      const { delivered, life } = this.memberOf(node);
+      const { delivered, crashCount: record } = this.memberOf(node);
       for (const at of this.#overlay.neighboursOf(node)) {
-        for (const key of this.#lifeOf(at).kept) {
+        for (const key of this.#recordOf(at).storedKeys) {
           const name = key.replaceAll(' ', '/');
-          if (delivered.get(name) === life || this.#hasGivenUp(node, key)) continue;
+          if (delivered.get(name) === record || this.#hasGivenUp(node, key)) continue;
           return {
             rule: 'agreement',
             node,
@@ -181,96 +181,96 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   #hasGivenUp(node: NodeId, key: string): boolean {
     if (!this.#options.fifo) return false;
     const [origin = '', incarnation, sequence] = key.split(' ');
-    const stream = streamKey({ origin, incarnation: Number(incarnation) });
-    return contains(this.#lifeOf(node).givenUp.get(stream) ?? [], Number(sequence));
+    const stream = streamKey({ origin, originIncarnation: Number(incarnation) });
+    return rangesContain(this.#recordOf(node).givenUp.get(stream) ?? [], Number(sequence));
   }
 }
 
-type Broken = { readonly rule: Rule; readonly why: string };
+type InvariantFinding = { readonly rule: InvariantName; readonly why: string };
 
-function broken(rule: Rule, why: string): Broken {
+function finding(rule: InvariantName, why: string): InvariantFinding {
   return { rule, why };
 }
 
-function giveUp(life: Life, data: { readonly [key: string]: unknown }): void {
+function recordSkippedGap(record: IncarnationRecord, data: { readonly [key: string]: unknown }): void {
   const { origin, incarnation, from, to } = data;
-  const stream = streamKey({ origin: String(origin), incarnation: Number(incarnation) });
-  const ranges = life.givenUp.get(stream) ?? [];
+  const stream = streamKey({ origin: String(origin), originIncarnation: Number(incarnation) });
+  const ranges = record.givenUp.get(stream) ?? [];
   ranges.push([Number(from), Number(to)]);
   ranges.sort(([a], [b]) => a - b);
-  life.givenUp.set(stream, ranges);
+  record.givenUp.set(stream, ranges);
 }
 
-function triesWithoutEnd(life: Life, now: number, effects: readonly Effect<GossipMessage>[]): Broken | null {
-  if (life.tries.at !== now) life.tries = { at: now, count: 0 };
-  life.tries.count += effects.filter(({ type }) => type === 'connect').length;
-  return life.tries.count <= triesMax
+function checkConnectAttempts(record: IncarnationRecord, now: number, effects: readonly Effect<GossipMessage>[]): InvariantFinding | null {
+  if (record.tries.at !== now) record.tries = { at: now, count: 0 };
+  record.tries.count += effects.filter(({ type }) => type === 'connect').length;
+  return record.tries.count <= maxConnectAttempts
     ? null
-    : broken('few-tries', `it has requested ${life.tries.count} links at once`);
+    : finding('few-tries', `it has requested ${record.tries.count} links at once`);
 }
 
-function outOfOrder(
-  life: Life,
-  { origin, incarnation, sequence }: { origin: NodeId; incarnation: number; sequence: number },
-): Broken | null {
-  const stream = streamKey({ origin, incarnation });
-  const last = life.last.get(stream) ?? 0;
-  life.last.set(stream, sequence);
-  const givenUp: ReadonlyRanges = life.givenUp.get(stream) ?? [];
+function checkFifo(
+  record: IncarnationRecord,
+  { origin, originIncarnation, sequence }: { origin: NodeId; originIncarnation: number; sequence: number },
+): InvariantFinding | null {
+  const stream = streamKey({ origin, originIncarnation });
+  const last = record.last.get(stream) ?? 0;
+  record.last.set(stream, sequence);
+  const givenUp: ReadonlyRanges = record.givenUp.get(stream) ?? [];
   let next = last + 1;
-  while (next < sequence && contains(givenUp, next)) next += 1;
+  while (next < sequence && rangesContain(givenUp, next)) next += 1;
   if (next === sequence) return null;
-  return broken('fifo', `it delivers ${sequence} of ${stream} after ${last}`);
+  return finding('fifo', `it delivers ${sequence} of ${stream} after ${last}`);
 }
 
-function boundsBroken({ receipt, options }: GossipState): Broken | null {
+function checkBounds({ store, options }: GossipState): InvariantFinding | null {
   const sizes: readonly (readonly [what: string, size: number, max: number])[] = [
-    ['stored messages', receipt.order.length, options.storedMessagesMax],
-    ['stored bytes', receipt.storedBytes, options.storedBytesMax],
-    ['held messages', receipt.heldCount, heldMax],
+    ['stored messages', store.order.length, options.storedMessagesMax],
+    ['stored bytes', store.storedBytes, options.storedBytesMax],
+    ['held messages', store.heldCount, maxHeldMessages],
     [
       'incarnations of an origin',
-      Math.max(0, ...Object.values(receipt.lives).map((lives) => lives.length)),
-      incarnationsMax,
+      Math.max(0, ...Object.values(store.incarnations).map((incarnations) => incarnations.length)),
+      maxIncarnationsPerOrigin,
     ],
-    ['ranges', Math.max(0, ...Object.values(receipt.streams).map(({ ranges }) => ranges.length)), rangesMax],
+    ['ranges', Math.max(0, ...Object.values(store.streams).map(({ ranges }) => ranges.length)), maxRangesPerStream],
   ];
-  return tooMany('stores-bounded', sizes);
+  return checkSizes('stores-bounded', sizes);
 }
 
-function tooMany(
-  rule: Rule,
+function checkSizes(
+  rule: InvariantName,
   sizes: readonly (readonly [what: string, size: number, max: number])[],
-): Broken | null {
+): InvariantFinding | null {
   const beyond = sizes.find(([, size, max]) => size > max);
-  return beyond === undefined ? null : broken(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
+  return beyond === undefined ? null : finding(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
 }
 
 /** Checks the overlay invariants that must hold at a node after every step. */
-function overlayBroken({ self, membership, tree, options }: OverlayState): Broken | null {
+function checkOverlay({ self, membership, tree, options }: OverlayState): InvariantFinding | null {
   const active = membership.active.map(({ node }) => node);
   const { passive, lost, requests } = membership;
   const both = [...active, ...passive];
   if (new Set(both).size < both.length || both.includes(self))
-    return broken('views-disjoint', `active ${active.join(' ')}, passive ${passive.join(' ')}`);
+    return finding('views-disjoint', `active ${active.join(' ')}, passive ${passive.join(' ')}`);
   const links = [...tree.eager, ...tree.lazy];
   const isPartition = new Set(links).size === links.length && links.length === active.length;
   if (!isPartition || !active.every((node) => links.includes(node)))
-    return broken(
+    return finding(
       'tree-on-active-view',
       `eager ${tree.eager.join(' ')}, lazy ${tree.lazy.join(' ')}, active ${active.join(' ')}`,
     );
   return (
-    tooMany('views-capped', [
+    checkSizes('views-capped', [
       ['neighbours', active.length, options.activeViewMax],
       ['in its passive view', passive.length, options.passiveViewMax],
     ]) ??
-    tooMany('stores-bounded', [
-      ['lost peers', lost.length, lostMax],
-      ['contacts tried', membership.tried.length, triedMax],
-      ['requests', requests.length, requestsMax],
-      ['missing messages', tree.missingCount, missingMax],
-      ['links wanted', membership.wanted.length, options.activeViewMax + requestsMax],
+    checkSizes('stores-bounded', [
+      ['lost peers', lost.length, maxLostPeers],
+      ['contacts tried', membership.tried.length, maxJoinAttempts],
+      ['requests', requests.length, maxNeighbourRequests],
+      ['missing messages', tree.missingCount, maxMissingMessages],
+      ['links wanted', membership.wanted.length, options.activeViewMax + maxNeighbourRequests],
     ])
   );
 }

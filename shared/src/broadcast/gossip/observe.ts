@@ -1,5 +1,5 @@
-import { namesShown, noLog, type Observation } from '../../core/index.js';
-import { deliveredShown } from '../common/observe.js';
+import { formatNodeList, emptyLogObservation, type Observation } from '../../core/index.js';
+import { summariseDeliveries } from '../common/observe.js';
 import type { GossipState } from './state.js';
 
 /**
@@ -7,30 +7,30 @@ import type { GossipState } from './state.js';
  * origin.
  */
 export function observe(state: GossipState): Observation {
-  const { origin, receipt } = state;
+  const { origin, store } = state;
   const counts = new Map<string, number>();
-  for (const { origin: from, ranges } of Object.values(receipt.streams)) {
+  for (const { origin: from, ranges } of Object.values(store.streams)) {
     const received = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
     counts.set(from, (counts.get(from) ?? 0) + received);
   }
   const common = {
     incarnation: origin.incarnation,
     broadcast: origin.nextSequence - 1,
-    stored: receipt.order.length,
-    held: receipt.heldCount,
-    ...deliveredShown([...counts]),
+    stored: store.order.length,
+    held: store.heldCount,
+    ...summariseDeliveries([...counts]),
   };
   if (state.kind === 'fan-out') {
-    return { ...noLog, role: 'member', detail: { linked: state.linked.length, ...common } };
+    return { ...emptyLogObservation, role: 'member', detail: { linked: state.linked.length, ...common } };
   }
   const { membership, tree } = state;
   return {
-    ...noLog,
+    ...emptyLogObservation,
     role: 'member',
     detail: {
       eager: tree.eager.join(' '),
       lazy: tree.lazy.join(' '),
-      passive: namesShown(membership.passive),
+      passive: formatNodeList(membership.passive),
       lost: membership.lost.join(' '),
       missing: tree.missingCount,
       ...common,

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { optionRows } from '../../testing/index.js';
-import { drawOptions } from './draw-options.js';
-import { defaultOptions, known, parseOptions } from './options.js';
+import { parseOptionsTable } from '../../testing/index.js';
+import { sampleOptions } from './draw-options.js';
+import { defaultOptions, optionSpecs, parseOptions } from './options.js';
 
 test('the README lists each option with its default and its range', () => {
-  const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
+  const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
   expect(Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]))).toEqual(
     Object.fromEntries(Object.entries(defaultOptions).map(([name, value]) => [name, String(value)])),
   );
@@ -18,9 +18,9 @@ test('the README lists each option with its default and its range', () => {
 });
 
 test('samples the minimum, default and maximum of every option', () => {
-  const drawn = Array.from({ length: 400 }, (_, seed) => drawOptions(seedRandom(seed, 'options')));
-  for (const [name, option] of Object.entries(known)) {
-    const values = new Set(drawn.map((options) => options[name as keyof typeof known]));
+  const sampled = Array.from({ length: 400 }, (_, seed) => sampleOptions(seedRandom(seed, 'options')));
+  for (const [name, option] of Object.entries(optionSpecs)) {
+    const values = new Set(sampled.map((options) => options[name as keyof typeof optionSpecs]));
     const ends = typeof option === 'boolean' ? [false, true] : [option.min, option.byDefault, option.max];
     expect([name, ...ends.filter((end) => !values.has(end))]).toEqual([name]);
   }

@@ -1,12 +1,12 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { payloadBytesLimit } from '../common/schemas.js';
 
 /**
  * The dissemination algorithms. Plumtree and flooding use HyParView's active views, while fan-out sends to
  * random peers without an overlay.
  */
-export const variants = ['plumtree', 'flooding', 'fan-out'] as const;
-export type Variant = (typeof variants)[number];
+export const gossipVariants = ['plumtree', 'flooding', 'fan-out'] as const;
+export type GossipVariant = (typeof gossipVariants)[number];
 /** The sets from which fan-out gossip can pick peers: the connected peers, or all voters of the run. */
 export const fanOutPeers = ['links', 'voters'] as const;
 export type FanOutPeers = (typeof fanOutPeers)[number];
@@ -16,7 +16,7 @@ export type FanOutPeers = (typeof fanOutPeers)[number];
  * its unit.
  */
 export type GossipOptions = {
-  readonly variant: Variant;
+  readonly variant: GossipVariant;
   /** Delivers the messages from each incarnation of an origin in the order in which they were sent. */
   readonly fifo: boolean;
   readonly fanOutAmong: FanOutPeers;
@@ -71,13 +71,13 @@ export type GossipOptions = {
 };
 
 /** Minimum anti-entropy interval. At shorter intervals, digests would make up most of the traffic. */
-export const antiEntropyMsMin = 100;
+export const minAntiEntropyMs = 100;
 
 /**
  * The defaults and ranges of the options. The overlay must form, heal and deliver everything across these
  * ranges, because the simulator samples all of them.
  */
-export const known = {
+export const optionSpecs = {
   fifo: false,
   /** With only two neighbours per node, the overlay can split into separate rings. */
   activeViewMax: { byDefault: 5, min: 3, max: 32 },
@@ -108,17 +108,17 @@ export const known = {
  * invalid ones.
  */
 export function parseOptions(given: unknown): GossipOptions {
-  const { words, rest } = takeWords(given);
+  const { enums, rest } = splitEnumOptions(given);
   const options: GossipOptions = {
-    variant: oneOf('variant', variants, words['variant'] ?? 'plumtree'),
-    fanOutAmong: oneOf('fanOutAmong', fanOutPeers, words['fanOutAmong'] ?? 'links'),
-    ...parseNamed('gossip', known, rest),
+    variant: oneOf('variant', gossipVariants, enums['variant'] ?? 'plumtree'),
+    fanOutAmong: oneOf('fanOutAmong', fanOutPeers, enums['fanOutAmong'] ?? 'links'),
+    ...parseNamedOptions('gossip', optionSpecs, rest),
   };
   if (options.passiveWalkLength > options.activeWalkLength) {
     throw new OptionsError('passiveWalkLength must not be above activeWalkLength, because no walk would reach it.');
   }
-  if (options.antiEntropyMs > 0 && options.antiEntropyMs < antiEntropyMsMin) {
-    throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${antiEntropyMsMin}.`);
+  if (options.antiEntropyMs > 0 && options.antiEntropyMs < minAntiEntropyMs) {
+    throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${minAntiEntropyMs}.`);
   }
   if (options.payloadBytesMax > options.storedBytesMax) {
     throw new OptionsError(
@@ -131,10 +131,10 @@ export function parseOptions(given: unknown): GossipOptions {
 export const defaultOptions: GossipOptions = parseOptions({});
 
 /** Separates the options whose values are strings from the numeric and boolean ones. */
-function takeWords(given: unknown): { words: { readonly [name: string]: unknown }; rest: unknown } {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) return { words: {}, rest: given };
+function splitEnumOptions(given: unknown): { enums: { readonly [name: string]: unknown }; rest: unknown } {
+  if (typeof given !== 'object' || given === null || Array.isArray(given)) return { enums: {}, rest: given };
   const { variant, fanOutAmong, ...rest }: { readonly [name: string]: unknown } = { ...given };
-  return { words: { variant, fanOutAmong }, rest };
+  return { enums: { variant, fanOutAmong }, rest };
 }
 
 function oneOf<T extends string>(name: string, allowed: readonly T[], value: unknown): T {

@@ -7,10 +7,10 @@ import { timers } from './step.js';
  * Number of keepalive rounds after which a dropped neighbour must have noticed. By then it has been sent
  * DISCONNECT twice.
  */
-const ticksMax = 3;
+const maxGraceTicks = 3;
 
 /** Checks the invariants that involve the active views of several nodes: symmetry and connectivity. */
-export class OverlayWatch {
+export class OverlayChecker {
   readonly #active = new Map<NodeId, readonly NodeId[]>();
   /** For each node, the peers that have not yet answered its JOIN or NEIGHBOR request. */
   readonly #asked = new Map<NodeId, readonly NodeId[]>();
@@ -20,7 +20,7 @@ export class OverlayWatch {
    */
   readonly #leaving = new Map<string, number>();
 
-  see(
+  afterStep(
     node: NodeId,
     { membership }: OverlayState,
     event: ProcessEvent<GossipMessage>,
@@ -45,7 +45,7 @@ export class OverlayWatch {
     }
   }
 
-  crashed(node: NodeId): void {
+  afterCrash(node: NodeId): void {
     this.#active.delete(node);
     this.#asked.delete(node);
   }
@@ -54,19 +54,19 @@ export class OverlayWatch {
     return this.#active.get(node) ?? [];
   }
 
-  judge(remaining: readonly NodeId[]): Violation | null {
-    return this.#judgeSymmetry(remaining) ?? this.#judgeConnectivity(remaining);
+  checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
+    return this.#checkSymmetry(remaining) ?? this.#checkConnectivity(remaining);
   }
 
   #tick(node: NodeId): void {
     for (const [pair, ticks] of this.#leaving) {
       if (!pair.endsWith(` ${node}`)) continue;
-      if (ticks + 1 >= ticksMax) this.#leaving.delete(pair);
+      if (ticks + 1 >= maxGraceTicks) this.#leaving.delete(pair);
       else this.#leaving.set(pair, ticks + 1);
     }
   }
 
-  #judgeSymmetry(remaining: readonly NodeId[]): Violation | null {
+  #checkSymmetry(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
       for (const other of this.#active.get(node) ?? []) {
         if (!remaining.includes(other))
@@ -81,7 +81,7 @@ export class OverlayWatch {
     return null;
   }
 
-  #judgeConnectivity(remaining: readonly NodeId[]): Violation | null {
+  #checkConnectivity(remaining: readonly NodeId[]): Violation | null {
     const [first] = remaining;
     if (first === undefined) return null;
     const reached = new Set([first]);

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, type LabNode, type LabOptions } from './bench/lab.js';
-import { conditions, shapeOf } from './bench/trial.js';
+import { GossipNetwork, type GossipNetworkNode, type GossipNetworkOptions } from './bench/lab.js';
+import { benchNetworkConditions, measureOverlayShape } from './bench/trial.js';
 import { parseOptions } from './options.js';
 
-const whole = { connected: 1, asymmetric: 0 };
+const fullyConnected = { connected: 1, asymmetric: 0 };
 
 /**
  * Creates a network whose nodes all know each other, like the voters of a run, and start at the same time.
  */
-function labOf(nodes: number, options: object = {}, more: Partial<LabOptions> = {}): Lab {
-  return new Lab({
+function createNetwork(nodes: number, options: object = {}, more: Partial<GossipNetworkOptions> = {}): GossipNetwork {
+  return new GossipNetwork({
     nodes,
     seed: nodes,
     options: parseOptions(options),
-    ...conditions,
+    ...benchNetworkConditions,
     joinEveryMs: 0,
     isOpen: false,
     knowsAll: true,
@@ -22,119 +22,119 @@ function labOf(nodes: number, options: object = {}, more: Partial<LabOptions> = 
 }
 
 /** Drops all messages between the two sides while leaving the links up. */
-function cut(lab: Lab, left: readonly LabNode[], right: readonly LabNode[]): void {
-  for (const { id: a } of left) for (const { id: b } of right) lab.cuts.add(`${a} ${b}`).add(`${b} ${a}`);
+function cut(network: GossipNetwork, left: readonly GossipNetworkNode[], right: readonly GossipNetworkNode[]): void {
+  for (const { id: a } of left) for (const { id: b } of right) network.cuts.add(`${a} ${b}`).add(`${b} ${a}`);
 }
 
-function neighboursOf(lab: Lab, { state }: LabNode): readonly LabNode[] {
+function neighboursOf(network: GossipNetwork, { state }: GossipNetworkNode): readonly GossipNetworkNode[] {
   const active = state.kind === 'overlay' ? state.membership.active.map(({ node }) => node) : [];
-  return lab.nodes.filter(({ id }) => active.includes(id));
+  return network.nodes.filter(({ id }) => active.includes(id));
 }
 
 /** Broadcasts one message and expects every running node to deliver it within five seconds. */
-function expectToReachAll(lab: Lab, from?: LabNode): void {
-  const spread = lab.broadcast(from);
-  lab.runFor(5_000);
-  expect(spread.delivered).toBe(lab.up.length);
+function expectToReachAll(network: GossipNetwork, from?: GossipNetworkNode): void {
+  const result = network.broadcast(from);
+  network.runFor(5_000);
+  expect(result.delivered).toBe(network.up.length);
 }
 
 describe('the HyParView overlay', () => {
   test.each([true, false])(
     'becomes connected within seconds when forty nodes join at once (all nodes known: %s)',
     (knowsAll) => {
-      const lab = labOf(40, {}, { knowsAll });
-      lab.runFor(5_000);
-      expect(shapeOf(lab)).toMatchObject(whole);
-      expectToReachAll(lab);
+      const network = createNetwork(40, {}, { knowsAll });
+      network.runFor(5_000);
+      expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+      expectToReachAll(network);
     },
   );
 
   test('admits a new node whose contact crashes during the join', () => {
     for (const afterMs of [0, 20, 60, 100, 200]) {
-      const lab = labOf(10);
-      const newcomer = lab.nodes[9];
+      const network = createNetwork(10);
+      const newcomer = network.nodes[9];
       if (newcomer === undefined) expect.fail();
-      lab.runFor(10);
-      lab.crash(newcomer);
-      lab.runFor(10_000);
-      lab.restart(newcomer);
-      const asked = (): LabNode | undefined => lab.up.find(({ id }) => newcomer.wants.has(id));
-      for (let ms = 0; asked() === undefined && ms < 1_000; ms++) lab.runFor(1);
+      network.runFor(10);
+      network.crash(newcomer);
+      network.runFor(10_000);
+      network.restart(newcomer);
+      const asked = (): GossipNetworkNode | undefined => network.up.find(({ id }) => newcomer.wants.has(id));
+      for (let ms = 0; asked() === undefined && ms < 1_000; ms++) network.runFor(1);
       const contact = asked();
       if (contact === undefined) expect.fail();
-      lab.runFor(afterMs);
-      lab.crash(contact);
-      lab.runFor(5_000);
-      expect(shapeOf(lab)).toMatchObject(whole);
-      expectToReachAll(lab, newcomer);
+      network.runFor(afterMs);
+      network.crash(contact);
+      network.runFor(5_000);
+      expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+      expectToReachAll(network, newcomer);
     }
   });
 
   test('reconnects after all nodes crash and restart together', () => {
-    const lab = labOf(20);
-    lab.runFor(10_000);
-    for (const node of lab.nodes) lab.crash(node);
-    lab.runFor(3_000);
-    for (const node of lab.nodes) lab.restart(node);
-    lab.runFor(5_000);
-    expect(shapeOf(lab)).toMatchObject(whole);
-    expectToReachAll(lab);
+    const network = createNetwork(20);
+    network.runFor(10_000);
+    for (const node of network.nodes) network.crash(node);
+    network.runFor(3_000);
+    for (const node of network.nodes) network.restart(node);
+    network.runFor(5_000);
+    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    expectToReachAll(network);
   });
 
   test('merges two groups that started on opposite sides of a partition', () => {
-    const lab = labOf(24);
-    cut(lab, lab.nodes.slice(0, 12), lab.nodes.slice(12));
-    lab.runFor(60_000);
-    const said = [lab.broadcast(lab.nodes[0]), lab.broadcast(lab.nodes[23])];
-    lab.runFor(5_000);
-    expect(said.map(({ delivered }) => delivered)).toEqual([12, 12]);
-    lab.cuts.clear();
-    lab.runFor(60_000);
-    expect(shapeOf(lab)).toMatchObject(whole);
-    expect(said.map(({ delivered }) => delivered)).toEqual([24, 24]);
+    const network = createNetwork(24);
+    cut(network, network.nodes.slice(0, 12), network.nodes.slice(12));
+    network.runFor(60_000);
+    const results = [network.broadcast(network.nodes[0]), network.broadcast(network.nodes[23])];
+    network.runFor(5_000);
+    expect(results.map(({ delivered }) => delivered)).toEqual([12, 12]);
+    network.cuts.clear();
+    network.runFor(60_000);
+    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    expect(results.map(({ delivered }) => delivered)).toEqual([24, 24]);
   });
 
   test('finds new neighbours for a node whose active and passive views have all become unresponsive', () => {
-    const lab = labOf(40, { passiveViewMax: 8 });
-    lab.runFor(20_000);
-    const [node] = lab.nodes;
+    const network = createNetwork(40, { passiveViewMax: 8 });
+    network.runFor(20_000);
+    const [node] = network.nodes;
     if (node?.state.kind !== 'overlay') expect.fail();
     const { active, passive } = node.state.membership;
     const known = [...active.map((neighbour) => neighbour.node), ...passive];
-    const frozen = lab.nodes.filter(({ id }) => known.includes(id));
-    const others = lab.nodes.filter((one) => !frozen.includes(one));
+    const frozen = network.nodes.filter(({ id }) => known.includes(id));
+    const others = network.nodes.filter((one) => !frozen.includes(one));
     expect(frozen).toHaveLength(13);
-    cut(lab, frozen, lab.nodes);
-    lab.runFor(60_000);
-    const spread = lab.broadcast(node);
-    lab.runFor(5_000);
-    expect(spread.delivered).toBe(others.length);
-    expect(neighboursOf(lab, node).every((neighbour) => others.includes(neighbour))).toBe(true);
+    cut(network, frozen, network.nodes);
+    network.runFor(60_000);
+    const result = network.broadcast(node);
+    network.runFor(5_000);
+    expect(result.delivered).toBe(others.length);
+    expect(neighboursOf(network, node).every((neighbour) => others.includes(neighbour))).toBe(true);
   });
 
   test('delivers a broadcast to all nodes after two idle hours', () => {
-    const lab = labOf(8, { keepaliveMs: 10_000, shuffleMs: 60_000, repairMs: 5_000, antiEntropyMs: 10_000 });
-    lab.runFor(2 * 3_600_000);
-    expect(shapeOf(lab)).toMatchObject(whole);
-    const spread = lab.broadcast();
-    lab.runFor(1_000);
-    expect(spread.delivered).toBe(8);
+    const network = createNetwork(8, { keepaliveMs: 10_000, shuffleMs: 60_000, repairMs: 5_000, antiEntropyMs: 10_000 });
+    network.runFor(2 * 3_600_000);
+    expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
+    const result = network.broadcast();
+    network.runFor(1_000);
+    expect(result.delivered).toBe(8);
   });
 
   test('delivers all 6,000 missed broadcasts to a node after a partition heals', () => {
-    const lab = labOf(3, { storedMessagesMax: 8_192 });
-    lab.runFor(5_000);
-    const [first, , away] = lab.nodes;
+    const network = createNetwork(3, { storedMessagesMax: 8_192 });
+    network.runFor(5_000);
+    const [first, , away] = network.nodes;
     if (away === undefined) expect.fail();
-    cut(lab, lab.nodes.slice(0, 2), [away]);
-    const said = Array.from({ length: 6_000 }, () => {
-      lab.runFor(1);
-      return lab.broadcast(first);
+    cut(network, network.nodes.slice(0, 2), [away]);
+    const results = Array.from({ length: 6_000 }, () => {
+      network.runFor(1);
+      return network.broadcast(first);
     });
-    lab.runFor(10_000);
-    expect(said.every(({ delivered }) => delivered === 2)).toBe(true);
-    lab.cuts.clear();
-    lab.runFor(60_000);
-    expect(said.filter(({ delivered }) => delivered !== 3)).toEqual([]);
+    network.runFor(10_000);
+    expect(results.every(({ delivered }) => delivered === 2)).toBe(true);
+    network.cuts.clear();
+    network.runFor(60_000);
+    expect(results.filter(({ delivered }) => delivered !== 3)).toEqual([]);
   });
 });

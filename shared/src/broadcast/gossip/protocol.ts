@@ -1,7 +1,7 @@
 import type { Protocol } from '../../core/index.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { sampleOptions } from './draw-options.js';
+import { manifest } from './facts.js';
+import { gossipMutator } from './forge.js';
 import { gossipServer } from './gossip.js';
 import { GossipChecker } from './invariants.js';
 import type { GossipMessage } from './messages.js';
@@ -11,19 +11,19 @@ import type { GossipState } from './state.js';
 
 /** The protocol definition of gossip broadcast that the runtime and the simulator use. */
 export const gossip: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
-  ...facts,
-  instances: { server: { ...facts.instances.server, process: gossipServer } },
+  ...manifest,
+  instances: { server: { ...manifest.instances.server, process: gossipServer } },
   parseMessage,
   // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  forgery: { ...facts.forgery, ...forgery },
+  mutator: { ...manifest.mutator, ...gossipMutator },
   describe,
-  bears: {
-    ...facts.bears,
-    drawOptions,
+  faultModel: {
+    ...manifest.faultModel,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (nodes, options) => new GossipChecker(nodes, options),
   },
 };

@@ -1,17 +1,17 @@
-import type { SayingLater } from '../../core/index.js';
-import { sayingOf } from '../common/sayings.js';
+import type { LazyClaim } from '../../core/index.js';
+import { broadcastClaim } from '../common/sayings.js';
 import type { GossipMessage } from './messages.js';
 
 /**
  * Returns the claims in a message for equivocation detection. Only broadcasts with hop count 0 count, because
  * only those come directly from their origin.
  */
-export function sayings(message: GossipMessage): readonly SayingLater[] {
+export function claimsOf(message: GossipMessage): readonly LazyClaim[] {
   switch (message.type) {
     case 'gossip':
-      return message.round === 0 ? [sayingOf(message.message)] : [];
+      return message.round === 0 ? [broadcastClaim(message.message)] : [];
     case 'repair':
-      return message.messages.flatMap((missed) => (missed.round === 0 ? [sayingOf(missed.message)] : []));
+      return message.messages.flatMap((missed) => (missed.round === 0 ? [broadcastClaim(missed.message)] : []));
     default:
       return [];
   }

@@ -51,12 +51,12 @@ const message = { origin: 'a', incarnation: 1, sequence: 2, payload: 'hi' };
 const { payload: _, ...id } = message;
 
 test.each([
-  [{ type: 'forwardJoin', newNode: 'b', timeToLive: 3 }, 'ForwardJoin', { newNode: 'b', timeToLive: 3 }],
+  [{ type: 'forwardJoin', newNode: 'b', timeToLive: 3 }, 'ForwardJoinMessage', { newNode: 'b', timeToLive: 3 }],
   [{ type: 'neighbor', priority: 'high' }, 'Neighbor', { priority: 'high' }],
   [shuffle, 'Shuffle', { origin: 'n0', timeToLive: 16, nodes: 49 }],
   [
     { type: 'shuffleReply', shuffle: 1, path: ids(2), nodes: ids(3) },
-    'ShuffleReply',
+    'ShuffleReplyMessage',
     { origin: 'n0', nodes: 3 },
   ],
   [{ type: 'ihave', announcements: [{ ...id, round: 1 }] }, 'IHave', { message: 'a/1/2', announcements: 1 }],

@@ -1,55 +1,55 @@
 import * as v from 'valibot';
-import { broadcastName, type InstanceName, type MessageInfo, messageParser } from '../../core/index.js';
-import { payload, positive, whole } from '../common/schemas.js';
+import { formatBroadcastId, type InstanceName, type MessageInfo, createMessageParser } from '../../core/index.js';
+import { payloadSchema, positiveIntegerSchema, nonNegativeIntegerSchema } from '../common/schemas.js';
 import {
-  announcementsMax,
-  digestStreamsMax,
-  idLengthMax,
-  rangesMax,
-  repairMessagesMax,
-  roundMax,
+  maxAnnouncements,
+  maxDigestStreams,
+  maxIdLength,
+  maxRangesPerStream,
+  maxRepairMessages,
+  maxHops,
 } from './limits.js';
 import type { GossipMessage } from './messages.js';
-import { areRanges } from './receipt/ranges.js';
+import { areValidRanges } from './receipt/ranges.js';
 
 /** Node ids are used as keys of plain objects, so names such as `__proto__` must be rejected. */
-const nodeId = v.pipe(v.string(), v.maxLength(idLengthMax), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
-const round = v.pipe(whole, v.maxValue(roundMax));
-const messageId = { origin: nodeId, incarnation: positive, sequence: positive };
-const broadcast = v.strictObject({ ...messageId, payload });
+const nodeId = v.pipe(v.string(), v.maxLength(maxIdLength), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
+const round = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxHops));
+const messageId = { origin: nodeId, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema };
+const broadcast = v.strictObject({ ...messageId, payload: payloadSchema });
 /** The longest random walk that the options allow. A path also includes its initiator. */
-const hopsMax = 16;
-const timeToLive = v.pipe(whole, v.maxValue(hopsMax));
-const path = v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(hopsMax + 1));
+const maxWalkLength = 16;
+const timeToLive = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxWalkLength));
+const path = v.pipe(v.array(nodeId), v.minLength(1), v.maxLength(maxWalkLength + 1));
 /**
  * The largest shuffle that the options allow: the sender, 16 nodes from its active view and 32 from its
  * passive view.
  */
 const nodes = v.pipe(v.array(nodeId), v.maxLength(1 + 16 + 32));
-const cursor = v.nullable(v.pipe(v.string(), v.minLength(1), v.maxLength(idLengthMax + 17)));
-const range = v.tuple([positive, positive]);
+const cursor = v.nullable(v.pipe(v.string(), v.minLength(1), v.maxLength(maxIdLength + 17)));
+const range = v.tuple([positiveIntegerSchema, positiveIntegerSchema]);
 const ranges = v.pipe(
   v.array(range),
-  v.maxLength(rangesMax),
-  v.check((given) => areRanges(given), 'ranges must be disjoint and ascending'),
+  v.maxLength(maxRangesPerStream),
+  v.check((given) => areValidRanges(given), 'ranges must be disjoint and ascending'),
 );
 
-const parse = messageParser<GossipMessage>('gossip', {
+const parse = createMessageParser<GossipMessage>('gossip', {
   join: v.strictObject({ type: v.literal('join') }),
   forwardJoin: v.strictObject({ type: v.literal('forwardJoin'), newNode: nodeId, timeToLive }),
   neighbor: v.strictObject({ type: v.literal('neighbor'), priority: v.picklist(['high', 'low']) }),
   neighborReply: v.strictObject({ type: v.literal('neighborReply'), accepted: v.boolean() }),
   disconnect: v.strictObject({ type: v.literal('disconnect') }),
   keepalive: v.strictObject({ type: v.literal('keepalive') }),
-  shuffle: v.strictObject({ type: v.literal('shuffle'), shuffle: positive, timeToLive, path, nodes }),
-  shuffleReply: v.strictObject({ type: v.literal('shuffleReply'), shuffle: positive, path, nodes }),
+  shuffle: v.strictObject({ type: v.literal('shuffle'), shuffle: positiveIntegerSchema, timeToLive, path, nodes }),
+  shuffleReply: v.strictObject({ type: v.literal('shuffleReply'), shuffle: positiveIntegerSchema, path, nodes }),
   gossip: v.strictObject({ type: v.literal('gossip'), message: broadcast, round, isRepair: v.boolean() }),
   ihave: v.strictObject({
     type: v.literal('ihave'),
     announcements: v.pipe(
       v.array(v.strictObject({ ...messageId, round })),
       v.minLength(1),
-      v.maxLength(announcementsMax),
+      v.maxLength(maxAnnouncements),
     ),
   }),
   graft: v.strictObject({ type: v.literal('graft'), message: v.nullable(v.strictObject(messageId)), round }),
@@ -59,8 +59,8 @@ const parse = messageParser<GossipMessage>('gossip', {
     after: cursor,
     upTo: cursor,
     streams: v.pipe(
-      v.array(v.strictObject({ origin: nodeId, incarnation: positive, ranges })),
-      v.maxLength(digestStreamsMax),
+      v.array(v.strictObject({ origin: nodeId, originIncarnation: positiveIntegerSchema, ranges })),
+      v.maxLength(maxDigestStreams),
     ),
     isReply: v.boolean(),
   }),
@@ -69,7 +69,7 @@ const parse = messageParser<GossipMessage>('gossip', {
     messages: v.pipe(
       v.array(v.strictObject({ message: broadcast, round })),
       v.minLength(1),
-      v.maxLength(repairMessagesMax),
+      v.maxLength(maxRepairMessages),
     ),
     more: v.boolean(),
   }),
@@ -86,7 +86,7 @@ export function parseMessage(body: unknown, _to: InstanceName): GossipMessage {
 export function describe(message: GossipMessage): MessageInfo {
   const { type } = message;
   const kind = type === 'ihave' ? 'IHave' : type.charAt(0).toUpperCase() + type.slice(1);
-  const shown = { kind, reign: 0, entries: 0 } as const;
+  const shown = { kind, epoch: 0, entries: 0 } as const;
   switch (message.type) {
     case 'join':
     case 'disconnect':
@@ -109,18 +109,18 @@ export function describe(message: GossipMessage): MessageInfo {
       return { ...shown, summary: { origin: message.path[0] ?? '', nodes: message.nodes.length } };
     case 'gossip': {
       const { message: carried, round, isRepair } = message;
-      return { ...shown, entries: 1, summary: { message: broadcastName(carried), round, isRepair } };
+      return { ...shown, entries: 1, summary: { message: formatBroadcastId(carried), round, isRepair } };
     }
     case 'ihave': {
       const { announcements } = message;
       const [first] = announcements;
-      const text = first === undefined ? '' : broadcastName(first);
+      const text = first === undefined ? '' : formatBroadcastId(first);
       return { ...shown, summary: { message: text, announcements: announcements.length } };
     }
     case 'graft':
       return {
         ...shown,
-        summary: { message: message.message === null ? null : broadcastName(message.message) },
+        summary: { message: message.message === null ? null : formatBroadcastId(message.message) },
       };
     case 'digest':
       return { ...shown, summary: { streams: message.streams.length, isReply: message.isReply } };

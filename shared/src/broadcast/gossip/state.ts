@@ -5,13 +5,13 @@ import {
   type RequestId,
   seedRandom,
 } from '../../core/index.js';
-import type { Announcement, Broadcast, DigestPart, MessageId, Priority } from './messages.js';
+import type { Announcement, BroadcastMessage, DigestRange, MessageId, NeighborPriority } from './messages.js';
 import type { GossipOptions } from './options.js';
 
 /** The receive state of one stream, which is one incarnation of an origin. */
-export type Stream = {
+export type StreamState = {
   readonly origin: NodeId;
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   /**
    * The received sequence numbers, as disjoint ascending `[first, last]` ranges. There are at most
    * `maxRangesPerStream`.
@@ -28,29 +28,29 @@ export type Stream = {
 };
 
 /** Records which messages have been received, and stores recent ones for peers that request them. */
-export type Receipt = {
-  readonly streams: { [streamKey: string]: Stream };
+export type MessageStore = {
+  readonly streams: { [streamKey: string]: StreamState };
   /**
    * The tracked incarnations of each known origin, ascending. Only the newest `maxIncarnationsPerOrigin` are
    * kept.
    */
-  readonly lives: { [origin: NodeId]: number[] };
+  readonly incarnations: { [origin: NodeId]: number[] };
   originCount: number;
-  readonly stored: { [messageKey: string]: Stored };
+  readonly stored: { [messageKey: string]: StoredMessage };
   /** The keys of `stored`, oldest first. */
   order: string[];
   storedBytes: number;
   /** With the `fifo` option, the messages held back until earlier ones arrive. */
-  readonly held: { [messageKey: string]: Held };
+  readonly held: { [messageKey: string]: HeldMessage };
   heldCount: number;
   gapsTimerSet: boolean;
 };
-export type Held = { readonly message: Broadcast; readonly since: number };
+export type HeldMessage = { readonly message: BroadcastMessage; readonly since: number };
 /** A stored message, with the hop count to use when forwarding it. */
-export type Stored = { readonly message: Broadcast; readonly round: number };
+export type StoredMessage = { readonly message: BroadcastMessage; readonly round: number };
 
 /** The state for this node's own broadcasts. */
-export type Origin = {
+export type LocalOriginState = {
   /** This node's incarnation number. It is 0, and nothing is broadcast, until the number is durable. */
   incarnation: number;
   /** The incarnation number that is being written to disk. */
@@ -66,16 +66,16 @@ export type Origin = {
 export type Neighbour = { readonly node: NodeId; silentRounds: number };
 
 /** An outstanding JOIN or NEIGHBOR request to a peer. */
-export type Request = {
+export type NeighbourRequest = {
   readonly peer: NodeId;
-  readonly ask: 'join' | Priority;
+  readonly ask: 'join' | NeighborPriority;
   /** False while the request is waiting for a link to the peer. */
   sent: boolean;
   deadlineAt: number;
 };
 
 /** The state of the HyParView membership protocol. */
-export type Membership = {
+export type MembershipState = {
   readonly random: RandomState;
   /** The run's initial nodes, which serve as contacts when this node has no neighbours. */
   readonly contacts: readonly NodeId[];
@@ -90,7 +90,7 @@ export type Membership = {
    * `maxLostPeers`.
    */
   readonly lost: NodeId[];
-  readonly requests: Request[];
+  readonly requests: NeighbourRequest[];
   /** True once the node has had a neighbour. Until then it sends JOIN to a contact. */
   hasJoined: boolean;
   /**
@@ -114,7 +114,7 @@ export type Membership = {
 };
 
 /** A message that has been announced but not received. */
-export type Missing = {
+export type MissingMessage = {
   readonly id: MessageId;
   /** The peers that announced the message, in order of arrival. The first is asked next. */
   readonly announcements: { readonly node: NodeId; readonly round: number }[];
@@ -122,13 +122,13 @@ export type Missing = {
 };
 
 /** The state of the Plumtree broadcast protocol. */
-export type Tree = {
+export type TreeState = {
   readonly random: RandomState;
   /** If true, the node sends every message to all neighbours and leaves the tree unchanged. */
   floods: boolean;
   readonly eager: NodeId[];
   readonly lazy: NodeId[];
-  readonly missing: { [messageKey: string]: Missing };
+  readonly missing: { [messageKey: string]: MissingMessage };
   missingCount: number;
   /** The time at which the timer for missing messages fires, or null if it is not set. */
   missingDueAt: number | null;
@@ -142,25 +142,25 @@ export type Tree = {
    */
   readonly answers: { [node: NodeId]: { since: number; grafts: number; digests: number } };
   /** The range of streams that the last digest covered. */
-  digested: DigestPart;
+  lastDigestRange: DigestRange;
 };
 
 /** The state that overlay nodes and fan-out nodes have in common. */
-type Common = {
+type CommonState = {
   readonly self: NodeId;
   readonly options: GossipOptions;
-  readonly origin: Origin;
-  readonly receipt: Receipt;
+  readonly origin: LocalOriginState;
+  readonly store: MessageStore;
 };
 
 /** The state of a node that runs Plumtree or flooding over HyParView. */
-export type OverlayState = Common & {
+export type OverlayState = CommonState & {
   readonly kind: 'overlay';
-  readonly membership: Membership;
-  readonly tree: Tree;
+  readonly membership: MembershipState;
+  readonly tree: TreeState;
 };
 /** The state of a fan-out gossip node, which has no neighbours and picks random peers for each message. */
-export type FanOutState = Common & {
+export type FanOutState = CommonState & {
   readonly kind: 'fan-out';
   readonly random: RandomState;
   readonly contacts: readonly NodeId[];
@@ -173,14 +173,14 @@ export type GossipState = OverlayState | FanOutState;
 
 export function createState(init: ProcessInit<GossipOptions>): GossipState {
   const { self, options, seed } = init;
-  const common: Common = {
+  const common: CommonState = {
     self,
     options,
     origin: { incarnation: 0, claimed: 0, nextSequence: 1, waiting: [] },
-    receipt: {
+    store: {
       streams: {},
       // Reserve an entry for this node, so that other origins cannot fill the table first.
-      lives: { [self]: [] },
+      incarnations: { [self]: [] },
       originCount: 1,
       stored: {},
       order: [],
@@ -202,7 +202,7 @@ export function createState(init: ProcessInit<GossipOptions>): GossipState {
   };
 }
 
-function createMembership(random: RandomState, contacts: readonly NodeId[]): Membership {
+function createMembership(random: RandomState, contacts: readonly NodeId[]): MembershipState {
   return {
     random,
     contacts,
@@ -224,7 +224,7 @@ function createMembership(random: RandomState, contacts: readonly NodeId[]): Mem
   };
 }
 
-function createTree(random: RandomState, floods: boolean): Tree {
+function createTree(random: RandomState, floods: boolean): TreeState {
   return {
     random,
     floods,
@@ -235,10 +235,10 @@ function createTree(random: RandomState, floods: boolean): Tree {
     missingDueAt: null,
     lazyQueue: [],
     answers: {},
-    digested: { after: null, upTo: null },
+    lastDigestRange: { after: null, upTo: null },
   };
 }
 
-export function isActive({ active }: Membership, node: NodeId): boolean {
+export function isInActiveView({ active }: MembershipState, node: NodeId): boolean {
   return active.some((neighbour) => neighbour.node === node);
 }

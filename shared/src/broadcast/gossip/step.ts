@@ -1,8 +1,8 @@
-import { type NodeId, nextInt, type RandomState, type StepOf } from '../../core/index.js';
+import { type NodeId, nextInt, type RandomState, type StepContext } from '../../core/index.js';
 import type { GossipMessage } from './messages.js';
 import type { FanOutState, GossipState, OverlayState } from './state.js';
 
-export type Step<State extends GossipState = GossipState> = StepOf<State, GossipMessage> & {
+export type Step<State extends GossipState = GossipState> = StepContext<State, GossipMessage> & {
   /**
    * The changes to the active view in this step, in order. They are applied to the tree when the step ends
    * (Plumtree's Algorithm 3).
@@ -40,7 +40,7 @@ export function jittered(random: RandomState, everyMs: number): number {
 }
 
 /** Removes the first occurrence of `item` from the list. Returns whether there was one. */
-export function remove<T>(list: T[], item: T): boolean {
+export function removeFirst<T>(list: T[], item: T): boolean {
   const at = list.indexOf(item);
   if (at < 0) return false;
   list.splice(at, 1);
@@ -50,14 +50,14 @@ export function remove<T>(list: T[], item: T): boolean {
 /** Returns up to `count` random items, sampled without replacement. */
 export function sample<T>(random: RandomState, items: readonly T[], count: number): T[] {
   const left = [...items];
-  const drawn: T[] = [];
-  while (drawn.length < count && left.length > 0) {
-    drawn.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
+  const sampled: T[] = [];
+  while (sampled.length < count && left.length > 0) {
+    sampled.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
   }
-  return drawn;
+  return sampled;
 }
 
 /** Returns a random item, or null if the list is empty. */
-export function oneOf<T>(random: RandomState, items: readonly T[]): T | null {
+export function pickOrNull<T>(random: RandomState, items: readonly T[]): T | null {
   return items.length === 0 ? null : (items[nextInt(random, 0, items.length - 1)] ?? null);
 }

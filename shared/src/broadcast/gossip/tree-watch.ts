@@ -11,7 +11,7 @@ import type { OverlayState } from './state.js';
  * - a GRAFT for an earlier message, which creates a redundant link
  * - an optimisation, whose GRAFT may cross a PRUNE
  */
-export class TreeWatch {
+export class TreeChecker {
   readonly #eager = new Map<NodeId, readonly NodeId[]>();
   readonly #neighbours = new Map<NodeId, string>();
   /** True if there has been no broadcast since the last quiescence. */
@@ -20,7 +20,7 @@ export class TreeWatch {
   #isUndisturbed = false;
   #last = '';
 
-  see(
+  afterStep(
     node: NodeId,
     { membership, tree }: OverlayState,
     event: ProcessEvent<GossipMessage>,
@@ -30,31 +30,31 @@ export class TreeWatch {
     if (taken > 0) {
       this.#isUndisturbed = this.#isQuiet && taken === 1;
       this.#isQuiet = false;
-      this.#last = ownOf(node, effects);
+      this.#last = ownBroadcastKey(node, effects);
     }
     const neighbours = membership.active.map((neighbour) => neighbour.node).join(' ');
     if (
       neighbours !== this.#neighbours.get(node) ||
       isRepair(event) ||
-      effects.some((effect) => isAside(effect, this.#last))
+      effects.some((effect) => isUnrelatedTreeChange(effect, this.#last))
     )
       this.#isUndisturbed = false;
     this.#neighbours.set(node, neighbours);
     this.#eager.set(node, [...tree.eager]);
   }
 
-  crashed(node: NodeId): void {
+  afterCrash(node: NodeId): void {
     this.#eager.delete(node);
     this.#neighbours.delete(node);
     this.#isUndisturbed = false;
   }
 
   /** Records that all broadcasts so far have finished spreading. */
-  quiet(): void {
+  markQuiescent(): void {
     this.#isQuiet = true;
   }
 
-  judge(remaining: readonly NodeId[]): Violation | null {
+  checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     const [first] = remaining;
     if (!this.#isUndisturbed || first === undefined) return null;
     const reached = new Set([first]);
@@ -83,7 +83,7 @@ function isRepair(event: ProcessEvent<GossipMessage>): boolean {
 }
 
 /** Returns the key of the node's own broadcast that these effects deliver, or an empty string. */
-function ownOf(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
+function ownBroadcastKey(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
   for (const effect of effects)
     if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node)
       return messageKey(effect.output);
@@ -94,7 +94,7 @@ function ownOf(node: NodeId, effects: readonly Effect<GossipMessage>[]): string 
  * Returns whether the effect changes the tree for a reason other than the last broadcast: an optimisation, or
  * a GRAFT for an earlier message.
  */
-function isAside(effect: Effect<GossipMessage>, last: string): boolean {
+function isUnrelatedTreeChange(effect: Effect<GossipMessage>, last: string): boolean {
   if (effect.type === 'note') return effect.code === 'tree-optimized';
   if (effect.type !== 'send' || effect.message.type !== 'graft') return false;
   return effect.message.message !== null && messageKey(effect.message.message) !== last;

@@ -1,21 +1,21 @@
 import { majority, type NodeId } from '../../core/index.js';
-import { createReceived, includes, missing, type Received } from '../common/received.js';
+import { createSequenceSet, hasSequence, findMissingSequences, type SequenceSet } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { nextOf, takeEarly } from './delivery.js';
+import { nextSequenceToWrite, acceptBufferedMessages } from './delivery.js';
 import {
-  backoffMax,
-  give,
-  holdingOf,
+  maxBackoffFactor,
+  sendMissing,
+  toHolding,
   isResponsible,
-  join,
+  mergeSequences,
   learnHoldings,
-  lookAgain,
-  owe,
-  servedUpTo,
+  resetCursor,
+  scheduleAcknowledgement,
+  relayableUpTo,
 } from './links.js';
-import type { Digest, Dropped } from './messages.js';
-import { isSuspected, known, type Origin, type Peer, type ReliableState } from './state.js';
-import { append, originOf, type Step, send } from './step.js';
+import type { DigestMessage, DroppedMessage } from './messages.js';
+import { isSuspected, getOwn, type OriginState, type PeerState, type ReliableState } from './state.js';
+import { appendEntry, getOrCreateOrigin, type Step, send } from './step.js';
 
 /**
  * Anti-entropy: a node that was down or partitioned recovers missed messages from any peer that has them, or
@@ -24,11 +24,11 @@ import { append, originOf, type Step, send } from './step.js';
 
 export const syncTimer = 'sync';
 /** Maximum number of sequence numbers that are examined or abandoned in one pass. */
-const lookedAtMax = 4_096;
+const maxSequencesPerPass = 4_096;
 
 /** Sends a peer a digest of all the messages that this node has. */
 export function sendDigest(step: Step, to: NodeId, asks: boolean): void {
-  const holdings = Object.entries(step.state.origins).map(([name, { have }]) => holdingOf(name, have));
+  const holdings = Object.entries(step.state.origins).map(([name, { have }]) => toHolding(name, have));
   send(step, to, { type: 'digest', holdings, asks });
 }
 
@@ -49,31 +49,31 @@ export function setSyncTimer(step: Step): void {
   if (syncEveryMs > 0) step.effects.push({ type: 'setTimer', timer: syncTimer, afterMs: syncEveryMs });
 }
 
-export function onDigest(step: Step, from: NodeId, peer: Peer, { holdings, asks }: Digest): void {
+export function onDigest(step: Step, from: NodeId, peer: PeerState, { holdings, asks }: DigestMessage): void {
   const { state } = step;
   learnHoldings(state, peer, holdings);
   if (asks) sendDigest(step, from, false);
   const isFirst = !peer.isSynced;
   peer.isSynced = true;
-  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : servedUpTo(state));
-  lookAgain(peer);
-  give(step, from, peer);
-  tellDropped(step, from, peer);
+  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : relayableUpTo(state));
+  resetCursor(peer);
+  sendMissing(step, from, peer);
+  sendDropped(step, from, peer);
 }
 
 /** Notifies a peer of the messages that it lacks and that this node has dropped or abandoned. */
-export function tellDropped(step: Step, to: NodeId, peer: Peer): void {
+export function sendDropped(step: Step, to: NodeId, peer: PeerState): void {
   const holdings = Object.entries(step.state.origins).flatMap(([name, origin]) => {
-    const lost = notToBeGiven(peer, name, origin);
-    return lost === null ? [] : [holdingOf(name, lost)];
+    const lost = findUnavailable(peer, name, origin);
+    return lost === null ? [] : [toHolding(name, lost)];
   });
   if (holdings.length > 0) send(step, to, { type: 'dropped', holdings });
 }
 
 /** Returns whether a peer lacks messages that this node is responsible for but no longer stores. */
-export function waitsInVain(state: ReliableState, peer: Peer): boolean {
+export function awaitsDroppedMessages(state: ReliableState, peer: PeerState): boolean {
   return Object.entries(state.origins).some(
-    ([name, origin]) => isResponsible(state, name) && notToBeGiven(peer, name, origin) !== null,
+    ([name, origin]) => isResponsible(state, name) && findUnavailable(peer, name, origin) !== null,
   );
 }
 
@@ -81,45 +81,45 @@ export function waitsInVain(state: ReliableState, peer: Peer): boolean {
  * Returns the earliest of an origin's messages that the peer lacks and this node no longer stores, or null if
  * there are none.
  */
-function notToBeGiven(peer: Peer, name: NodeId, { have, messages }: Origin): Received | null {
-  const has = known(peer.has, name) ?? createReceived();
-  const lost = createReceived();
-  const last = Math.min(have.upTo, has.upTo + lookedAtMax);
+function findUnavailable(peer: PeerState, name: NodeId, { have, messages }: OriginState): SequenceSet | null {
+  const has = getOwn(peer.has, name) ?? createSequenceSet();
+  const lost = createSequenceSet();
+  const last = Math.min(have.upTo, has.upTo + maxSequencesPerPass);
   for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < windowLimit; sequence++) {
-    if (messages[sequence] !== undefined || includes(has, sequence)) continue;
+    if (messages[sequence] !== undefined || hasSequence(has, sequence)) continue;
     // A run that directly follows the peer's watermark is represented by a single number.
     if (sequence === Math.max(has.upTo, lost.upTo) + 1) lost.upTo = sequence;
     else lost.ahead.push(sequence);
   }
   for (const sequence of have.ahead) {
-    const isLost = messages[sequence] === undefined && !includes(has, sequence);
+    const isLost = messages[sequence] === undefined && !hasSequence(has, sequence);
     if (isLost && lost.ahead.length < windowLimit) lost.ahead.push(sequence);
   }
   return lost.upTo === 0 && lost.ahead.length === 0 ? null : lost;
 }
 
-export function onDropped(step: Step, peer: Peer, { holdings }: Dropped): void {
+export function onDropped(step: Step, peer: PeerState, { holdings }: DroppedMessage): void {
   for (const { origin, upTo, ahead } of holdings) {
     delete peer.dropped[origin];
-    join(peer.dropped, origin, { upTo, ahead });
-    owe(peer, origin);
-    giveUp(step, origin);
+    mergeSequences(peer.dropped, origin, { upTo, ahead });
+    scheduleAcknowledgement(peer, origin);
+    abandonLostMessages(step, origin);
   }
 }
 
 /** Records in the log which of an origin's broadcasts can no longer be recovered. */
-function giveUp(step: Step, name: NodeId): void {
+function abandonLostMessages(step: Step, name: NodeId): void {
   const { state } = step;
-  const origin = originOf(state, name);
+  const origin = getOrCreateOrigin(state, name);
   if (origin === null) return;
   // Limit each pass, because a peer can claim any number and numbers beyond a gap are stored individually.
   // The rest is abandoned when the peer reports it again.
-  const last = Math.min(lastDropped(state, name), origin.delivered.upTo + lookedAtMax);
+  const last = Math.min(lastDropped(state, name), origin.delivered.upTo + maxSequencesPerPass);
   const isLost = (sequence: number): boolean =>
-    sequence <= last && isMissing(origin, sequence) && isLostFor(step, name, sequence);
-  askAround(step, name, origin, last);
-  if (state.options.fifo) return giveUpInOrder(step, name, origin, isLost);
-  for (const first of missing(origin.have, last, lookedAtMax)) {
+    sequence <= last && isMissing(origin, sequence) && isMessageLost(step, name, sequence);
+  requestFromHolders(step, name, origin, last);
+  if (state.options.fifo) return abandonInOrder(step, name, origin, isLost);
+  for (const first of findMissingSequences(origin.have, last, maxSequencesPerPass)) {
     // Beyond a gap that may still be filled, abandon at most one window, so that the `ahead` list stays
     // small.
     const end = first === origin.have.upTo + 1 ? last : origin.have.upTo + state.options.windowMax;
@@ -132,13 +132,13 @@ function giveUp(step: Step, name: NodeId): void {
  * Sends a digest to the peers that still have a message that another node dropped, so that they relay it.
  * Each peer is rate-limited, because it might answer every digest with another `dropped` message.
  */
-function askAround(step: Step, name: NodeId, origin: Origin, last: number): void {
+function requestFromHolders(step: Step, name: NodeId, origin: OriginState, last: number): void {
   const { state } = step;
-  const first = missing(origin.have, last, lookedAtMax).find((sequence) => isMissing(origin, sequence));
+  const first = findMissingSequences(origin.have, last, maxSequencesPerPass).find((sequence) => isMissing(origin, sequence));
   if (first === undefined) return;
   for (const [node, peer] of Object.entries(state.peers)) {
-    if (!peer.isUp || step.now < peer.askedFromMs || !holds(peer, name, first)) continue;
-    peer.askedFromMs = step.now + state.options.retransmitMs;
+    if (!peer.isUp || step.now < peer.nextRequestAtMs || !peerHolds(peer, name, first)) continue;
+    peer.nextRequestAtMs = step.now + state.options.retransmitMs;
     sendDigest(step, node, false);
   }
 }
@@ -147,15 +147,15 @@ function askAround(step: Step, name: NodeId, origin: Origin, last: number): void
  * Abandons lost messages in FIFO order, one run at a time, and accepts the buffered messages between the
  * runs.
  */
-function giveUpInOrder(
+function abandonInOrder(
   step: Step,
   name: NodeId,
-  origin: Origin,
+  origin: OriginState,
   isLost: (sequence: number) => boolean,
 ): void {
   for (;;) {
-    takeEarly(step, origin);
-    const next = nextOf(origin);
+    acceptBufferedMessages(step, origin);
+    const next = nextSequenceToWrite(origin);
     if (!isLost(next)) return;
     writeMissed(step, name, origin, next, isLost);
   }
@@ -165,17 +165,17 @@ function giveUpInOrder(
 function writeMissed(
   step: Step,
   name: NodeId,
-  origin: Origin,
+  origin: OriginState,
   first: number,
   isLost: (sequence: number) => boolean,
 ): void {
   let last = first;
-  while (last - first < lookedAtMax && isLost(last + 1)) last += 1;
+  while (last - first < maxSequencesPerPass && isLost(last + 1)) last += 1;
   for (let sequence = first; sequence <= last; sequence++) origin.writing.push(sequence);
-  append(step, { kind: 'missed', origin: name, first, last });
+  appendEntry(step, { kind: 'missed', origin: name, first, last });
 }
 
-function isMissing({ writing, early }: Origin, sequence: number): boolean {
+function isMissing({ writing, early }: OriginState, sequence: number): boolean {
   return !writing.includes(sequence) && early[sequence] === undefined;
 }
 
@@ -184,12 +184,12 @@ function isMissing({ writing, early }: Origin, sequence: number): boolean {
  * origin is suspected and another peer has dropped it. The decision is final even if a node that has the
  * message returns later.
  */
-function isLostFor(step: Step, name: NodeId, sequence: number): boolean {
+function isMessageLost(step: Step, name: NodeId, sequence: number): boolean {
   const { state } = step;
   const reached = Object.entries(state.peers).filter(([node]) => !isSuspected(state, node));
-  if (reached.some(([, peer]) => holds(peer, name, sequence))) return false;
-  if (hasDropped(known(state.peers, name), name, sequence)) return true;
-  if (!isSuspected(state, name) || !isEnough(step, reached)) return false;
+  if (reached.some(([, peer]) => peerHolds(peer, name, sequence))) return false;
+  if (hasDropped(getOwn(state.peers, name), name, sequence)) return true;
+  if (!isSuspected(state, name) || !canDeclareLost(step, reached)) return false;
   return reached.some(([, peer]) => hasDropped(peer, name, sequence));
 }
 
@@ -198,30 +198,30 @@ function isLostFor(step: Step, name: NodeId, sequence: number): boolean {
  * voters. Without uniform delivery fewer suffice once the set of reachable peers has been stable for a while,
  * since links come up one by one after a restart.
  */
-function isEnough({ state, now }: Step, reached: readonly (readonly [NodeId, Peer])[]): boolean {
+function canDeclareLost({ state, now }: Step, reached: readonly (readonly [NodeId, PeerState])[]): boolean {
   const { self, voters, options, changedAtMs } = state;
   if (reached.some(([, { isSynced }]) => !isSynced)) return false;
   const present = voters.filter((voter) => voter === self || reached.some(([node]) => node === voter));
   if (present.length >= majority(voters.length)) return true;
-  return !options.uniform && now - changedAtMs >= backoffMax * options.retransmitMs;
+  return !options.uniform && now - changedAtMs >= maxBackoffFactor * options.retransmitMs;
 }
 
-function hasDropped(peer: Peer | undefined, name: NodeId, sequence: number): boolean {
-  const dropped = known(peer?.dropped ?? {}, name);
-  return dropped !== undefined && includes(dropped, sequence);
+function hasDropped(peer: PeerState | undefined, name: NodeId, sequence: number): boolean {
+  const dropped = getOwn(peer?.dropped ?? {}, name);
+  return dropped !== undefined && hasSequence(dropped, sequence);
 }
 
 /** Returns whether a peer has reported having a message and has not reported dropping it. */
-function holds(peer: Peer, name: NodeId, sequence: number): boolean {
-  const has = known(peer.has, name);
-  return has !== undefined && includes(has, sequence) && !hasDropped(peer, name, sequence);
+function peerHolds(peer: PeerState, name: NodeId, sequence: number): boolean {
+  const has = getOwn(peer.has, name);
+  return has !== undefined && hasSequence(has, sequence) && !hasDropped(peer, name, sequence);
 }
 
 function lastDropped({ peers }: ReliableState, name: NodeId): number {
-  const ends = Object.values(peers).map(({ dropped }) => endOf(known(dropped, name)));
+  const ends = Object.values(peers).map(({ dropped }) => endOf(getOwn(dropped, name)));
   return Math.max(0, ...ends);
 }
 
-function endOf(received: Readonly<Received> | undefined): number {
+function endOf(received: Readonly<SequenceSet> | undefined): number {
   return received === undefined ? 0 : (received.ahead.at(-1) ?? received.upTo);
 }

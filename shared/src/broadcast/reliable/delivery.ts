@@ -1,12 +1,12 @@
 import { assert, majority, type NodeId, note, type RequestId, type WriteId } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
-import { add, includes } from '../common/received.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
+import { addSequence, hasSequence } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { acknowledge, giveAll, join, owe } from './links.js';
-import type { Message } from './messages.js';
-import { type Entry, known, type Origin, type Peer, type ReliableState } from './state.js';
-import { append, entryAt, originOf, type Step } from './step.js';
-import { dropBeyond, hold, learn } from './store.js';
+import { sendAcknowledgements, sendMissingToAll, mergeSequences, scheduleAcknowledgement } from './links.js';
+import type { BroadcastRecord } from './messages.js';
+import { type LogEntry, getOwn, type OriginState, type PeerState, type ReliableState } from './state.js';
+import { appendEntry, entryAt, getOrCreateOrigin, type Step } from './step.js';
+import { compactIfFull, storeMessage, applyEntryToSummary } from './store.js';
 
 /**
  * The path of a broadcast from request to delivery: it is accepted, written to disk, acknowledged and
@@ -14,45 +14,45 @@ import { dropBeyond, hold, learn } from './store.js';
  */
 
 /** Accepts a local broadcast. It is written to disk before it is sent, delivered or confirmed to the user. */
-export function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
+export function startBroadcast(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state } = step;
-  const origin = originOf(state, state.self);
+  const origin = getOrCreateOrigin(state, state.self);
   assert(origin !== null, 'a node must have an origin record for itself');
   state.lastSequence += 1;
-  const { self, incarnation, lastSequence: sequence } = state;
-  const index = hold(step, origin, { origin: self, incarnation, sequence, payload });
+  const { self, incarnation: originIncarnation, lastSequence: sequence } = state;
+  const index = storeMessage(step, origin, { origin: self, originIncarnation, sequence, payload });
   state.requests.push({ request, index });
 }
 
 /** Accepts the messages that a peer has sent, and schedules an acknowledgement. */
-export function receive(step: Step, from: Peer, messages: readonly Message[]): void {
+export function receiveMessages(step: Step, from: PeerState, messages: readonly BroadcastRecord[]): void {
   for (const message of messages) {
-    const origin = originOf(step.state, message.origin);
-    noteSender(from, message);
+    const origin = getOrCreateOrigin(step.state, message.origin);
+    markHeldBySender(from, message);
     // A message that is not accepted is not acknowledged, so it will be retransmitted.
-    if (origin !== null && take(step, origin, message)) owe(from, message.origin);
+    if (origin !== null && acceptMessage(step, origin, message)) scheduleAcknowledgement(from, message.origin);
   }
 }
 
 /** Records that the peer has this message, because nodes only send messages that are on their disk. */
-function noteSender(peer: Peer, { origin, sequence }: Message): void {
-  const upTo = known(peer.has, origin)?.upTo ?? 0;
-  if (sequence <= upTo + windowLimit) join(peer.has, origin, { upTo, ahead: [sequence] });
+function markHeldBySender(peer: PeerState, { origin, sequence }: BroadcastRecord): void {
+  const upTo = getOwn(peer.has, origin)?.upTo ?? 0;
+  if (sequence <= upTo + windowLimit) mergeSequences(peer.has, origin, { upTo, ahead: [sequence] });
 }
 
 /** Accepts a message if it is within the window. Returns whether this node has it or will have it. */
-function take(step: Step, origin: Origin, message: Message): boolean {
+function acceptMessage(step: Step, origin: OriginState, message: BroadcastRecord): boolean {
   const { state } = step;
   const { sequence } = message;
-  if (includes(origin.have, sequence) || origin.writing.includes(sequence)) return true;
+  if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;
   // A node cannot be missing its own broadcasts: it has either stored or dropped them.
   if (message.origin === state.self || !isInWindow(state, origin, sequence)) return false;
   if (!state.options.fifo) {
-    hold(step, origin, message);
+    storeMessage(step, origin, message);
     return true;
   }
   origin.early[sequence] = message;
-  takeEarly(step, origin);
+  acceptBufferedMessages(step, origin);
   return true;
 }
 
@@ -60,24 +60,24 @@ function take(step: Step, origin: Origin, message: Message): boolean {
  * Returns whether a sequence number is within the receive window. The window bounds the messages beyond a gap
  * and the undelivered messages, of which an origin creates at most `pendingMax`.
  */
-function isInWindow({ options }: ReliableState, { have, delivered }: Origin, sequence: number): boolean {
+function isInWindow({ options }: ReliableState, { have, delivered }: OriginState, sequence: number): boolean {
   const { windowMax, pendingMax } = options;
   return sequence <= have.upTo + windowMax && sequence <= delivered.upTo + pendingMax + windowMax;
 }
 
 /** Writes the buffered out-of-order messages that are now next in FIFO order (algorithm 3.12). */
-export function takeEarly(step: Step, origin: Origin): void {
+export function acceptBufferedMessages(step: Step, origin: OriginState): void {
   for (;;) {
-    const sequence = nextOf(origin);
+    const sequence = nextSequenceToWrite(origin);
     const message = origin.early[sequence];
     if (message === undefined) break;
     delete origin.early[sequence];
-    hold(step, origin, message);
+    storeMessage(step, origin, message);
   }
 }
 
 /** Returns the next sequence number to write in FIFO order. */
-export function nextOf({ have, writing }: Origin): number {
+export function nextSequenceToWrite({ have, writing }: OriginState): number {
   return Math.max(have.upTo, ...writing) + 1;
 }
 
@@ -90,18 +90,18 @@ export function onPersisted(step: Step, write: WriteId): void {
   }
   for (let index = from + 1; index <= state.durableIndex; index++)
     onDurable(step, entryAt(state, index), index);
-  markAll(step);
-  giveAll(step);
-  acknowledge(step, true);
-  dropBeyond(step);
+  markDeliverable(step);
+  sendMissingToAll(step);
+  sendAcknowledgements(step, true);
+  compactIfFull(step);
 }
 
-function onDurable(step: Step, entry: Entry, index: number): void {
+function onDurable(step: Step, entry: LogEntry, index: number): void {
   switch (entry.kind) {
     case 'message':
-      return onHeld(step, entry.message, index);
+      return onMessageDurable(step, entry.message, index);
     case 'delivered': {
-      const origin = originOf(step.state, entry.origin);
+      const origin = getOrCreateOrigin(step.state, entry.origin);
       const message = origin?.messages[entry.sequence];
       assert(origin !== null && message !== undefined, 'a delivered message must be stored');
       origin.marking = origin.marking.filter((sequence) => sequence !== entry.sequence);
@@ -112,64 +112,64 @@ function onDurable(step: Step, entry: Entry, index: number): void {
   }
 }
 
-function onHeld(step: Step, message: Message, index: number): void {
+function onMessageDurable(step: Step, message: BroadcastRecord, index: number): void {
   const { state, effects } = step;
   const { origin: name, sequence } = message;
-  const origin = originOf(state, name);
+  const origin = getOrCreateOrigin(state, name);
   assert(origin !== null, 'a stored message must have an origin record');
   origin.writing = origin.writing.filter((other) => other !== sequence);
-  add(origin.have, sequence);
+  addSequence(origin.have, sequence);
   const [request] = state.requests;
   if (request?.index === index) {
     state.requests.shift();
-    effects.push({ type: 'reply', request: request.request, result: encodeAccepted(message) });
+    effects.push({ type: 'reply', request: request.request, result: encodeBroadcastReply(message) });
   }
   if (!state.options.uniform) return deliver(step, origin, message);
   // With uniform delivery, every peer counts the nodes that have the message.
-  for (const peer of Object.values(state.peers)) if (peer.isUp) owe(peer, name);
+  for (const peer of Object.values(state.peers)) if (peer.isUp) scheduleAcknowledgement(peer, name);
 }
 
 /** Delivers a message. The log already records the delivery, so a crash cannot repeat it. */
-function deliver(step: Step, origin: Origin, message: Message): void {
-  add(origin.delivered, message.sequence);
+function deliver(step: Step, origin: OriginState, message: BroadcastRecord): void {
+  addSequence(origin.delivered, message.sequence);
   step.effects.push({ type: 'indicate', output: { type: 'delivery', ...message } });
 }
 
-function onMissed(step: Step, entry: Extract<Entry, { kind: 'missed' }>): void {
+function onMissed(step: Step, entry: Extract<LogEntry, { kind: 'missed' }>): void {
   const { state } = step;
   const { origin: name, first, last } = entry;
-  const origin = originOf(state, name);
+  const origin = getOrCreateOrigin(state, name);
   assert(origin !== null, 'a missed range must have an origin record');
   origin.writing = origin.writing.filter((sequence) => sequence < first || sequence > last);
-  learn(entry, state.options.uniform, origin);
+  applyEntryToSummary(entry, state.options.uniform, origin);
   note(step, 'broadcast-missed', { origin: name, first, last });
-  if (state.options.fifo) takeEarly(step, origin);
+  if (state.options.fifo) acceptBufferedMessages(step, origin);
 }
 
 /**
  * Writes a `delivered` entry for each message that a majority has on disk. The message is delivered once that
  * entry is durable (algorithm 3.8).
  */
-export function markAll(step: Step): void {
+export function markDeliverable(step: Step): void {
   const { state } = step;
   if (!state.options.uniform) return;
   for (const [name, origin] of Object.entries(state.origins)) {
-    for (const sequence of undelivered(origin)) {
+    for (const sequence of undeliveredSequences(origin)) {
       const isNext = sequence === Math.max(origin.delivered.upTo, ...origin.marking) + 1;
       if (state.options.fifo && !isNext) break;
       if (!isHeldByMajority(state, name, sequence)) continue;
       origin.marking.push(sequence);
-      append(step, { kind: 'delivered', origin: name, sequence });
+      appendEntry(step, { kind: 'delivered', origin: name, sequence });
     }
   }
 }
 
 /** Returns the sequence numbers that are on disk but not marked as delivered, in ascending order. */
-export function undelivered({ have, delivered, marking }: Origin): number[] {
+export function undeliveredSequences({ have, delivered, marking }: OriginState): number[] {
   const open: number[] = [];
   for (let sequence = delivered.upTo + 1; sequence <= have.upTo; sequence++) open.push(sequence);
   return [...open, ...have.ahead].filter(
-    (sequence) => !includes(delivered, sequence) && !marking.includes(sequence),
+    (sequence) => !hasSequence(delivered, sequence) && !marking.includes(sequence),
   );
 }
 
@@ -179,8 +179,8 @@ function isHeldByMajority(
   sequence: number,
 ): boolean {
   const holders = voters.filter((voter) => {
-    const has = voter === self ? known(origins, name)?.have : known(known(peers, voter)?.has ?? {}, name);
-    return has !== undefined && includes(has, sequence);
+    const has = voter === self ? getOwn(origins, name)?.have : getOwn(getOwn(peers, voter)?.has ?? {}, name);
+    return has !== undefined && hasSequence(has, sequence);
   });
   return holders.length >= majority(voters.length);
 }

@@ -1,12 +1,12 @@
-import { crashesTolerated, type ProtocolFacts } from '../../core/index.js';
+import { crashesTolerated, type ProtocolManifest } from '../../core/index.js';
 import { type DetectorMessage, detectorName } from '../../detector/index.js';
-import { deliveryRules } from '../common/report-rules.js';
+import { deliveryInvariants } from '../common/report-rules.js';
 import type { ReliableMessage } from './messages.js';
 import { parseOptions, type ReliableOptions } from './options.js';
-import { sayings } from './sayings.js';
+import { claimsOf } from './sayings.js';
 
 /** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
-export const facts = {
+export const manifest = {
   name: 'reliable',
   kind: 'broadcast',
   instances: { server: { runsAt: 'all' }, [detectorName]: { runsAt: 'all' } },
@@ -17,7 +17,7 @@ export const facts = {
     canChange: false,
   },
   parseOptions,
-  forgery: {
+  mutator: {
     strategies: [
       'equivocating',
       'corrupt-digest',
@@ -27,9 +27,9 @@ export const facts = {
       'colluding',
     ],
   },
-  bears: {
+  faultModel: {
     // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
-    crashes: (voters, { uniform }) => (uniform ? crashesTolerated(voters) : voters - 1),
+    maxCrashes: (voters, { uniform }) => (uniform ? crashesTolerated(voters) : voters - 1),
   },
-  rules: { ofReports: ({ fifo }) => deliveryRules(fifo ? 'fifo-order' : null), sayings },
-} satisfies ProtocolFacts<ReliableMessage | DetectorMessage, ReliableOptions>;
+  invariants: { traceInvariants: ({ fifo }) => deliveryInvariants(fifo ? 'fifo-order' : null), claims: claimsOf },
+} satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableOptions>;

@@ -1,20 +1,20 @@
-import type { Forgery, LiarContext, Lie, NodeId, Word } from '../../core/index.js';
-import { forgeCarried, further } from '../common/forge.js';
-import type { Holding, ReliableMessage } from './messages.js';
+import type { MessageMutator, MutationContext, MutationKind, NodeId, MessageClass } from '../../core/index.js';
+import { mutateBroadcast, inflateSequence } from '../common/forge.js';
+import type { OriginHolding, ReliableMessage } from './messages.js';
 
 /**
  * The message mutator for reliable broadcast. The protocol tolerates only crashes: a node keeps the first
  * payload that it receives for an id, and trusts every acknowledgement.
  */
-export const forgery: Forgery<ReliableMessage> = {
-  wordOf,
-  learn: () => undefined,
-  forge,
-  agree,
+export const reliableMutator: MessageMutator<ReliableMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
   impersonate,
 };
 
-function wordOf({ type }: ReliableMessage): Word {
+function classify({ type }: ReliableMessage): MessageClass {
   switch (type) {
     case 'broadcast':
     case 'relay':
@@ -26,13 +26,13 @@ function wordOf({ type }: ReliableMessage): Word {
   }
 }
 
-function forge(message: ReliableMessage, lie: Lie, { random }: LiarContext): ReliableMessage | null {
+function mutate(message: ReliableMessage, mutation: MutationKind, { random }: MutationContext): ReliableMessage | null {
   if (message.type === 'broadcast' || message.type === 'relay') {
-    const messages = message.messages.flatMap((each) => forgeCarried(each, lie, random) ?? []);
+    const messages = message.messages.flatMap((each) => mutateBroadcast(each, mutation, random) ?? []);
     return messages.length === 0 ? null : { ...message, messages };
   }
-  if (lie !== 'other-state' || message.holdings.length === 0) return null;
-  const holdings = message.holdings.map((holding) => ({ ...holding, upTo: further(holding.upTo, random) }));
+  if (mutation !== 'other-state' || message.holdings.length === 0) return null;
+  const holdings = message.holdings.map((holding) => ({ ...holding, upTo: inflateSequence(holding.upTo, random) }));
   return { ...message, holdings };
 }
 
@@ -40,12 +40,12 @@ function forge(message: ReliableMessage, lie: Lie, { random }: LiarContext): Rel
  * Falsely acknowledges every message that the node receives or sees acknowledged. With uniform delivery, an
  * acknowledgement acts as a vote.
  */
-function agree(message: ReliableMessage): readonly ReliableMessage[] {
+function voteFor(message: ReliableMessage): readonly ReliableMessage[] {
   const holdings = claimed(message);
   return holdings.length === 0 ? [] : [{ type: 'acknowledge', holdings }];
 }
 
-function claimed(message: ReliableMessage): readonly Holding[] {
+function claimed(message: ReliableMessage): readonly OriginHolding[] {
   switch (message.type) {
     case 'broadcast':
     case 'relay':

@@ -1,4 +1,4 @@
-export { facts as reliableFacts } from './facts.js';
+export { manifest as reliableFacts } from './facts.js';
 export type { ReliableMessage } from './messages.js';
 export type { ReliableOptions } from './options.js';
 export { reliable } from './protocol.js';

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect, ProcessEvent, Violation } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { ReliableChecker } from './invariants.js';
-import type { Message, ReliableMessage } from './messages.js';
+import type { BroadcastRecord, ReliableMessage } from './messages.js';
 import { parseOptions } from './options.js';
-import { createState, type Entry } from './state.js';
+import { createState, type LogEntry } from './state.js';
 
 const voters = ['a', 'b', 'c'];
-const x: Message = { origin: 'a', incarnation: 1, sequence: 1, payload: bytes('x') };
-const y: Message = { ...x, sequence: 2, payload: bytes('y') };
-const delivery = (message: Message): Effect<ReliableMessage> => ({
+const x: BroadcastRecord = { origin: 'a', originIncarnation: 1, sequence: 1, payload: bytes('x') };
+const y: BroadcastRecord = { ...x, sequence: 2, payload: bytes('y') };
+const delivery = (message: BroadcastRecord): Effect<ReliableMessage> => ({
   type: 'indicate',
   output: { type: 'delivery', ...message },
 });
 
 /** Wraps a checker that has seen `a` receive requests to broadcast x and y. */
-class Watch {
+class CheckerHarness {
   readonly checker: ReliableChecker;
   readonly #options;
   #write = 0;
@@ -34,7 +34,7 @@ class Watch {
   }
 
   /** Writes these entries to the node's disk and completes the write. */
-  writes(node: string, ...entries: readonly Entry[]): this {
+  writes(node: string, ...entries: readonly LogEntry[]): this {
     this.#write += 1;
     const ops = entries.map((value) => ({ kind: 'append', index: ++this.#index, value }) as const);
     this.does(node, { type: 'persist', write: this.#write, ops });
@@ -43,7 +43,7 @@ class Watch {
   }
 
   /** Makes the node persist the message and then deliver it. */
-  delivers(node: string, message: Message): Violation | null {
+  delivers(node: string, message: BroadcastRecord): Violation | null {
     return this.writes(node, { kind: 'message', message }).does(node, delivery(message));
   }
 
@@ -70,65 +70,65 @@ describe('the promise-needs-disk invariant', () => {
       { type: 'digest', asks: false, holdings: [{ origin: 'a', upTo: 0, ahead: [1] }] },
     ],
   ])('is violated when a node %s', (_what, message) => {
-    const watch = new Watch();
-    expect(watch.does('b', { type: 'send', to: 'c', message })?.rule).toBe('promise-needs-disk');
-    const honest = new Watch().writes('b', { kind: 'message', message: x });
-    expect(honest.does('b', { type: 'send', to: 'c', message })).toBeNull();
+    const harness = new CheckerHarness();
+    expect(harness.does('b', { type: 'send', to: 'c', message })?.rule).toBe('promise-needs-disk');
+    const correct = new CheckerHarness().writes('b', { kind: 'message', message: x });
+    expect(correct.does('b', { type: 'send', to: 'c', message })).toBeNull();
   });
 });
 
 test('reports a delivery that is indicated before it is on disk', () => {
-  expect(new Watch().does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
-  expect(new Watch().delivers('a', x)).toBeNull();
-  const uniform = new Watch({ uniform: true });
+  expect(new CheckerHarness().does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
+  expect(new CheckerHarness().delivers('a', x)).toBeNull();
+  const uniform = new CheckerHarness({ uniform: true });
   for (const node of voters) uniform.writes(node, { kind: 'message', message: x });
   expect(uniform.does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
 });
 
 test('reports a uniform delivery of a message that fewer than a majority have on disk', () => {
-  const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
-  const watch = new Watch({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
-  expect(watch.does('a', delivery(x))?.rule).toBe('delivery-needs-majority');
-  const enough = new Watch({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
+  const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
+  const harness = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
+  expect(harness.does('a', delivery(x))?.rule).toBe('delivery-needs-majority');
+  const enough = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
   enough.writes('b', { kind: 'message', message: x });
   expect(enough.does('a', delivery(x))).toBeNull();
 });
 
 test('reports an out-of-order delivery only when FIFO order is enabled', () => {
-  expect(new Watch({ fifo: true }).delivers('b', y)?.rule).toBe('fifo-order');
-  expect(new Watch().delivers('b', y)).toBeNull();
+  expect(new CheckerHarness({ fifo: true }).delivers('b', y)?.rule).toBe('fifo-order');
+  expect(new CheckerHarness().delivers('b', y)).toBeNull();
 });
 
 test('reports a node that abandons a message that no node has dropped', () => {
   const data = { origin: 'a', first: 1, last: 1 };
-  expect(new Watch().does('b', { type: 'note', code: 'broadcast-missed', data })?.rule).toBe(
+  expect(new CheckerHarness().does('b', { type: 'note', code: 'broadcast-missed', data })?.rule).toBe(
     'missed-needs-dropped',
   );
 });
 
 describe('checks at quiescence', () => {
   test('requires agreement only among the surviving nodes', () => {
-    const watch = new Watch();
-    watch.delivers('a', x);
-    watch.delivers('b', x);
-    expect(watch.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ rule: 'agreement', node: 'c' });
-    expect(watch.checker.atQuiescence(['a', 'b'])).toBeNull();
+    const harness = new CheckerHarness();
+    harness.delivers('a', x);
+    harness.delivers('b', x);
+    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ rule: 'agreement', node: 'c' });
+    expect(harness.checker.atQuiescence(['a', 'b'])).toBeNull();
     // The nodes that delivered the message have crashed permanently, and no other node has it.
-    expect(watch.checker.atQuiescence(['c'])).toBeNull();
+    expect(harness.checker.atQuiescence(['c'])).toBeNull();
   });
 
   test('requires uniform agreement even on messages that only crashed nodes delivered', () => {
-    const watch = new Watch({ uniform: true });
-    const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
-    for (const node of ['a', 'b']) watch.writes(node, { kind: 'message', message: x });
-    watch.writes('a', marked).does('a', delivery(x));
-    expect(watch.checker.atQuiescence(['b', 'c'])).toMatchObject({ rule: 'uniform-agreement' });
+    const harness = new CheckerHarness({ uniform: true });
+    const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
+    for (const node of ['a', 'b']) harness.writes(node, { kind: 'message', message: x });
+    harness.writes('a', marked).does('a', delivery(x));
+    expect(harness.checker.atQuiescence(['b', 'c'])).toMatchObject({ rule: 'uniform-agreement' });
   });
 
   test('requires a surviving origin to deliver a broadcast that it accepted', () => {
-    const watch = new Watch();
-    watch.does('a', { type: 'reply', request: 0, result: encodeAccepted(x) });
-    expect(watch.checker.atQuiescence(['a', 'b'])).toMatchObject({ rule: 'validity', node: 'a' });
-    expect(watch.checker.atQuiescence(['b'])).toBeNull();
+    const harness = new CheckerHarness();
+    harness.does('a', { type: 'reply', request: 0, result: encodeBroadcastReply(x) });
+    expect(harness.checker.atQuiescence(['a', 'b'])).toMatchObject({ rule: 'validity', node: 'a' });
+    expect(harness.checker.atQuiescence(['b'])).toBeNull();
   });
 });

@@ -1,25 +1,25 @@
 import {
-  broadcastName,
+  formatBroadcastId,
   type Delivery,
-  type DiskImage,
+  type DiskContents,
   type Effect,
   isDelivery,
-  isRecovery,
+  isRecoveredDeliveries,
   majority,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
+  defineInvariants,
   type Violation,
 } from '../../core/index.js';
-import { BroadcastChecker, sharedSentences } from '../common/checker.js';
-import type { Holding, ReliableMessage } from './messages.js';
-import { beginWrites, completeWrites, createMirror, hasOnDisk, hasOne, type Mirror } from './mirror.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
+import type { OriginHolding, ReliableMessage } from './messages.js';
+import { beginWrites, completeWrites, createMirror, hasAllOnDisk, hasMessageOnDisk, type ReliableDiskMirror } from './mirror.js';
 import type { ReliableOptions } from './options.js';
 import { readDisk } from './recovery.js';
 import type { ReliableState } from './state.js';
 
-const sentences = {
-  ...sharedSentences,
+const descriptions = {
+  ...commonInvariantDescriptions,
   validity: 'A surviving node eventually delivers every broadcast that it accepted.',
   agreement:
     'If a surviving node delivers a message, all surviving nodes deliver it, unless it was dropped from full stores.',
@@ -40,10 +40,10 @@ const sentences = {
  * crash-recovery form (3.6), and FIFO order (3.8) if it is enabled.
  */
 export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMessage> {
-  readonly rules = rulesOf(sentences);
+  readonly invariants = defineInvariants(descriptions);
   readonly #options: ReliableOptions;
   readonly #voters: readonly NodeId[];
-  readonly #mirrors = new Map<NodeId, Mirror>();
+  readonly #mirrors = new Map<NodeId, ReliableDiskMirror>();
   /** The sequence numbers that any node has dropped, by origin. */
   readonly #dropped = new Map<NodeId, Set<number>>();
   /** For each node and origin, the watermark up to which its drops have been added to `#dropped`. */
@@ -69,13 +69,13 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     completeWrites(mirror, event);
     this.#noteDropped(node, state, effects);
     const violation =
-      (event.type === 'start' ? this.#recallMissed(node, event.disk) : null) ??
+      (event.type === 'start' ? this.#checkMissedOnDisk(node, event.disk) : null) ??
       this.#checkEffects(node, mirror, effects);
     beginWrites(mirror, effects);
     return violation;
   }
 
-  protected judge(remaining: readonly NodeId[]): Violation | null {
+  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     const { uniform } = this.#options;
     const delivered = new Set<string>();
     for (const [node, member] of this.members) {
@@ -102,7 +102,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  #checkEffects(node: NodeId, mirror: Mirror, effects: readonly Effect<ReliableMessage>[]): Violation | null {
+  #checkEffects(node: NodeId, mirror: ReliableDiskMirror, effects: readonly Effect<ReliableMessage>[]): Violation | null {
     for (const effect of effects) {
       const violation = this.#checkEffect(node, mirror, effect);
       if (violation !== null) return violation;
@@ -110,13 +110,13 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  #checkEffect(node: NodeId, mirror: Mirror, effect: Effect<ReliableMessage>): Violation | null {
+  #checkEffect(node: NodeId, mirror: ReliableDiskMirror, effect: Effect<ReliableMessage>): Violation | null {
     switch (effect.type) {
       case 'send':
-        return checkPromise(node, mirror, effect.message);
+        return checkSentIsDurable(node, mirror, effect.message);
       case 'indicate':
         if (isDelivery(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
-        return isRecovery(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
+        return isRecoveredDeliveries(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
       case 'note':
         return effect.code === 'broadcast-missed' ? this.#checkMissed(node, effect.data) : null;
       default:
@@ -124,14 +124,14 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #checkDelivery(node: NodeId, mirror: Mirror, delivery: Delivery): Violation | null {
+  #checkDelivery(node: NodeId, mirror: ReliableDiskMirror, delivery: Delivery): Violation | null {
     const { origin, sequence } = delivery;
-    const name = broadcastName(delivery);
+    const name = formatBroadcastId(delivery);
     const delivered = mirror.origins[origin]?.delivered;
     if (delivered === undefined || !(sequence <= delivered.upTo || delivered.ahead.includes(sequence))) {
       return { rule: 'delivery-needs-disk', node, why: `it delivers ${name} before the delivery is on disk` };
     }
-    const holders = this.#voters.filter((voter) => hasOne(this.#mirrorOf(voter), origin, sequence));
+    const holders = this.#voters.filter((voter) => hasMessageOnDisk(this.#mirrorOf(voter), origin, sequence));
     if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
       const why = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
       return { rule: 'delivery-needs-majority', node, why };
@@ -155,7 +155,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   #recover(node: NodeId, deliveries: readonly Delivery[]): Violation | null {
     const last = this.#lastOf(node);
     for (const delivery of deliveries) {
-      const violation = this.adopt(node, delivery);
+      const violation = this.recordRecoveredDelivery(node, delivery);
       if (violation !== null) return violation;
       last.set(delivery.origin, Math.max(last.get(delivery.origin) ?? 0, delivery.sequence));
     }
@@ -166,7 +166,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
    * Checks the abandoned ranges on a restarted node's disk, because it may have crashed before emitting their
    * notes.
    */
-  #recallMissed(node: NodeId, disk: DiskImage): Violation | null {
+  #checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
     for (const entry of readDisk(disk, this.#options.uniform).entries) {
       const violation = entry.kind === 'missed' ? this.#checkMissed(node, entry) : null;
       if (violation !== null) return violation;
@@ -195,7 +195,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
       (effect) => effect.type === 'persist' && effect.ops.some(({ kind }) => kind === 'compactTo'),
     );
     if (!drops) return;
-    for (const [name, { dropped }] of Object.entries({ ...state.gone, ...state.origins })) {
+    for (const [name, { dropped }] of Object.entries({ ...state.retiredOrigins, ...state.origins })) {
       const all = this.#dropped.get(name) ?? new Set();
       this.#dropped.set(name, all);
       const noted = this.#notedUpTo.get(`${node} ${name}`) ?? 0;
@@ -205,7 +205,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #mirrorOf(node: NodeId): Mirror {
+  #mirrorOf(node: NodeId): ReliableDiskMirror {
     const mirror = this.#mirrors.get(node) ?? createMirror(this.#options.uniform);
     this.#mirrors.set(node, mirror);
     return mirror;
@@ -218,7 +218,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 }
 
-function checkPromise(node: NodeId, mirror: Mirror, message: ReliableMessage): Violation | null {
+function checkSentIsDurable(node: NodeId, mirror: ReliableDiskMirror, message: ReliableMessage): Violation | null {
   const broken = (what: string): Violation => ({
     rule: 'promise-needs-disk',
     node,
@@ -227,13 +227,13 @@ function checkPromise(node: NodeId, mirror: Mirror, message: ReliableMessage): V
   switch (message.type) {
     case 'broadcast':
     case 'relay': {
-      const early = message.messages.find(({ origin, sequence }) => !hasOne(mirror, origin, sequence));
-      return early === undefined ? null : broken(`sends ${broadcastName(early)}`);
+      const early = message.messages.find(({ origin, sequence }) => !hasMessageOnDisk(mirror, origin, sequence));
+      return early === undefined ? null : broken(`sends ${formatBroadcastId(early)}`);
     }
     case 'acknowledge':
     case 'digest':
     case 'dropped': {
-      const early = message.holdings.find((holding: Holding) => !hasOnDisk(mirror, holding.origin, holding));
+      const early = message.holdings.find((holding: OriginHolding) => !hasAllOnDisk(mirror, holding.origin, holding));
       return early === undefined ? null : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
     }
   }

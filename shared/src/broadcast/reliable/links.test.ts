@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { sent } from '../../testing/index.js';
+import { sentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { broadcast, has, kinds, meet, of, type Server, solo, started } from './testing/index.js';
+import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, type TestServer, createTestServer, createStartedServer } from './testing/index.js';
 
 /** Returns the type and broadcast count of each message that the effects send to `to`. */
-function frames(effects: Parameters<typeof sent<ReliableMessage>>[0], to: string): [string, number][] {
-  return sent(effects).flatMap(([node, message]) =>
+function frames(effects: Parameters<typeof sentMessages<ReliableMessage>>[0], to: string): [string, number][] {
+  return sentMessages(effects).flatMap(([node, message]) =>
     node === to && 'messages' in message ? [[message.type, message.messages.length] as [string, number]] : [],
   );
 }
@@ -16,7 +16,7 @@ describe('sending missing messages to a peer', () => {
       [1, [64, 6]],
       [16_384, [8, 8, 8, 8, 8, 8, 8, 8, 6]],
     ] as const) {
-      const a = solo({ windowMax: 100 });
+      const a = createTestServer({ windowMax: 100 });
       a.start('b');
       for (let i = 1; i <= 70; i++) a.propose(i, 'x'.repeat(bytes));
       a.flush();
@@ -26,9 +26,9 @@ describe('sending missing messages to a peer', () => {
   });
 
   test('sends its own messages as broadcasts and other origins’ messages as relays', () => {
-    const a = started({ eager: true });
+    const a = createStartedServer({ eager: true });
     a.step({ type: 'peerDown', peer: 'c' });
-    a.deliver('b', broadcast(of('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
     a.propose(1, 'x');
     a.flush();
     a.step({ type: 'peerUp', peer: 'c' });
@@ -39,41 +39,41 @@ describe('sending missing messages to a peer', () => {
   });
 
   test('fills the window and sends more after each acknowledgement', () => {
-    const a = started({ windowMax: 2 });
+    const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 5; i++) a.propose(i, 'x');
     expect(frames(a.flush(), 'b')).toEqual([
       ['broadcast', 1],
       ['broadcast', 1],
     ]);
-    expect(frames(a.deliver('b', has('a', 1)), 'b')).toEqual([['broadcast', 1]]);
-    expect(frames(a.deliver('b', has('a', 3)), 'b')).toEqual([['broadcast', 2]]);
-    expect(frames(a.deliver('b', has('a', 5)), 'b')).toEqual([]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 1)), 'b')).toEqual([['broadcast', 1]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 3)), 'b')).toEqual([['broadcast', 2]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 5)), 'b')).toEqual([]);
   });
 
   test('does not resend an unacknowledged message when it rescans the log', () => {
-    const a = started();
+    const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
-    expect(kinds(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
+    expect(describeSent(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
   });
 
   test('sends skipped messages once the peer’s window has advanced', () => {
-    const a = started({ windowMax: 2 });
+    const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 4; i++) a.propose(i, 'x');
     a.flush();
-    expect(frames(a.deliver('b', has('a', 0, [2])), 'b')).toEqual([]);
-    expect(frames(a.deliver('b', has('a', 2)), 'b')).toEqual([['broadcast', 2]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 0, [2])), 'b')).toEqual([]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 2)), 'b')).toEqual([['broadcast', 2]]);
   });
 
   test('sends nothing until the peer has sent its digest', () => {
-    const a = solo();
+    const a = createTestServer();
     a.start('b');
     a.propose(1, 'x');
-    expect(kinds(a.flush())).toEqual([]);
+    expect(describeSent(a.flush())).toEqual([]);
   });
 
   test('resends unacknowledged messages after a reconnection', () => {
-    const a = started();
+    const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
     a.step({ type: 'peerDown', peer: 'b' });
@@ -85,11 +85,11 @@ describe('sending missing messages to a peer', () => {
 
   test('makes a voter relay a non-voter’s messages when periodic digests are off', () => {
     const relays = (syncEveryMs: number, origin: string, voters: readonly string[]): string[] => {
-      const a = solo({ syncEveryMs }, voters);
+      const a = createTestServer({ syncEveryMs }, voters);
       a.start(origin, 'other');
-      meet(a, origin, 'other');
-      a.deliver(origin, broadcast(of(origin, 1)));
-      return kinds(a.flush()).filter((what) => what.startsWith('relay'));
+      syncWithEmptyPeers(a, origin, 'other');
+      a.deliver(origin, makeBroadcastMessage(makeRecord(origin, 1)));
+      return describeSent(a.flush()).filter((what) => what.startsWith('relay'));
     };
     expect(relays(0, 'guest', ['a', 'b'])).toEqual(['relay to other']);
     expect(relays(2_000, 'guest', ['a', 'b'])).toEqual([]);
@@ -106,13 +106,13 @@ describe('messages that another node is responsible for', () => {
   });
 
   test('relays a message that a peer still lacks after a full anti-entropy round', () => {
-    const a = started({ syncEveryMs: 1_000 });
-    a.deliver('b', broadcast(of('b', 1)));
+    const a = createStartedServer({ syncEveryMs: 1_000 });
+    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
     a.flush();
     const given = [digest(0), 'round', digest(0), 'round', digest(0)].map((what) =>
       typeof what === 'string'
-        ? kinds(a.fire('sync', 1_000))
-        : kinds(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
+        ? describeSent(a.fire('sync', 1_000))
+        : describeSent(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
     );
     const round = ['digest to b', 'digest to c'];
     expect(given).toEqual([[], round, [], round, ['relay to c']]);
@@ -120,18 +120,18 @@ describe('messages that another node is responsible for', () => {
 });
 
 describe('a peer’s reported holdings', () => {
-  const heldBy = (a: Server, node: string): unknown => a.state.peers[node]?.has;
+  const heldBy = (a: TestServer, node: string): unknown => a.state.peers[node]?.has;
 
   test('ignores sequence numbers more than the maximum window ahead', () => {
-    const a = started();
-    a.deliver('b', has('b', 2, [5, 1_026, 1_027]));
+    const a = createStartedServer();
+    a.deliver('b', makeAcknowledgement('b', 2, [5, 1_026, 1_027]));
     expect(heldBy(a, 'b')).toEqual({ b: { upTo: 2, ahead: [5, 1_026] } });
-    a.deliver('b', broadcast(of('c', 1_024), of('c', 1_025)));
+    a.deliver('b', makeBroadcastMessage(makeRecord('c', 1_024), makeRecord('c', 1_025)));
     expect(heldBy(a, 'b')).toMatchObject({ c: { upTo: 0, ahead: [1_024] } });
   });
 
   test('keeps holdings only for the last 4096 origins that the peer reported', () => {
-    const a = started();
+    const a = createStartedServer();
     for (let first = 0; first < 4_352; first += 256) {
       const holdings = Array.from({ length: 256 }, (_, i) => ({
         origin: `o${first + i}`,
@@ -146,7 +146,7 @@ describe('a peer’s reported holdings', () => {
 });
 
 test('resets the retransmission backoff when the peer answers', () => {
-  const a = started({ retransmitMs: 100, syncEveryMs: 0 });
+  const a = createStartedServer({ retransmitMs: 100, syncEveryMs: 0 });
   a.step({ type: 'peerDown', peer: 'c' });
   for (const request of [1, 2]) a.propose(request, 'x');
   a.flush();
@@ -157,6 +157,6 @@ test('resets the retransmission backoff when the peer answers', () => {
   };
   expect(again()).toEqual([100, 300, 700]);
   a.nowMs += 50;
-  a.deliver('b', has('a', 1));
+  a.deliver('b', makeAcknowledgement('a', 1));
   expect(again()[0]).toBe(50);
 });

@@ -1,8 +1,8 @@
 import type { Index, NodeId } from '../../core/index.js';
-import { add, advance, createReceived, includes, type Received } from '../common/received.js';
+import { addSequence, advanceWatermark, createSequenceSet, hasSequence, type SequenceSet } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { bytesPerFrameMax, goneMax, type Holding, type Message, messagesPerFrameMax } from './messages.js';
-import { isSuspected, known, type Peer, type ReliableState } from './state.js';
+import { maxBytesPerFrame, maxRetiredOrigins, type OriginHolding, type BroadcastRecord, maxMessagesPerFrame } from './messages.js';
+import { isSuspected, getOwn, type PeerState, type ReliableState } from './state.js';
 import { entryAt, type Step, send } from './step.js';
 import { isInStore } from './store.js';
 
@@ -10,21 +10,21 @@ import { isInStore } from './store.js';
 
 export const retransmitTimer = 'retransmit';
 /** Maximum factor by which the retransmission interval grows for a peer that does not answer. */
-export const backoffMax = 16;
+export const maxBackoffFactor = 16;
 
 /** Sends a peer the messages that it lacks, until its window is full. */
-export function give(step: Step, to: NodeId, peer: Peer): void {
+export function sendMissing(step: Step, to: NodeId, peer: PeerState): void {
   const { state } = step;
   if (!peer.isUp || !peer.isSynced) return;
-  const given: Message[] = [];
+  const given: BroadcastRecord[] = [];
   peer.cursor = Math.max(peer.cursor, state.offset);
   while (peer.unacknowledged.length < state.options.windowMax && peer.cursor < state.durableIndex) {
     peer.cursor += 1;
     const entry = entryAt(state, peer.cursor);
-    if (entry.kind !== 'message' || !lacks(peer, entry.message)) continue;
+    if (entry.kind !== 'message' || !peerLacks(peer, entry.message)) continue;
     if (!isResponsible(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
     if (peer.unacknowledged.some(({ index }) => index === peer.cursor)) continue;
-    if (!isTakenBy(peer, entry.message, state.options.windowMax)) {
+    if (!isInPeerWindow(peer, entry.message, state.options.windowMax)) {
       peer.hasSkipped = true;
       continue;
     }
@@ -38,20 +38,20 @@ export function give(step: Step, to: NodeId, peer: Peer): void {
  * Returns whether the message is within the peer's receive window. The peer would ignore a message beyond it,
  * which would then block the send window.
  */
-function isTakenBy(peer: Peer, { origin, sequence }: Message, windowMax: number): boolean {
-  return sequence <= (known(peer.has, origin)?.upTo ?? 0) + windowMax;
+function isInPeerWindow(peer: PeerState, { origin, sequence }: BroadcastRecord, windowMax: number): boolean {
+  return sequence <= (getOwn(peer.has, origin)?.upTo ?? 0) + windowMax;
 }
 
 /** Sends every connected peer the messages that it lacks. */
-export function giveAll(step: Step): void {
-  for (const [node, peer] of Object.entries(step.state.peers)) give(step, node, peer);
+export function sendMissingToAll(step: Step): void {
+  for (const [node, peer] of Object.entries(step.state.peers)) sendMissing(step, node, peer);
 }
 
 /**
  * Makes the next send rescan the whole log for this peer, because its holdings or the responsibility for
  * relaying have changed.
  */
-export function lookAgain(peer: Peer): void {
+export function resetCursor(peer: PeerState): void {
   peer.cursor = 0;
   peer.hasSkipped = false;
 }
@@ -64,16 +64,16 @@ export function lookAgain(peer: Peer): void {
  */
 export function isResponsible(state: ReliableState, origin: NodeId): boolean {
   const { self, voters, options } = state;
-  const speaksForOthers = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
-  return options.eager || speaksForOthers || origin === state.self || isSuspected(state, origin);
+  const relaysForNonVoter = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
+  return options.eager || relaysForNonVoter || origin === state.self || isSuspected(state, origin);
 }
 
 /** Retransmits the messages that the peer has not acknowledged in time, with exponential backoff. */
-export function retransmit(step: Step, to: NodeId, peer: Peer): void {
+export function retransmit(step: Step, to: NodeId, peer: PeerState): void {
   const { state, now } = step;
-  const waitMs = state.options.retransmitMs * Math.min(backoffMax, 2 ** peer.tries);
+  const waitMs = state.options.retransmitMs * Math.min(maxBackoffFactor, 2 ** peer.tries);
   peer.unacknowledged = peer.unacknowledged.filter(({ index }) => isInStore(state, index));
-  const late: Message[] = [];
+  const late: BroadcastRecord[] = [];
   for (const sent of peer.unacknowledged) {
     const entry = entryAt(state, sent.index);
     if (entry.kind !== 'message' || now - sent.sentAtMs < waitMs) continue;
@@ -85,19 +85,19 @@ export function retransmit(step: Step, to: NodeId, peer: Peer): void {
 }
 
 /** Records the messages that a peer reports having, and removes them from its unacknowledged list. */
-export function learnHoldings(state: ReliableState, peer: Peer, holdings: readonly Holding[]): void {
+export function learnHoldings(state: ReliableState, peer: PeerState, holdings: readonly OriginHolding[]): void {
   for (const { origin, upTo, ahead } of holdings) {
     // A correct node is never more than a window ahead. Larger numbers from a Byzantine peer would exhaust
     // memory.
     const near = ahead.filter((sequence) => sequence <= upTo + windowLimit);
-    join(peer.has, origin, { upTo, ahead: near });
+    mergeSequences(peer.has, origin, { upTo, ahead: near });
   }
   peer.tries = 0;
-  if (peer.hasSkipped) lookAgain(peer);
+  if (peer.hasSkipped) resetCursor(peer);
   peer.unacknowledged = peer.unacknowledged.filter(({ index }) => {
     if (!isInStore(state, index)) return false;
     const entry = entryAt(state, index);
-    return entry.kind === 'message' && lacks(peer, entry.message);
+    return entry.kind === 'message' && peerLacks(peer, entry.message);
   });
 }
 
@@ -105,55 +105,55 @@ export function learnHoldings(state: ReliableState, peer: Peer, holdings: readon
  * Merges sequence numbers into the record's set for an origin. If the record has too many origins, the oldest
  * is removed.
  */
-export function join(
-  record: { [origin: NodeId]: Received },
+export function mergeSequences(
+  record: { [origin: NodeId]: SequenceSet },
   origin: NodeId,
-  { upTo, ahead }: Readonly<Received>,
+  { upTo, ahead }: Readonly<SequenceSet>,
 ): void {
-  const received = known(record, origin) ?? createReceived();
+  const received = getOwn(record, origin) ?? createSequenceSet();
   record[origin] = received;
-  for (const first of Object.keys(record).slice(0, -goneMax)) delete record[first];
-  advance(received, upTo);
-  for (const sequence of ahead) add(received, sequence);
+  for (const first of Object.keys(record).slice(0, -maxRetiredOrigins)) delete record[first];
+  advanceWatermark(received, upTo);
+  for (const sequence of ahead) addSequence(received, sequence);
 }
 
 /** Schedules an acknowledgement to the peer for this origin's messages. */
-export function owe(peer: Peer, origin: NodeId): void {
-  peer.owed[origin] = true;
+export function scheduleAcknowledgement(peer: PeerState, origin: NodeId): void {
+  peer.pendingAcks[origin] = true;
 }
 
 /**
  * Sends the scheduled acknowledgements for messages on disk. Unless `all` is true, an origin with writes in
  * progress is postponed.
  */
-export function acknowledge(step: Step, all: boolean): void {
+export function sendAcknowledgements(step: Step, all: boolean): void {
   const { state } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
-    const holdings: Holding[] = [];
-    for (const name of Object.keys(peer.owed)) {
-      const origin = known(state.origins, name);
+    const holdings: OriginHolding[] = [];
+    for (const name of Object.keys(peer.pendingAcks)) {
+      const origin = getOwn(state.origins, name);
       if (origin !== undefined && origin.writing.length > 0 && !all) continue;
-      if (origin !== undefined) holdings.push(holdingOf(name, origin.have));
-      delete peer.owed[name];
+      if (origin !== undefined) holdings.push(toHolding(name, origin.have));
+      delete peer.pendingAcks[name];
     }
     if (holdings.length > 0) send(step, node, { type: 'acknowledge', holdings });
   }
 }
 
-export function holdingOf(origin: NodeId, { upTo, ahead }: Readonly<Received>): Holding {
+export function toHolding(origin: NodeId, { upTo, ahead }: Readonly<SequenceSet>): OriginHolding {
   return { origin, upTo, ahead: [...ahead] };
 }
 
-export function lacks(
-  peer: Peer,
+export function peerLacks(
+  peer: PeerState,
   { origin, sequence }: { readonly origin: NodeId; readonly sequence: number },
 ): boolean {
-  const has = known(peer.has, origin);
-  return has === undefined || !includes(has, sequence);
+  const has = getOwn(peer.has, origin);
+  return has === undefined || !hasSequence(has, sequence);
 }
 
 /** Sends this node's own messages as `broadcast` and all others as `relay`, split to fit into frames. */
-function transmit(step: Step, to: NodeId, messages: readonly Message[]): void {
+function transmit(step: Step, to: NodeId, messages: readonly BroadcastRecord[]): void {
   const { self } = step.state;
   sendParts(
     step,
@@ -169,11 +169,11 @@ function transmit(step: Step, to: NodeId, messages: readonly Message[]): void {
   );
 }
 
-function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages: readonly Message[]): void {
-  let part: Message[] = [];
+function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages: readonly BroadcastRecord[]): void {
+  let part: BroadcastRecord[] = [];
   let bytes = 0;
   for (const message of messages) {
-    if (part.length === messagesPerFrameMax || bytes + message.payload.length > bytesPerFrameMax) {
+    if (part.length === maxMessagesPerFrame || bytes + message.payload.length > maxBytesPerFrame) {
       send(step, to, { type, messages: part });
       part = [];
       bytes = 0;
@@ -188,6 +188,6 @@ function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages
  * Returns the last log index that this node relays even when it is not responsible, because the responsible
  * nodes have had a full anti-entropy round to do so.
  */
-export function servedUpTo({ options, durableIndex, settledIndex }: ReliableState): Index {
+export function relayableUpTo({ options, durableIndex, settledIndex }: ReliableState): Index {
   return options.syncEveryMs === 0 ? durableIndex : settledIndex;
 }

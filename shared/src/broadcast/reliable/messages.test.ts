@@ -3,7 +3,7 @@ import { bytes } from '../../testing/index.js';
 import { describe, parseMessage, type ReliableMessage } from './messages.js';
 
 const payload = bytes('x');
-const message = { origin: 'b', incarnation: 2, sequence: 3, payload };
+const message = { origin: 'b', originIncarnation: 2, sequence: 3, payload };
 const holding = { origin: 'b', upTo: 2, ahead: [4] };
 const messages: readonly ReliableMessage[] = [
   { type: 'broadcast', messages: [message, { ...message, sequence: 4 }] },
@@ -24,7 +24,7 @@ group('reliable broadcast messages', () => {
     ['no messages', { type: 'broadcast', messages: [] }],
     ['too many broadcasts', { type: 'relay', messages: many(65, message) }],
     ['sequence number 0', { type: 'relay', messages: [{ ...message, sequence: 0 }] }],
-    ['incarnation 0', { type: 'relay', messages: [{ ...message, incarnation: 0 }] }],
+    ['incarnation 0', { type: 'relay', messages: [{ ...message, originIncarnation: 0 }] }],
     [
       'a payload that is too large',
       { type: 'relay', messages: [{ ...message, payload: new Uint8Array(65_537) }] },
@@ -43,11 +43,11 @@ group('reliable broadcast messages', () => {
 
   test('describes a message by its first broadcast or holding', () => {
     expect(messages.map(describe)).toEqual([
-      { kind: 'Broadcast', reign: 0, entries: 2, summary: { origin: 'b', sequence: 3 } },
-      { kind: 'Relay', reign: 0, entries: 1, summary: { origin: 'b', sequence: 3 } },
-      { kind: 'Acknowledge', reign: 0, entries: 0, answer: 'yes', summary: { origin: 'b', upTo: 2 } },
-      { kind: 'Digest', reign: 0, entries: 0, summary: { origins: 1, asks: true } },
-      { kind: 'Dropped', reign: 0, entries: 0, answer: 'no', summary: { origins: 1 } },
+      { kind: 'Broadcast', epoch: 0, entries: 2, summary: { origin: 'b', sequence: 3 } },
+      { kind: 'Relay', epoch: 0, entries: 1, summary: { origin: 'b', sequence: 3 } },
+      { kind: 'Acknowledge', epoch: 0, entries: 0, answer: 'yes', summary: { origin: 'b', upTo: 2 } },
+      { kind: 'Digest', epoch: 0, entries: 0, summary: { origins: 1, asks: true } },
+      { kind: 'Dropped', epoch: 0, entries: 0, answer: 'no', summary: { origins: 1 } },
     ]);
     const empty: ReliableMessage = { type: 'acknowledge', holdings: [] };
     expect(describe(empty).summary).toEqual({ origin: null, upTo: null });

@@ -1,70 +1,70 @@
 import * as v from 'valibot';
-import { type BroadcastId, type MessageInfo, messageParser, type NodeId } from '../../core/index.js';
-import type { Received } from '../common/received.js';
-import { payload, positive, sender, whole, windowLimit } from '../common/schemas.js';
+import { type BroadcastId, type MessageInfo, createMessageParser, type NodeId } from '../../core/index.js';
+import type { SequenceSet } from '../common/received.js';
+import { payloadSchema, positiveIntegerSchema, nodeIdSchema, nonNegativeIntegerSchema, windowLimit } from '../common/schemas.js';
 
 /** One broadcast with its id and payload, as it is sent and stored. */
-export type Message = BroadcastId & { readonly payload: Uint8Array };
+export type BroadcastRecord = BroadcastId & { readonly payload: Uint8Array };
 
 /** The sequence numbers from one origin that the sender has on disk or has abandoned. */
-export type Holding = { readonly origin: NodeId } & Readonly<Received>;
+export type OriginHolding = { readonly origin: NodeId } & Readonly<SequenceSet>;
 
 /** Carries broadcasts sent directly by their origin. */
-export type Broadcast = { readonly type: 'broadcast'; readonly messages: readonly Message[] };
+export type BroadcastMessage = { readonly type: 'broadcast'; readonly messages: readonly BroadcastRecord[] };
 /** Carries broadcasts forwarded by a node other than their origin. */
-export type Relay = { readonly type: 'relay'; readonly messages: readonly Message[] };
+export type RelayMessage = { readonly type: 'relay'; readonly messages: readonly BroadcastRecord[] };
 /** Acknowledges the messages that the sender has on disk, for some origins. */
-export type Acknowledge = { readonly type: 'acknowledge'; readonly holdings: readonly Holding[] };
+export type AcknowledgeMessage = { readonly type: 'acknowledge'; readonly holdings: readonly OriginHolding[] };
 /**
  * Lists all the messages that the sender has, so that the receiver can send any that are missing. If `asks`
  * is true, the receiver replies with its own digest.
  */
-export type Digest = {
+export type DigestMessage = {
   readonly type: 'digest';
-  readonly holdings: readonly Holding[];
+  readonly holdings: readonly OriginHolding[];
   readonly asks: boolean;
 };
 /**
  * Lists messages that the receiver lacks and that the sender cannot supply, because it has dropped them from
  * a full store or abandoned them.
  */
-export type Dropped = { readonly type: 'dropped'; readonly holdings: readonly Holding[] };
-export type ReliableMessage = Broadcast | Relay | Acknowledge | Digest | Dropped;
+export type DroppedMessage = { readonly type: 'dropped'; readonly holdings: readonly OriginHolding[] };
+export type ReliableMessage = BroadcastMessage | RelayMessage | AcknowledgeMessage | DigestMessage | DroppedMessage;
 
 /**
  * Maximum number of broadcasts and of payload bytes in one message. Two of the largest payloads fit, well
  * below the frame limit.
  */
-export const messagesPerFrameMax = 64;
-export const bytesPerFrameMax = 128 * 1024;
+export const maxMessagesPerFrame = 64;
+export const maxBytesPerFrame = 128 * 1024;
 /**
  * Maximum number of active origins, and of peers, that a node tracks. Beyond this, departed nodes are
  * evicted.
  */
-export const nodesMax = 256;
+export const maxNodes = 256;
 /**
  * Maximum number of evicted origins whose received sequence numbers are still remembered, so that their
  * messages are not delivered again.
  */
-export const goneMax = 4_096;
+export const maxRetiredOrigins = 4_096;
 
 const messages = v.pipe(
-  v.array(v.strictObject({ origin: sender, incarnation: positive, sequence: positive, payload })),
+  v.array(v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema, payload: payloadSchema })),
   v.minLength(1),
-  v.maxLength(messagesPerFrameMax),
+  v.maxLength(maxMessagesPerFrame),
 );
 const holdings = v.pipe(
   v.array(
     v.strictObject({
-      origin: sender,
-      upTo: whole,
-      ahead: v.pipe(v.array(positive), v.maxLength(windowLimit)),
+      origin: nodeIdSchema,
+      upTo: nonNegativeIntegerSchema,
+      ahead: v.pipe(v.array(positiveIntegerSchema), v.maxLength(windowLimit)),
     }),
   ),
-  v.maxLength(nodesMax),
+  v.maxLength(maxNodes),
 );
 
-export const parseMessage = messageParser<ReliableMessage>('reliable broadcast', {
+export const parseMessage = createMessageParser<ReliableMessage>('reliable broadcast', {
   broadcast: v.strictObject({ type: v.literal('broadcast'), messages }),
   relay: v.strictObject({ type: v.literal('relay'), messages }),
   acknowledge: v.strictObject({ type: v.literal('acknowledge'), holdings }),
@@ -80,21 +80,21 @@ export function describe(message: ReliableMessage): MessageInfo {
     case 'relay': {
       const [first] = message.messages;
       const summary = { origin: first?.origin ?? null, sequence: first?.sequence ?? null };
-      return { kind, reign: 0, entries: message.messages.length, summary };
+      return { kind, epoch: 0, entries: message.messages.length, summary };
     }
     case 'acknowledge': {
       const [first] = message.holdings;
       const summary = { origin: first?.origin ?? null, upTo: first?.upTo ?? null };
-      return { kind, reign: 0, entries: 0, answer: 'yes', summary };
+      return { kind, epoch: 0, entries: 0, answer: 'yes', summary };
     }
     case 'digest':
       return {
         kind,
-        reign: 0,
+        epoch: 0,
         entries: 0,
         summary: { origins: message.holdings.length, asks: message.asks },
       };
     case 'dropped':
-      return { kind, reign: 0, entries: 0, answer: 'no', summary: { origins: message.holdings.length } };
+      return { kind, epoch: 0, entries: 0, answer: 'no', summary: { origins: message.holdings.length } };
   }
 }

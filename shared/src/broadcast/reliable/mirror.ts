@@ -1,57 +1,57 @@
-import type { DiskImage, DiskOp, Effect, NodeId, ProcessEvent, WriteId } from '../../core/index.js';
+import type { DiskContents, DiskOp, Effect, NodeId, ProcessEvent, WriteId } from '../../core/index.js';
 import { emptyDisk } from '../../core/index.js';
-import { includes, type Received } from '../common/received.js';
+import { hasSequence, type SequenceSet } from '../common/received.js';
 import { readDisk } from './recovery.js';
-import { createOrigin, type Entry, known, type Origin } from './state.js';
-import { learn, nameOf } from './store.js';
+import { createOrigin, type LogEntry, getOwn, type OriginState } from './state.js';
+import { applyEntryToSummary, originOfEntry } from './store.js';
 
 /** The checker's model of one node's disk, built from the node's writes and their completion events. */
-export type Mirror = {
+export type ReliableDiskMirror = {
   readonly isUniform: boolean;
-  origins: { [origin: NodeId]: Origin };
+  origins: { [origin: NodeId]: OriginState };
   /** The writes that have been issued but have not completed. */
   readonly pending: { readonly write: WriteId; readonly ops: readonly DiskOp[] }[];
 };
 
-export function createMirror(isUniform: boolean): Mirror {
+export function createMirror(isUniform: boolean): ReliableDiskMirror {
   return { isUniform, origins: readDisk(emptyDisk, isUniform).origins, pending: [] };
 }
 
 /** Applies the writes that this event reports as durable. Call it before checking the step's effects. */
-export function completeWrites(mirror: Mirror, event: ProcessEvent<unknown>): void {
+export function completeWrites(mirror: ReliableDiskMirror, event: ProcessEvent<unknown>): void {
   if (event.type === 'start') return restart(mirror, event.disk);
   if (event.type !== 'persisted') return;
   while (mirror.pending[0] !== undefined && mirror.pending[0].write <= event.write) {
     for (const op of mirror.pending.shift()?.ops ?? [])
-      if (op.kind === 'append') apply(mirror, op.value as Entry);
+      if (op.kind === 'append') apply(mirror, op.value as LogEntry);
   }
 }
 
-export function beginWrites(mirror: Mirror, effects: readonly Effect<unknown>[]): void {
+export function beginWrites(mirror: ReliableDiskMirror, effects: readonly Effect<unknown>[]): void {
   for (const effect of effects) {
     if (effect.type === 'persist') mirror.pending.push({ write: effect.write, ops: effect.ops });
   }
 }
 
 /** Returns whether the node has persisted or abandoned all of these messages at some time. */
-export function hasOnDisk({ origins }: Mirror, name: NodeId, { upTo, ahead }: Readonly<Received>): boolean {
-  const have = known(origins, name)?.have ?? { upTo: 0, ahead: [] };
-  return upTo <= have.upTo && ahead.every((sequence) => includes(have, sequence));
+export function hasAllOnDisk({ origins }: ReliableDiskMirror, name: NodeId, { upTo, ahead }: Readonly<SequenceSet>): boolean {
+  const have = getOwn(origins, name)?.have ?? { upTo: 0, ahead: [] };
+  return upTo <= have.upTo && ahead.every((sequence) => hasSequence(have, sequence));
 }
 
 /** Returns whether the node has persisted or abandoned this message at some time. */
-export function hasOne({ origins }: Mirror, name: NodeId, sequence: number): boolean {
-  const have = known(origins, name)?.have;
-  return have !== undefined && includes(have, sequence);
+export function hasMessageOnDisk({ origins }: ReliableDiskMirror, name: NodeId, sequence: number): boolean {
+  const have = getOwn(origins, name)?.have;
+  return have !== undefined && hasSequence(have, sequence);
 }
 
-function restart(mirror: Mirror, disk: DiskImage): void {
+function restart(mirror: ReliableDiskMirror, disk: DiskContents): void {
   mirror.pending.length = 0;
   mirror.origins = readDisk(disk, mirror.isUniform).origins;
 }
 
-function apply(mirror: Mirror, entry: Entry): void {
-  const origin = known(mirror.origins, nameOf(entry)) ?? createOrigin();
-  mirror.origins[nameOf(entry)] = origin;
-  learn(entry, mirror.isUniform, origin);
+function apply(mirror: ReliableDiskMirror, entry: LogEntry): void {
+  const origin = getOwn(mirror.origins, originOfEntry(entry)) ?? createOrigin();
+  mirror.origins[originOfEntry(entry)] = origin;
+  applyEntryToSummary(entry, mirror.isUniform, origin);
 }

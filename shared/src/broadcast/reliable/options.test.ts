@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { drawOptions } from './draw-options.js';
+import { sampleOptions } from './draw-options.js';
 import { parseOptions } from './options.js';
 
 test('samples each option over its full range, including both ends', () => {
-  const drawn = Array.from({ length: 500 }, (_, seed) => drawOptions(seedRandom(seed)));
+  const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
   const span = (of: (options: ReturnType<typeof parseOptions>) => number): readonly number[] => [
-    Math.min(...drawn.map(of)),
-    Math.max(...drawn.map(of)),
+    Math.min(...sampled.map(of)),
+    Math.max(...sampled.map(of)),
   ];
   expect(span(({ retransmitMs }) => retransmitMs)).toEqual([10, 5_000]);
   expect(span(({ syncEveryMs }) => syncEveryMs)).toEqual([0, 30_000]);
@@ -17,7 +17,7 @@ test('samples each option over its full range, including both ends', () => {
   expect(span(({ storeBytesMax }) => storeBytesMax)).toEqual([1_024, 64 * 1_024 * 1_024]);
   expect(span(({ payloadBytesMax }) => payloadBytesMax)).toEqual([256, 65_536]);
   for (const name of ['uniform', 'fifo', 'eager'] as const)
-    expect(new Set(drawn.map((options) => options[name]))).toEqual(new Set([false, true]));
+    expect(new Set(sampled.map((options) => options[name]))).toEqual(new Set([false, true]));
 });
 
 test.each([

@@ -1,4 +1,4 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
 import { payloadBytesLimit, windowLimit } from '../common/schemas.js';
 
@@ -44,7 +44,7 @@ export type ReliableOptions = {
  */
 const detectorDefaults = { watchedMax: 8, rotateMs: 600_000 } as const;
 
-export const known = {
+export const optionSpecs = {
   uniform: false,
   fifo: false,
   eager: false,
@@ -58,20 +58,20 @@ export const known = {
   detector: (given: unknown): DetectorOptions => parseDetectorOptions(given, detectorDefaults),
 } as const;
 
-export const syncEveryMsMin = 50;
+export const minSyncEveryMs = 50;
 
 /**
  * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
  * invalid ones.
  */
 export function parseOptions(given: unknown): ReliableOptions {
-  const options = parseNamed('reliable', known, given);
+  const options = parseNamedOptions('reliable', optionSpecs, given);
   if (options.storeBytesMax < 2 * options.payloadBytesMax) {
     throw new OptionsError('storeBytesMax must be at least twice payloadBytesMax.');
   }
-  if (options.syncEveryMs > 0 && options.syncEveryMs < syncEveryMsMin) {
+  if (options.syncEveryMs > 0 && options.syncEveryMs < minSyncEveryMs) {
     throw new OptionsError(
-      `syncEveryMs must be 0, or at least ${syncEveryMsMin}, because each round sends a digest to every peer.`,
+      `syncEveryMs must be 0, or at least ${minSyncEveryMs}, because each round sends a digest to every peer.`,
     );
   }
   return options;

@@ -1,4 +1,4 @@
-import { type Protocol, suspicions } from '../../core/index.js';
+import { type Protocol, toSuspicion } from '../../core/index.js';
 import {
   type DetectorMessage,
   describeDetectorMessage,
@@ -7,9 +7,9 @@ import {
   isDetectorMessage,
   parseDetectorMessage,
 } from '../../detector/index.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { sampleOptions } from './draw-options.js';
+import { manifest } from './facts.js';
+import { reliableMutator } from './forge.js';
 import { ReliableChecker } from './invariants.js';
 import { describe, parseMessage, type ReliableMessage } from './messages.js';
 import type { ReliableOptions } from './options.js';
@@ -24,25 +24,25 @@ type Message = ReliableMessage | DetectorMessage;
  * relay for an origin long before its link closes, since a frozen tab's link can stay open indefinitely.
  */
 export const reliable: Protocol<ReliableState, never, Message, ReliableOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: reliableServer, uses: { [detectorName]: suspicions } },
+    server: { ...manifest.instances.server, process: reliableServer, uses: { [detectorName]: toSuspicion } },
     [detectorName]: detectorInstance<ReliableMessage, ReliableOptions>(({ detector }) => detector, 'all'),
   },
   parseMessage: (body, to) => (to === detectorName ? parseDetectorMessage(body) : parseMessage(body)),
   // Every participant relays broadcasts and runs a failure detector, whether or not it is a voter.
   senderOf: () => 'participant',
-  forgery: { ...facts.forgery, ...forgery },
+  mutator: { ...manifest.mutator, ...reliableMutator },
   describe: (message) => (isDetectorMessage(message) ? describeDetectorMessage(message) : describe(message)),
-  bears: {
-    ...facts.bears,
+  faultModel: {
+    ...manifest.faultModel,
     // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest
     // rounds. They stay pending until then.
-    links: ({ syncEveryMs }) => ({ halfLinks: syncEveryMs > 0 }),
-    drawOptions,
+    links: ({ syncEveryMs }) => ({ toleratesPartialConnectivity: syncEveryMs > 0 }),
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (voters, options) => new ReliableChecker(voters, options),
   },
 };

@@ -1,34 +1,34 @@
 import * as v from 'valibot';
-import { assert, type Delivery, type DiskImage, type Index, type NodeId } from '../../core/index.js';
+import { assert, type Delivery, type DiskContents, type Index, type NodeId } from '../../core/index.js';
 import { readIncarnation } from '../common/incarnation.js';
-import { advance, includes, type Received } from '../common/received.js';
-import { payload, positive, sender, whole } from '../common/schemas.js';
-import { createOrigin, type Entry, known, type Origin, type ReliableState } from './state.js';
-import { makeRoom, originOf } from './step.js';
-import { droppedKey, learn, nameOf } from './store.js';
+import { advanceWatermark, hasSequence, type SequenceSet } from '../common/received.js';
+import { payloadSchema, positiveIntegerSchema, nodeIdSchema, nonNegativeIntegerSchema } from '../common/schemas.js';
+import { createOrigin, type LogEntry, getOwn, type OriginState, type ReliableState } from './state.js';
+import { retireOriginsIfFull, getOrCreateOrigin } from './step.js';
+import { droppedKey, applyEntryToSummary, originOfEntry } from './store.js';
 
-const receivedSchema = v.strictObject({ upTo: whole, ahead: v.array(positive) });
+const receivedSchema = v.strictObject({ upTo: nonNegativeIntegerSchema, ahead: v.array(positiveIntegerSchema) });
 const droppedSchema = v.array(
-  v.strictObject({ origin: sender, have: receivedSchema, delivered: receivedSchema, missed: whole }),
+  v.strictObject({ origin: nodeIdSchema, have: receivedSchema, delivered: receivedSchema, missed: nonNegativeIntegerSchema }),
 );
-const messageSchema = v.strictObject({ origin: sender, incarnation: positive, sequence: positive, payload });
+const messageSchema = v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema, payload: payloadSchema });
 const entrySchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('message'), message: messageSchema }),
-  v.strictObject({ kind: v.literal('delivered'), origin: sender, sequence: positive }),
-  v.strictObject({ kind: v.literal('missed'), origin: sender, first: positive, last: positive }),
+  v.strictObject({ kind: v.literal('delivered'), origin: nodeIdSchema, sequence: positiveIntegerSchema }),
+  v.strictObject({ kind: v.literal('missed'), origin: nodeIdSchema, first: positiveIntegerSchema, last: positiveIntegerSchema }),
 ]);
 
 /** The state that a node of reliable broadcast keeps on disk. */
-export type Persistent = {
+export type PersistedState = {
   readonly incarnation: number;
-  readonly origins: { [origin: NodeId]: Origin };
+  readonly origins: { [origin: NodeId]: OriginState };
   readonly offset: Index;
-  readonly entries: Entry[];
+  readonly entries: LogEntry[];
 };
 
 /** Parses a node's disk contents. Throws if they are invalid. */
-export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean): Persistent {
-  const origins: { [origin: NodeId]: Origin } = {};
+export function readDisk({ values, log, ...rest }: DiskContents, isUniform: boolean): PersistedState {
+  const origins: { [origin: NodeId]: OriginState } = {};
   for (const { origin, have, delivered, missed } of v.parse(droppedSchema, values[droppedKey] ?? [])) {
     const created = createOrigin();
     for (const logged of [created, created.dropped]) {
@@ -42,9 +42,9 @@ export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean
   const entries = log.map(({ index, value }, i) => {
     assert(index === offset + i + 1, 'the log on disk has a gap');
     const entry = v.parse(entrySchema, value);
-    const origin = known(origins, nameOf(entry)) ?? createOrigin();
-    origins[nameOf(entry)] = origin;
-    learn(entry, isUniform, origin);
+    const origin = getOwn(origins, originOfEntry(entry)) ?? createOrigin();
+    origins[originOfEntry(entry)] = origin;
+    applyEntryToSummary(entry, isUniform, origin);
     if (entry.kind === 'message') origin.messages[entry.message.sequence] = entry.message;
     return entry;
   });
@@ -52,16 +52,16 @@ export function readDisk({ values, log, ...rest }: DiskImage, isUniform: boolean
 }
 
 /** Restores a restarted node's stored and delivered messages from its disk. */
-export function recover(state: ReliableState, disk: DiskImage): void {
+export function recoverFromDisk(state: ReliableState, disk: DiskContents): void {
   const { incarnation, origins, offset, entries } = readDisk(disk, state.options.uniform);
   state.incarnation = incarnation;
   Object.assign(state.origins, origins);
-  makeRoom(state);
+  retireOriginsIfFull(state);
   state.offset = offset;
   state.entries.push(...entries);
   state.durableIndex = offset + entries.length;
   for (const entry of entries) if (entry.kind === 'message') state.bytes += entry.message.payload.length;
-  const own = originOf(state, state.self);
+  const own = getOrCreateOrigin(state, state.self);
   assert(own !== null && own.have.ahead.length === 0, 'the node’s own broadcasts on disk have a gap');
   state.lastSequence = own.have.upTo;
 }
@@ -70,21 +70,21 @@ export function recover(state: ReliableState, disk: DiskImage): void {
  * Returns the messages that the node delivered before its restart and that are still in the log, in delivery
  * order.
  */
-export function deliveriesOf({ entries, origins, options }: ReliableState): Delivery[] {
+export function recoveredDeliveries({ entries, origins, options }: ReliableState): Delivery[] {
   return entries.flatMap((entry): Delivery[] => {
     if (entry.kind === 'missed' || (entry.kind === 'message') === options.uniform) return [];
     const message =
-      entry.kind === 'message' ? entry.message : known(origins, entry.origin)?.messages[entry.sequence];
+      entry.kind === 'message' ? entry.message : getOwn(origins, entry.origin)?.messages[entry.sequence];
     if (message === undefined) return [];
     assert(
-      includes(known(origins, message.origin)?.delivered ?? { upTo: 0, ahead: [] }, message.sequence),
+      hasSequence(getOwn(origins, message.origin)?.delivered ?? { upTo: 0, ahead: [] }, message.sequence),
       'a message that the log marks as delivered is not in the delivered set',
     );
     return [{ type: 'delivery', ...message }];
   });
 }
 
-function fill(received: Received, { upTo, ahead }: Readonly<Received>): void {
-  advance(received, upTo);
+function fill(received: SequenceSet, { upTo, ahead }: Readonly<SequenceSet>): void {
+  advanceWatermark(received, upTo);
   received.ahead.push(...ahead);
 }

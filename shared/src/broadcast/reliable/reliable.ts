@@ -13,26 +13,26 @@ import {
   sendDigest,
   setSyncTimer,
   syncTimer,
-  tellDropped,
-  waitsInVain,
+  sendDropped,
+  awaitsDroppedMessages,
 } from './anti-entropy.js';
-import { broadcast, markAll, onPersisted, receive, undelivered } from './delivery.js';
+import { startBroadcast, markDeliverable, onPersisted, receiveMessages, undeliveredSequences } from './delivery.js';
 import {
-  acknowledge,
-  backoffMax,
-  give,
-  giveAll,
+  sendAcknowledgements,
+  maxBackoffFactor,
+  sendMissing,
+  sendMissingToAll,
   learnHoldings,
-  lookAgain,
+  resetCursor,
   retransmit,
   retransmitTimer,
 } from './links.js';
 import type { ReliableMessage } from './messages.js';
 import { observe } from './observe.js';
 import type { ReliableOptions } from './options.js';
-import { deliveriesOf, recover } from './recovery.js';
-import { createState, isSuspected, known, type ReliableState } from './state.js';
-import { peerOf, record, type Step } from './step.js';
+import { recoveredDeliveries, recoverFromDisk } from './recovery.js';
+import { createState, isSuspected, getOwn, type ReliableState } from './state.js';
+import { getOrCreatePeer, recordDiskOp, type Step } from './step.js';
 
 /** The reliable broadcast process, regular or uniform, which runs on every node of the run. */
 export const reliableServer: Process<ReliableState, ReliableMessage, ReliableOptions> = {
@@ -52,7 +52,7 @@ function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return onStart(step);
     case 'propose':
       return onPropose(step, event.request, event.operation);
@@ -85,8 +85,8 @@ function onStart(step: Step): void {
   const { state, effects } = step;
   state.incarnation += 1;
   state.changedAtMs = step.now;
-  record(step, { kind: 'set', key: 'incarnation', value: state.incarnation });
-  const deliveries = deliveriesOf(state);
+  recordDiskOp(step, { kind: 'set', key: 'incarnation', value: state.incarnation });
+  const deliveries = recoveredDeliveries(state);
   if (deliveries.length > 0) effects.push({ type: 'indicate', output: { type: 'recovery', deliveries } });
   for (const peer of Object.keys(state.peers)) effects.push({ type: 'connect', peer });
   setSyncTimer(step);
@@ -96,10 +96,10 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   if (payload.length > state.options.payloadBytesMax) {
     effects.push({ type: 'refuse', request, error: 'too-large' });
-  } else if (pendingOf(state) >= state.options.pendingMax) {
+  } else if (countPendingBroadcasts(state) >= state.options.pendingMax) {
     effects.push({ type: 'refuse', request, error: 'busy' });
   } else {
-    broadcast(step, request, payload);
+    startBroadcast(step, request, payload);
   }
 }
 
@@ -108,37 +108,37 @@ function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
  * delivered, with uniform delivery). A peer that has not answered for a long time, such as across a one-way
  * link failure, is ignored here but still gets retransmissions.
  */
-function pendingOf(state: ReliableState): number {
+function countPendingBroadcasts(state: ReliableState): number {
   const { self, peers, options, lastSequence, origins } = state;
   let slowest = lastSequence;
   for (const [node, { has, tries }] of Object.entries(peers)) {
-    if (!isSuspected(state, node) && 2 ** tries < backoffMax)
-      slowest = Math.min(slowest, known(has, self)?.upTo ?? 0);
+    if (!isSuspected(state, node) && 2 ** tries < maxBackoffFactor)
+      slowest = Math.min(slowest, getOwn(has, self)?.upTo ?? 0);
   }
-  const delivered = known(origins, self)?.delivered.upTo ?? 0;
-  const written = known(origins, self)?.have.upTo ?? 0;
+  const delivered = getOwn(origins, self)?.delivered.upTo ?? 0;
+  const written = getOwn(origins, self)?.have.upTo ?? 0;
   return lastSequence - Math.min(slowest, options.uniform ? delivered : written);
 }
 
 function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
   const { state } = step;
-  const peer = peerOf(state, from);
+  const peer = getOrCreatePeer(state, from);
   if (peer === null) return;
   switch (message.type) {
     case 'broadcast':
     case 'relay':
-      receive(step, peer, message.messages);
-      return acknowledge(step, false);
+      receiveMessages(step, peer, message.messages);
+      return sendAcknowledgements(step, false);
     case 'acknowledge':
       learnHoldings(state, peer, message.holdings);
-      give(step, from, peer);
-      return markAll(step);
+      sendMissing(step, from, peer);
+      return markDeliverable(step);
     case 'digest':
       onDigest(step, from, peer, message);
-      return markAll(step);
+      return markDeliverable(step);
     case 'dropped':
       onDropped(step, peer, message);
-      return acknowledge(step, false);
+      return sendAcknowledgements(step, false);
   }
 }
 
@@ -147,14 +147,14 @@ function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
  * suspected.
  */
 function onLink(step: Step, node: NodeId, isUp: boolean): void {
-  const peer = peerOf(step.state, node);
+  const peer = getOrCreatePeer(step.state, node);
   if (peer === null) return;
   step.state.changedAtMs = step.now;
   peer.isUp = isUp;
   peer.isSynced = false;
   peer.unacknowledged = [];
   peer.tries = 0;
-  lookAgain(peer);
+  resetCursor(peer);
   if (isUp) sendDigest(step, node, true);
   else if (!Object.hasOwn(step.state.suspected, node)) onSuspected(step, node);
 }
@@ -166,38 +166,38 @@ function onSuspicion(step: Step, node: NodeId, isSuspect: boolean): void {
   if (!isSuspect) delete state.suspected[node];
   else {
     state.suspected[node] = true;
-    if (known(state.peers, node)?.isUp === true) onSuspected(step, node);
+    if (getOwn(state.peers, node)?.isUp === true) onSuspected(step, node);
   }
 }
 
 /** Relays the messages of a suspected node to the peers that lack them (algorithm 3.2). */
 function onSuspected(step: Step, node: NodeId): void {
   const { state } = step;
-  const messages = Object.keys(known(state.origins, node)?.messages ?? {}).length;
+  const messages = Object.keys(getOwn(state.origins, node)?.messages ?? {}).length;
   if (messages > 0) note(step, 'relays-for-suspected', { origin: node, messages });
-  for (const peer of Object.values(state.peers)) lookAgain(peer);
-  giveAll(step);
+  for (const peer of Object.values(state.peers)) resetCursor(peer);
+  sendMissingToAll(step);
 }
 
 function onRetransmitTimeout(step: Step): void {
   const { state } = step;
   state.isTimerSet = false;
-  const waits = isWaiting(state);
+  const waits = isWaitingForMajority(state);
   for (const [node, peer] of Object.entries(state.peers)) {
     retransmit(step, node, peer);
     // Dropping messages from the store frees window slots, and no acknowledgement will trigger a send for
     // them.
-    give(step, node, peer);
+    sendMissing(step, node, peer);
     // The peer's digest may have been lost, or an acknowledgement that a uniform delivery needs.
     const isAsked = !peer.isSynced || (waits && state.voters.includes(node));
     if (peer.isUp && isAsked) sendDigest(step, node, true);
-    if (peer.isUp && waitsInVain(state, peer)) tellDropped(step, node, peer);
+    if (peer.isUp && awaitsDroppedMessages(state, peer)) sendDropped(step, node, peer);
   }
 }
 
 /** Returns whether any stored message is waiting for a majority. This happens only with uniform delivery. */
-function isWaiting({ origins }: ReliableState): boolean {
-  return Object.values(origins).some((origin) => undelivered(origin).length > 0);
+function isWaitingForMajority({ origins }: ReliableState): boolean {
+  return Object.values(origins).some((origin) => undeliveredSequences(origin).length > 0);
 }
 
 /** Sets the retransmission timer if a connected peer has not answered or a uniform delivery is pending. */
@@ -205,9 +205,9 @@ function setRetransmitTimer(step: Step): void {
   const { state } = step;
   if (state.isTimerSet) return;
   const isOwed = Object.values(state.peers).some(
-    (peer) => peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || waitsInVain(state, peer)),
+    (peer) => peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || awaitsDroppedMessages(state, peer)),
   );
-  if (!isOwed && !isWaiting(state)) return;
+  if (!isOwed && !isWaitingForMajority(state)) return;
   state.isTimerSet = true;
   step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
 }

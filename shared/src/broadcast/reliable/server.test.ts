@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes, sent } from '../../testing/index.js';
+import { bytes, sentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { broadcast, has, kinds, meet, of, solo, started } from './testing/index.js';
+import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, createTestServer, createStartedServer } from './testing/index.js';
 
 type Effects = readonly Effect<ReliableMessage>[];
 const five = ['a', 'b', 'c', 'd', 'e'];
@@ -12,7 +12,7 @@ const notes = (effects: Effects): unknown[] =>
 
 describe('user requests', () => {
   test('accepts payloads up to the size limit and refuses reads', () => {
-    const a = started({ payloadBytesMax: 256 });
+    const a = createStartedServer({ payloadBytesMax: 256 });
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     expect(types(a.propose(2, 'x'.repeat(256)))).toEqual(['persist']);
     expect(a.step({ type: 'read', request: 3, operation: bytes('x') })).toEqual([
@@ -21,36 +21,36 @@ describe('user requests', () => {
   });
 
   test('refuses with `busy` while too many broadcasts wait for the disk or for a majority', () => {
-    const alone = solo({ pendingMax: 2 });
+    const alone = createTestServer({ pendingMax: 2 });
     alone.start();
     for (const request of [1, 2]) expect(types(alone.propose(request, 'x'))).toEqual(['persist']);
     expect(types(alone.propose(3, 'x'))).toEqual(['refuse']);
     alone.flush();
     expect(types(alone.propose(4, 'x'))).toEqual(['persist']);
 
-    const uniform = solo({ pendingMax: 2, uniform: true }, five);
+    const uniform = createTestServer({ pendingMax: 2, uniform: true }, five);
     uniform.start('b');
     for (const request of [1, 2]) uniform.propose(request, 'x');
     uniform.flush();
-    uniform.deliver('b', has('a', 2));
+    uniform.deliver('b', makeAcknowledgement('a', 2));
     expect(types(uniform.propose(3, 'x'))).toEqual(['refuse']);
     uniform.step({ type: 'peerUp', peer: 'c' });
-    uniform.deliver('c', has('a', 2));
+    uniform.deliver('c', makeAcknowledgement('a', 2));
     uniform.flush();
     expect(types(uniform.propose(4, 'x'))).toEqual(['persist']);
   });
 });
 
 test('connects to the voters and reports no recovered deliveries on first start', () => {
-  const effects = solo().start();
+  const effects = createTestServer().start();
   expect(types(effects)).not.toContain('indicate');
   for (const peer of ['b', 'c']) expect(effects).toContainEqual({ type: 'connect', peer });
 });
 
 describe('suspicion', () => {
   test('emits one relay note for a suspected origin, even if its link also goes down', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1), of('b', 2)));
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeRecord('b', 1), makeRecord('b', 2)));
     a.flush();
     const relays = [['relays-for-suspected', { origin: 'b', messages: 2 }]];
     expect(notes(a.step({ type: 'suspect', node: 'b' }))).toEqual(relays);
@@ -67,7 +67,7 @@ describe('the retransmission timer', () => {
     effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'retransmit');
 
   test('runs until every connected peer has sent its digest and acknowledged all messages', () => {
-    const a = solo({ retransmitMs: 100, syncEveryMs: 0 });
+    const a = createTestServer({ retransmitMs: 100, syncEveryMs: 0 });
     expect(isSet(a.start())).toBe(false);
     expect(a.step({ type: 'peerUp', peer: 'b' })).toContainEqual({
       type: 'setTimer',
@@ -80,47 +80,47 @@ describe('the retransmission timer', () => {
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
     a.propose(1, 'x');
     expect(isSet(a.flush())).toBe(true);
-    a.deliver('b', has('a', 1));
+    a.deliver('b', makeAcknowledgement('a', 1));
     expect(isSet(a.fire('retransmit', 100))).toBe(true);
     a.step({ type: 'peerDown', peer: 'c' });
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
   });
 
   test('runs while a uniform delivery is pending, and requests digests only from voters', () => {
-    const a = solo({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
+    const a = createTestServer({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
     a.start('b', 'guest');
     for (const peer of ['b', 'guest']) a.deliver(peer, { type: 'digest', holdings: [], asks: false });
     // Origin b has no pending deliveries.
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [] }] });
     a.propose(1, 'x');
     a.flush();
-    for (const peer of ['b', 'guest']) a.deliver(peer, has('a', 1));
+    for (const peer of ['b', 'guest']) a.deliver(peer, makeAcknowledgement('a', 1));
     for (let times = 0; times < 2; times++) {
       const effects = a.fire('retransmit', 100);
-      expect(kinds(effects)).toEqual(['digest to b']);
+      expect(describeSent(effects)).toEqual(['digest to b']);
       expect(isSet(effects)).toBe(true);
     }
     a.step({ type: 'peerUp', peer: 'c' });
-    meet(a, 'c');
-    a.deliver('c', has('a', 1));
+    syncWithEmptyPeers(a, 'c');
+    a.deliver('c', makeAcknowledgement('a', 1));
     a.flush();
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
   test('runs while a peer lacks dropped messages, and repeats the dropped notification', () => {
-    const a = started({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
+    const a = createStartedServer({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 5; i++) {
       a.propose(i, `${i}`);
       a.flush();
-      a.deliver('b', has('a', i));
+      a.deliver('b', makeAcknowledgement('a', i));
     }
     a.fire('retransmit', 100);
     a.step({ type: 'peerUp', peer: 'c' });
     a.deliver('c', { type: 'digest', holdings: [], asks: false });
-    a.deliver('c', has('a', 0, [3, 4, 5]));
+    a.deliver('c', makeAcknowledgement('a', 0, [3, 4, 5]));
     const effects = a.fire('retransmit', 100);
-    expect(sent(effects)).toEqual([
+    expect(sentMessages(effects)).toEqual([
       ['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }],
     ]);
     expect(isSet(effects)).toBe(true);
@@ -128,13 +128,13 @@ describe('the retransmission timer', () => {
 });
 
 test('handles node ids such as constructor that are also Object properties', () => {
-  const a = started();
+  const a = createStartedServer();
   a.step({ type: 'peerUp', peer: 'constructor' });
-  expect(kinds(a.deliver('constructor', { type: 'digest', holdings: [], asks: true }))).toEqual([
+  expect(describeSent(a.deliver('constructor', { type: 'digest', holdings: [], asks: true }))).toEqual([
     'digest to constructor',
   ]);
-  a.deliver('b', { type: 'relay', messages: [of('constructor', 1)] });
+  a.deliver('b', { type: 'relay', messages: [makeRecord('constructor', 1)] });
   expect(types(a.flush())).toContain('indicate');
   a.step({ type: 'peerDown', peer: 'constructor' });
-  expect(a.deliver('toString', has('toString', 1))).toEqual([]);
+  expect(a.deliver('toString', makeAcknowledgement('toString', 1))).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import type { Index, NodeId, ProcessInit, RequestId, WriteId } from '../../core/index.js';
-import { createReceived, type Received } from '../common/received.js';
-import type { Message } from './messages.js';
+import { createSequenceSet, type SequenceSet } from '../common/received.js';
+import type { BroadcastRecord } from './messages.js';
 import type { ReliableOptions } from './options.js';
 
 /**
@@ -9,8 +9,8 @@ import type { ReliableOptions } from './options.js';
  * - `delivered` records a uniform delivery.
  * - `missed` abandons a range of messages that no node has any more.
  */
-export type Entry =
-  | { readonly kind: 'message'; readonly message: Message }
+export type LogEntry =
+  | { readonly kind: 'message'; readonly message: BroadcastRecord }
   | { readonly kind: 'delivered'; readonly origin: NodeId; readonly sequence: number }
   | { readonly kind: 'missed'; readonly origin: NodeId; readonly first: number; readonly last: number };
 
@@ -18,19 +18,19 @@ export type Entry =
  * A summary of the log entries for one origin, by sequence number. An origin's sequence numbers continue
  * across its restarts.
  */
-export type Logged = {
+export type LogSummary = {
   /** The sequence numbers that this node has persisted or abandoned. */
-  readonly have: Received;
-  readonly delivered: Received;
+  readonly have: SequenceSet;
+  readonly delivered: SequenceSet;
   /** The number of abandoned messages. */
   missed: number;
 };
 
-export type Origin = Logged & {
+export type OriginState = LogSummary & {
   /** The part of this summary that comes from entries already dropped from the log. */
-  readonly dropped: Logged;
+  readonly dropped: LogSummary;
   /** The stored messages, including those still being written to disk. */
-  readonly messages: { [sequence: number]: Message };
+  readonly messages: { [sequence: number]: BroadcastRecord };
   /**
    * The sequence numbers whose `message` or `missed` entry is being written. `marking` is the same for
    * `delivered` entries.
@@ -41,20 +41,20 @@ export type Origin = Logged & {
    * With FIFO order, the messages that arrived out of order. They are kept only in memory and are not
    * acknowledged.
    */
-  readonly early: { [sequence: number]: Message };
+  readonly early: { [sequence: number]: BroadcastRecord };
 };
 
 /**
  * This node's knowledge of one peer. Messages that the peer has acknowledged are on its disk and survive its
  * restarts.
  */
-export type Peer = {
+export type PeerState = {
   isUp: boolean;
   /** True once the peer has sent a digest since the link came up. */
   isSynced: boolean;
-  readonly has: { [origin: NodeId]: Received };
+  readonly has: { [origin: NodeId]: SequenceSet };
   /** The messages that this node lacks and that the peer last reported it cannot supply. */
-  readonly dropped: { [origin: NodeId]: Received };
+  readonly dropped: { [origin: NodeId]: SequenceSet };
   /** The log index up to which entries have been considered for sending to this peer. */
   cursor: Index;
   /**
@@ -72,9 +72,9 @@ export type Peer = {
   /** The number of consecutive retransmissions without an answer. */
   tries: number;
   /** The earliest time at which this peer may be asked again for messages that another node dropped. */
-  askedFromMs: number;
+  nextRequestAtMs: number;
   /** The origins for which this peer is due an acknowledgement. */
-  readonly owed: { [origin: NodeId]: true };
+  readonly pendingAcks: { [origin: NodeId]: true };
 };
 
 export type ReliableState = {
@@ -84,7 +84,7 @@ export type ReliableState = {
   incarnation: number;
   lastSequence: number;
   /** The log, including entries still being written. The first entry has index `offset` + 1. */
-  readonly entries: Entry[];
+  readonly entries: LogEntry[];
   offset: Index;
   durableIndex: Index;
   /** The total size of the stored payloads. */
@@ -94,10 +94,10 @@ export type ReliableState = {
   readonly writes: { readonly write: WriteId; readonly lastIndex: Index }[];
   /** The user requests whose broadcasts are being written to disk, in log order. */
   readonly requests: { readonly request: RequestId; readonly index: Index }[];
-  readonly origins: { [node: NodeId]: Origin };
+  readonly origins: { [node: NodeId]: OriginState };
   /** The origins that were evicted to make space for others, oldest first. */
-  readonly gone: { [node: NodeId]: Origin };
-  readonly peers: { [node: NodeId]: Peer };
+  readonly retiredOrigins: { [node: NodeId]: OriginState };
+  readonly peers: { [node: NodeId]: PeerState };
   /** The nodes that the failure detector suspects. The detector's member limit bounds this set. */
   readonly suspected: { [node: NodeId]: true };
   /**
@@ -113,7 +113,7 @@ export type ReliableState = {
 
 /** Creates the initial state, in which only the voters are known. Other nodes are added when they connect. */
 export function createState({ self, voters, options }: ProcessInit<ReliableOptions>): ReliableState {
-  const peers: { [node: NodeId]: Peer } = {};
+  const peers: { [node: NodeId]: PeerState } = {};
   for (const node of voters) if (node !== self) peers[node] = createPeer();
   return {
     self,
@@ -129,7 +129,7 @@ export function createState({ self, voters, options }: ProcessInit<ReliableOptio
     writes: [],
     requests: [],
     origins: {},
-    gone: {},
+    retiredOrigins: {},
     peers,
     suspected: {},
     roundIndex: 0,
@@ -139,7 +139,7 @@ export function createState({ self, voters, options }: ProcessInit<ReliableOptio
   };
 }
 
-export function createPeer(): Peer {
+export function createPeer(): PeerState {
   return {
     isUp: false,
     isSynced: false,
@@ -150,15 +150,15 @@ export function createPeer(): Peer {
     serveUpTo: 0,
     unacknowledged: [],
     tries: 0,
-    askedFromMs: 0,
-    owed: {},
+    nextRequestAtMs: 0,
+    pendingAcks: {},
   };
 }
 
-export function createOrigin(): Origin {
+export function createOrigin(): OriginState {
   return {
-    ...createLogged(),
-    dropped: createLogged(),
+    ...createLogSummary(),
+    dropped: createLogSummary(),
     messages: {},
     writing: [],
     marking: [],
@@ -166,17 +166,17 @@ export function createOrigin(): Origin {
   };
 }
 
-function createLogged(): Logged {
-  return { have: createReceived(), delivered: createReceived(), missed: 0 };
+function createLogSummary(): LogSummary {
+  return { have: createSequenceSet(), delivered: createSequenceSet(), missed: 0 };
 }
 
 /** Returns a record's own property, or undefined. It is safe for untrusted keys such as `constructor`. */
-export function known<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
+export function getOwn<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
 /** Returns whether a node may have crashed: it is disconnected, or the failure detector suspects it. */
 export function isSuspected({ self, peers, suspected }: ReliableState, node: NodeId): boolean {
   if (node === self) return false;
-  return known(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
+  return getOwn(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
 }

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { broadcast, has, of, type Server, started } from './testing/index.js';
+import { makeBroadcastMessage, makeAcknowledgement, makeRecord, type TestServer, createStartedServer } from './testing/index.js';
 
 /** Makes `broadcasts` fully acknowledged broadcasts, and returns the length of the log after each. */
-function lengths(a: Server, broadcasts: number, bytes = 1): number[] {
+function lengths(a: TestServer, broadcasts: number, bytes = 1): number[] {
   return Array.from({ length: broadcasts }, (_, i) => {
     a.propose(i, 'x'.repeat(bytes));
     a.flush();
-    for (const peer of ['b', 'c']) a.deliver(peer, has('a', i + 1));
+    for (const peer of ['b', 'c']) a.deliver(peer, makeAcknowledgement('a', i + 1));
     a.flush();
     return a.state.entries.length;
   });
@@ -14,20 +14,20 @@ function lengths(a: Server, broadcasts: number, bytes = 1): number[] {
 
 describe('a full store', () => {
   test('is compacted to three quarters of its entry or byte limit', () => {
-    expect(lengths(started({ storeMax: 8 }), 12)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 6, 7, 8, 6]);
-    const small = started({ storeBytesMax: 1_024, payloadBytesMax: 256 });
+    expect(lengths(createStartedServer({ storeMax: 8 }), 12)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 6, 7, 8, 6]);
+    const small = createStartedServer({ storeBytesMax: 1_024, payloadBytesMax: 256 });
     expect(lengths(small, 8, 256)).toEqual([1, 2, 3, 4, 3, 4, 3, 4]);
     expect(small.state.bytes).toBe(1_024);
   });
 
   test('keeps an undelivered message and all entries after it', () => {
-    const a = started({ storeMax: 4, uniform: true }, ['a', 'b', 'c', 'd', 'e']);
+    const a = createStartedServer({ storeMax: 4, uniform: true }, ['a', 'b', 'c', 'd', 'e']);
     for (let sequence = 1; sequence <= 6; sequence++) {
-      a.deliver('b', broadcast(of('b', sequence)));
+      a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence)));
       a.flush();
     }
     expect(a.state.entries).toHaveLength(6);
-    a.deliver('c', has('b', 6));
+    a.deliver('c', makeAcknowledgement('b', 6));
     a.flush();
     // The log had six messages and six delivered entries.
     expect([a.state.offset, a.state.entries.length]).toEqual([9, 3]);
@@ -37,13 +37,13 @@ describe('a full store', () => {
 test.each([{}, { uniform: true }, { fifo: true }, { uniform: true, fifo: true }])(
   'restores the same state after a restart with options %j',
   (options) => {
-    const a = started({ ...options, storeMax: 6, pendingMax: 64 });
+    const a = createStartedServer({ ...options, storeMax: 6, pendingMax: 64 });
     for (let sequence = 1; sequence <= 9; sequence++) {
       a.propose(sequence, `${sequence}`);
       // One in every three messages is delayed.
-      a.deliver('b', broadcast(of('b', sequence % 3 === 2 ? sequence + 1 : sequence)));
+      a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence % 3 === 2 ? sequence + 1 : sequence)));
       a.flush();
-      for (const peer of ['b', 'c']) a.deliver(peer, has('a', sequence));
+      for (const peer of ['b', 'c']) a.deliver(peer, makeAcknowledgement('a', sequence));
       a.flush();
     }
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 8, ahead: [] }] });

@@ -14,9 +14,9 @@ type Body<Message> =
 
 type Member<State> = {
   readonly state: State;
-  readonly wishes: Set<NodeId>;
+  readonly linkRequests: Set<NodeId>;
   readonly timers: Map<string, () => void>;
-  readonly heard: string[];
+  readonly delivered: string[];
 };
 
 const linkMs = 50;
@@ -42,7 +42,7 @@ export class SparseRoom<State, Message> {
     const nodes = [...voters, ...others];
     nodes.forEach((self, seed) => {
       const state = process.create({ self, run: 'run', voters, options, seed });
-      this.#members.set(self, { state, wishes: new Set(), timers: new Map(), heard: [] });
+      this.#members.set(self, { state, linkRequests: new Set(), timers: new Map(), delivered: [] });
     });
     for (const node of nodes) this.#step(node, { type: 'start', disk: emptyDisk });
   }
@@ -52,15 +52,15 @@ export class SparseRoom<State, Message> {
   }
 
   /** Returns the payloads that the node has delivered, in order. */
-  heard(node: NodeId): readonly string[] {
-    return this.#member(node).heard;
+  delivered(node: NodeId): readonly string[] {
+    return this.#member(node).delivered;
   }
 
   broadcast(node: NodeId, text: string): void {
     this.#step(node, { type: 'propose', request: 1, operation: bytes(text) });
   }
 
-  pass(forMs: number): void {
+  advanceTime(forMs: number): void {
     const untilMs = this.#nowMs + forMs;
     for (let dueMs = this.#queue.firstDueMs; dueMs !== undefined && dueMs <= untilMs; ) {
       this.#nowMs = dueMs;
@@ -82,11 +82,11 @@ export class SparseRoom<State, Message> {
 
   #step(node: NodeId, body: Body<Message>): void {
     const event = { ...body, now: this.#nowMs } as ProcessEvent<Message>;
-    for (const effect of this.#process.step(this.#member(node).state, event)) this.#carryOut(node, effect);
+    for (const effect of this.#process.step(this.#member(node).state, event)) this.#performEffect(node, effect);
   }
 
-  #carryOut(node: NodeId, effect: Effect<Message>): void {
-    const { wishes, timers, heard } = this.#member(node);
+  #performEffect(node: NodeId, effect: Effect<Message>): void {
+    const { linkRequests, timers, delivered } = this.#member(node);
     switch (effect.type) {
       case 'send': {
         const { to, message } = effect;
@@ -105,24 +105,24 @@ export class SparseRoom<State, Message> {
         );
         return;
       case 'connect':
-        wishes.add(effect.peer);
-        this.#later(linkMs, () => this.#look(node, effect.peer));
+        linkRequests.add(effect.peer);
+        this.#later(linkMs, () => this.#updateLink(node, effect.peer));
         return;
       case 'disconnect':
-        wishes.delete(effect.peer);
-        this.#later(linkMs, () => this.#look(node, effect.peer));
+        linkRequests.delete(effect.peer);
+        this.#later(linkMs, () => this.#updateLink(node, effect.peer));
         return;
       case 'indicate':
-        if (isDelivery(effect.output)) heard.push(String.fromCharCode(...effect.output.payload));
+        if (isDelivery(effect.output)) delivered.push(String.fromCharCode(...effect.output.payload));
         return;
       default:
         return;
     }
   }
 
-  #look(a: NodeId, b: NodeId): void {
+  #updateLink(a: NodeId, b: NodeId): void {
     const pair = pairOf(a, b);
-    const isWanted = this.#member(a).wishes.has(b) || this.#member(b).wishes.has(a);
+    const isWanted = this.#member(a).linkRequests.has(b) || this.#member(b).linkRequests.has(a);
     if (isWanted === this.#links.has(pair)) return;
     if (isWanted) this.#links.add(pair);
     else this.#links.delete(pair);

@@ -1,30 +1,30 @@
 import { expect, test } from 'vitest';
-import { Claims, claimsMax, contestedMax, subjectClaimsMax } from './claims.js';
+import { ClaimStore, maxClaims, maxContestedSubjects, maxClaimsPerSubject } from './claims.js';
 
 const claim = (...nodes: string[]) => ({
   nodes,
-  event: { node: nodes[0] ?? '', life: 1, seq: 1, wallMs: 1 },
+  event: { node: nodes[0] ?? '', incarnation: 1, seq: 1, wallMs: 1 },
 });
 /** Counts the stored claims about contested subjects. */
-const disputed = (claims: Claims): number =>
+const disputed = (claims: ClaimStore): number =>
   claims.contested().reduce((sum, { sides }) => sum + sides.flatMap((side) => side.claims).length, 0);
 
 test('contested subjects share the total capacity but never take more than half of it', () => {
-  const claims = new Claims();
-  for (let subject = 0; subject < contestedMax; subject++)
-    for (let i = 0; i < 2 * subjectClaimsMax; i++)
+  const claims = new ClaimStore();
+  for (let subject = 0; subject < maxContestedSubjects; subject++)
+    for (let i = 0; i < 2 * maxClaimsPerSubject; i++)
       claims.add(`old ${subject}`, `${i % 3}`, claim(`node${i}`));
-  expect(disputed(claims)).toBe(claimsMax / 2);
-  for (let i = 0; i < claimsMax; i++) claims.add(`new ${i}`, 'x', claim('a'));
-  const others = claimsMax - claims.forgotten;
-  expect(disputed(claims) + others).toBe(claimsMax);
+  expect(disputed(claims)).toBe(maxClaims / 2);
+  for (let i = 0; i < maxClaims; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  const others = maxClaims - claims.forgotten;
+  expect(disputed(claims) + others).toBe(maxClaims);
 });
 
 test('a contested subject survives eviction and keeps accepting claims', () => {
-  const claims = new Claims();
+  const claims = new ClaimStore();
   claims.add('index 1', 'x', claim('a'));
   claims.add('index 1', 'y', claim('b'));
-  for (let i = 0; i < 2 * claimsMax; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  for (let i = 0; i < 2 * maxClaims; i++) claims.add(`new ${i}`, 'x', claim('a'));
   claims.add('index 1', 'x', claim('c'));
   expect(claims.contested()).toMatchObject([
     {
@@ -37,8 +37,8 @@ test('a contested subject survives eviction and keeps accepting claims', () => {
 });
 
 test('stores at most two values per node for a subject, leaving capacity for other nodes', () => {
-  const claims = new Claims();
-  for (let i = 0; i < 2 * subjectClaimsMax; i++) claims.add('index 1', `${i}`, claim('a'));
+  const claims = new ClaimStore();
+  for (let i = 0; i < 2 * maxClaimsPerSubject; i++) claims.add('index 1', `${i}`, claim('a'));
   claims.add('index 1', 'x', claim('b'));
   expect(claims.contested()[0]?.sides.map(({ value }) => value)).toEqual(['0', '1', 'x']);
 });

@@ -1,25 +1,25 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../consensus/raft/index.js';
 import type { TraceBody, TraceEvent } from '../../trace/index.js';
-import { ReportJudge, type RuleVerdict } from './judge.js';
+import { TraceChecker, type InvariantVerdict } from './judge.js';
 
 /**
  * Creates a checker for nodes whose wall clocks are offset by these milliseconds. Each report arrives after
  * 20 ms.
  */
-function lab(offsets: { readonly [node: string]: number }) {
-  const judge = new ReportJudge(raft.rules.ofReports?.(raft.parseOptions({ leaseReads: true })) ?? []);
+function createHarness(offsets: { readonly [node: string]: number }) {
+  const checker = new TraceChecker(raft.invariants.traceInvariants?.(raft.parseOptions({ leaseReads: true })) ?? []);
   const reports = new Map<string, number>();
-  const tell = (node: string, atMs: number, body: TraceBody): void => {
+  const emit = (node: string, atMs: number, body: TraceBody): void => {
     const report = (reports.get(node) ?? 0) + 1;
     reports.set(node, report);
     const wallMs = atMs + (offsets[node] ?? 0);
     const rest = { run: 'r', instance: 'server', clock: report, atMs, wallMs, count: report };
-    judge.take({ ...body, ...rest, node, life: 1, seq: report, report } as TraceEvent, atMs + 20);
+    checker.add({ ...body, ...rest, node, incarnation: 1, seq: report, report } as TraceEvent, atMs + 20);
   };
-  const verdict = (...liars: string[]): RuleVerdict | undefined =>
-    judge.verdict(new Set(liars)).rules.find(({ rule }) => rule === 'fresh-reads');
-  return { tell, verdict };
+  const verdict = (...byzantineNodes: string[]): InvariantVerdict | undefined =>
+    checker.verdict(new Set(byzantineNodes)).rules.find(({ rule }) => rule === 'fresh-reads');
+  return { emit, verdict };
 }
 
 const applied = (last: number): TraceBody => ({ type: 'applied', first: last, last, digest: 'x' });
@@ -31,14 +31,14 @@ const read = (index: number): TraceBody => ({
 });
 
 it('a read that misses an entry applied elsewhere well before it is stale, regardless of clock offsets', () => {
-  const { tell, verdict } = lab({ a: 3_600_000, b: -50_000 });
-  tell('a', 1_000, applied(5));
-  tell('b', 1_010, applied(5));
-  tell('a', 2_000, read(5));
+  const { emit, verdict } = createHarness({ a: 3_600_000, b: -50_000 });
+  emit('a', 1_000, applied(5));
+  emit('b', 1_010, applied(5));
+  emit('a', 2_000, read(5));
   expect(verdict()?.verdict).toBe('holds');
-  tell('b', 4_000, applied(6));
+  emit('b', 4_000, applied(6));
   expect(verdict()?.verdict).toBe('holds');
-  tell('a', 8_000, read(5));
+  emit('a', 8_000, read(5));
   expect(verdict()).toMatchObject({ verdict: 'broken', count: 1, breaks: [{ subject: 'c' }] });
   expect(verdict()?.breaks[0]?.sides.map(({ value, nodes }) => [value, nodes])).toEqual([
     ['5', ['a']],
@@ -49,33 +49,33 @@ it('a read that misses an entry applied elsewhere well before it is stale, regar
 
 it('a clock that stopped during sleep does not cause a false violation', () => {
   const offsets: { [node: string]: number } = {};
-  const { tell, verdict } = lab(offsets);
-  tell('a', 1_000, applied(5));
-  tell('b', 1_000, applied(5));
-  tell('a', 2_000, read(5));
+  const { emit, verdict } = createHarness(offsets);
+  emit('a', 1_000, applied(5));
+  emit('b', 1_000, applied(5));
+  emit('a', 2_000, read(5));
   offsets['b'] = -60_000;
-  tell('b', 62_500, applied(6));
-  tell('a', 62_600, read(5));
+  emit('b', 62_500, applied(6));
+  emit('a', 62_600, read(5));
   expect(verdict()?.verdict).toBe('holds');
 });
 
 it('finds one stale read among many fresh ones', () => {
-  const { tell, verdict } = lab({});
-  tell('b', 1_000, applied(6));
-  tell('a', 3_000, read(5));
-  for (let i = 0; i < 100; i += 1) tell('a', 3_001 + i, read(6));
+  const { emit, verdict } = createHarness({});
+  emit('b', 1_000, applied(6));
+  emit('a', 3_000, read(5));
+  for (let i = 0; i < 100; i += 1) emit('a', 3_001 + i, read(6));
   expect(verdict()).toMatchObject({ verdict: 'broken', count: 1 });
 });
 
 it('does not report a read that is within the clock margin of the newer write', () => {
-  const { tell, verdict } = lab({});
-  tell('a', 1_000, applied(5));
-  tell('b', 2_000, applied(6));
-  tell('a', 2_400, read(5));
+  const { emit, verdict } = createHarness({});
+  emit('a', 1_000, applied(5));
+  emit('b', 2_000, applied(6));
+  emit('a', 2_400, read(5));
   expect(verdict()?.verdict).toBe('holds');
 });
 
 it('the fresh-reads invariant is absent when leases are off', () => {
-  const rules = raft.rules.ofReports?.(raft.parseOptions({})) ?? [];
+  const rules = raft.invariants.traceInvariants?.(raft.parseOptions({})) ?? [];
   expect(rules.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -1,2 +1,2 @@
-export { claimsMax, type EventRef } from './claims.js';
-export { type Break, ReportJudge, type RuleVerdict, type Safety } from './judge.js';
+export { maxClaims, type TraceEventRef } from './claims.js';
+export { type TraceViolation, TraceChecker, type InvariantVerdict, type SafetyReport } from './judge.js';

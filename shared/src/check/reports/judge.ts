@@ -1,14 +1,14 @@
-import { broadcastName, type NodeId, type ReportRule, serverInstance } from '../../core/index.js';
+import { formatBroadcastId, type NodeId, type TraceInvariant, serverInstance } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import { Claims, type EventRef, type Side } from './claims.js';
-import { FreshReads } from './fresh-reads.js';
-import { beginAnew, rememberDelivered, type Track, Tracks } from './tracks.js';
+import { ClaimStore, type TraceEventRef, type ClaimGroup } from './claims.js';
+import { StaleReadDetector } from './fresh-reads.js';
+import { resetProgress, rememberDelivered, type IncarnationProgress, IncarnationTracker } from './tracks.js';
 
 /**
  * A set of reports that cannot all be true. `subject` is the epoch, index, incarnation or broadcast that they
  * concern.
  */
-export type Break = {
+export type TraceViolation = {
   readonly subject: string;
   /**
    * The conflicting values and the nodes that reported each. Depending on the invariant, a value is a node, a
@@ -17,33 +17,33 @@ export type Break = {
   readonly sides: readonly {
     readonly value: string;
     readonly nodes: readonly NodeId[];
-    readonly event: EventRef;
+    readonly event: TraceEventRef;
   }[];
   /** The nodes whose exclusion alone would resolve the conflict: "violated, unless X's reports are false". */
   readonly unless: readonly NodeId[];
 };
 
-export type RuleVerdict = {
+export type InvariantVerdict = {
   readonly rule: string;
   readonly sentence: string;
-  readonly kind: ReportRule['kind'];
+  readonly kind: TraceInvariant['kind'];
   /**
    * `holds`: no received report contradicts another. `unchecked`: no relevant report has arrived, or too few
    * nodes remain to compare after excluding the Byzantine ones.
    */
   readonly verdict: 'holds' | 'broken' | 'unchecked';
   /** Number of reports checked. `forgotten` is the number of subjects evicted for lack of capacity. */
-  readonly told: number;
+  readonly checked: number;
   readonly forgotten: number;
   /** Number of subjects with conflicting reports. `breaks` lists the first few. */
   readonly count: number;
-  readonly breaks: readonly Break[];
+  readonly breaks: readonly TraceViolation[];
   /** The nodes whose exclusion alone would make the invariant hold. */
   readonly unless: readonly NodeId[];
 };
 
-export type Safety = {
-  readonly rules: readonly RuleVerdict[];
+export type SafetyReport = {
+  readonly rules: readonly InvariantVerdict[];
   /** Number of missing reports. If it is above 0, a `holds` verdict is incomplete. */
   readonly missing: number;
   /** Number of nodes whose reports are taken into account. */
@@ -51,9 +51,9 @@ export type Safety = {
 };
 
 /** Maximum number of violations included in a verdict. */
-const breaksShown = 4;
+const maxViolationsShown = 4;
 /** An invariant with the claims collected for it. */
-type Ruled = { readonly rule: ReportRule; readonly claims: Claims };
+type TrackedInvariant = { readonly rule: TraceInvariant; readonly claims: ClaimStore };
 
 /**
  * Checks a run's invariants by comparing the trace reports of all nodes as they arrive. Reports of one
@@ -63,62 +63,62 @@ type Ruled = { readonly rule: ReportRule; readonly claims: Claims };
  * A verdict trusts every node that the caller does not name as Byzantine, so revealing a Byzantine node later
  * can change it.
  */
-export class ReportJudge {
-  readonly #rules: readonly Ruled[];
-  readonly #tracks = new Tracks();
-  readonly #reads = new FreshReads();
-  readonly #heir: NodeId | null;
+export class TraceChecker {
+  readonly #invariants: readonly TrackedInvariant[];
+  readonly #tracks = new IncarnationTracker();
+  readonly #reads = new StaleReadDetector();
+  readonly #recoveredNode: NodeId | null;
 
   /**
    * `recoveredNode` is the node whose log from an earlier run seeded this one through unsafe recovery, if
    * any.
    */
-  constructor(rules: readonly ReportRule[], heir: NodeId | null = null) {
-    this.#heir = heir;
-    this.#rules = rules.map((rule) => ({ rule, claims: new Claims() }));
+  constructor(rules: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
+    this.#recoveredNode = recoveredNode;
+    this.#invariants = rules.map((rule) => ({ rule, claims: new ClaimStore() }));
   }
 
   /**
    * Processes a trace event. `receivedMs` is its arrival time on this page's wall clock. Without it,
    * invariants that compare times across machines are not checked.
    */
-  take(event: TraceEvent, heardMs: number | null = null): void {
+  add(event: TraceEvent, receivedMs: number | null = null): void {
     const track = this.#tracks.of(event);
     // A node without a server can still report that a message to its server was lost.
     if (event.instance === serverInstance && event.type !== 'lost') {
-      if (!track.serves && event.node !== this.#heir)
-        track.isReturn = event.type === 'started' && event.recovered;
-      track.serves = true;
+      if (!track.hasServer && event.node !== this.#recoveredNode)
+        track.startedFromDisk = event.type === 'started' && event.recovered;
+      track.hasServer = true;
     }
     if (event.type === 'gap') track.lost += event.reports;
-    if (event.type === 'state' && event.instance === serverInstance) this.#look(event);
+    if (event.type === 'state' && event.instance === serverInstance) this.#checkState(event);
     if (event.report === undefined) return;
-    track.got += 1;
+    track.receivedCount += 1;
     track.highest = Math.max(track.highest, event.report);
     // Skip duplicates. After a gap, the last applied index is unknown.
     if (event.report <= track.report) return;
     if (event.report !== track.report + 1) track.applied = null;
     track.report = event.report;
     if (event.instance !== serverInstance) return;
-    for (const ruled of this.#rules) {
-      if (ruled.rule.kind !== 'fresh-reads') judge(ruled, event, track);
-      else if (heardMs !== null) this.#reads.take(ruled.rule, event, heardMs);
+    for (const tracked of this.#invariants) {
+      if (tracked.rule.kind !== 'fresh-reads') checkEvent(tracked, event, track);
+      else if (receivedMs !== null) this.#reads.add(tracked.rule, event, receivedMs);
     }
-    follow(track, event);
+    updateProgress(track, event);
   }
 
   /**
    * Collects claims from a state event. These are not numbered reports and may be dropped under load, so they
    * never count as missing.
    */
-  #look(event: TraceEvent & { readonly type: 'state' }): void {
+  #checkState(event: TraceEvent & { readonly type: 'state' }): void {
     const { slots } = event.observation;
     if (slots === undefined) return;
     const claim = { nodes: [event.node], event: refOf(event) };
-    for (const { rule, claims } of this.#rules)
-      for (const { reign, sequence, digest, prepares, commits } of slots.shown) {
+    for (const { rule, claims } of this.#invariants)
+      for (const { epoch, sequence, digest, prepares, commits } of slots.shown) {
         if (rule.kind === 'prepared' && prepares >= slots.quorum)
-          claims.add(`${reign} ${sequence}`, digest, claim);
+          claims.add(`${epoch} ${sequence}`, digest, claim);
         // Stores report a digest only after a whole batch, so conflicting batches of different lengths leave no index to compare.
         if (rule.kind === 'applied' && commits >= slots.quorum)
           claims.add(`sequence ${sequence}`, digest, claim);
@@ -126,92 +126,92 @@ export class ReportJudge {
   }
 
   /** Returns the verdict for each invariant, ignoring the reports of `byzantineNodes`. */
-  verdict(liars: ReadonlySet<NodeId>): Safety {
-    const reporters = this.#tracks.reporters(liars).size;
-    const isAlone = liars.size > 0 && reporters < 2;
-    const rules = this.#rules
-      .map((ruled) =>
-        ruled.rule.kind === 'fresh-reads' ? this.#reads.verdict(ruled.rule, liars) : verdictOf(ruled, liars),
+  verdict(byzantineNodes: ReadonlySet<NodeId>): SafetyReport {
+    const reporters = this.#tracks.reporters(byzantineNodes).size;
+    const isAlone = byzantineNodes.size > 0 && reporters < 2;
+    const rules = this.#invariants
+      .map((tracked) =>
+        tracked.rule.kind === 'fresh-reads' ? this.#reads.verdict(tracked.rule, byzantineNodes) : verdictOf(tracked, byzantineNodes),
       )
       .map((rule) => (isAlone && rule.verdict === 'holds' ? { ...rule, verdict: 'unchecked' as const } : rule));
-    return { rules, missing: this.#tracks.missing(liars), reporters };
+    return { rules, missing: this.#tracks.missing(byzantineNodes), reporters };
   }
 }
 
-function judge({ rule, claims }: Ruled, event: TraceEvent, track: Track): void {
+function checkEvent({ rule, claims }: TrackedInvariant, event: TraceEvent, track: IncarnationProgress): void {
   const at = refOf(event);
-  const say = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
+  const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
     claims.add(subject, value, { nodes, event: at });
-  const life = `${event.node} ${event.life}`;
+  const incarnationKey = `${event.node} ${event.incarnation}`;
   /** Records two contradictory reports of one incarnation. Excluding that one node resolves the conflict. */
-  const contradict = (before: { readonly value: number; readonly event: EventRef }, now: number): void => {
-    const subject = `${life} ${event.seq}`;
+  const contradict = (before: { readonly value: number; readonly event: TraceEventRef }, now: number): void => {
+    const subject = `${incarnationKey} ${event.seq}`;
     claims.add(subject, `${before.value}`, { nodes: [event.node], event: before.event });
     claims.add(subject, `${now} `, { nodes: [event.node], event: at });
   };
   switch (rule.kind) {
     case 'leads':
-      if (event.type === 'role' && event.role === rule.role) say(`${event.reign}`, event.node);
-      if (event.type !== 'note' || event.code !== rule.seconds) return;
-      say(`${event.data['term']}`, event.node);
-      say(`${event.data['term']}`, `${event.data['from']}`, [event.node, `${event.data['from']}`]);
+      if (event.type === 'role' && event.role === rule.role) addClaim(`${event.epoch}`, event.node);
+      if (event.type !== 'note' || event.code !== rule.rivalNote) return;
+      addClaim(`${event.data['term']}`, event.node);
+      addClaim(`${event.data['term']}`, `${event.data['from']}`, [event.node, `${event.data['from']}`]);
       return;
     case 'votes':
       if (event.type !== 'note' || event.code !== rule.note) return;
-      return say(`${life} ${event.data['term']}`, `${event.data['to']}`);
+      return addClaim(`${incarnationKey} ${event.data['term']}`, `${event.data['to']}`);
     case 'one-value':
       if (event.type !== 'note' || event.code !== rule.note) return;
-      return say(
+      return addClaim(
         rule.subject === null ? '' : `${event.data[rule.subject]}`,
         `${event.data['by']} ${event.data['digest']}`,
       );
     case 'applied':
       if (event.type !== 'applied') return;
-      for (const [index, digest] of event.earlier ?? []) say(`${index}`, digest);
-      return say(`${event.last}`, event.digest);
+      for (const [index, digest] of event.earlier ?? []) addClaim(`${index}`, digest);
+      return addClaim(`${event.last}`, event.digest);
     case 'in-order':
       if (event.type !== 'applied') return;
       claims.count();
       if (track.applied !== null && event.first !== track.applied.value + 1)
         contradict(track.applied, event.first);
       return;
-    case 'reign-rises':
+    case 'epoch-monotonic':
       if (event.type !== 'role') return;
       claims.count();
-      if (track.reign !== null && event.reign < track.reign.value) contradict(track.reign, event.reign);
+      if (track.epoch !== null && event.epoch < track.epoch.value) contradict(track.epoch, event.epoch);
       return;
     default:
-      if (event.type === 'delivery') judgeDelivery({ rule, claims }, event, track, { say, contradict });
+      if (event.type === 'delivery') checkDelivery({ rule, claims }, event, track, { addClaim, contradict });
   }
 }
 
-type Telling = {
-  readonly say: (subject: string, value: string) => void;
-  readonly contradict: (before: { readonly value: number; readonly event: EventRef }, now: number) => void;
+type ClaimSink = {
+  readonly addClaim: (subject: string, value: string) => void;
+  readonly contradict: (before: { readonly value: number; readonly event: TraceEventRef }, now: number) => void;
 };
 
-function judgeDelivery(
-  { rule, claims }: Ruled,
+function checkDelivery(
+  { rule, claims }: TrackedInvariant,
   event: TraceEvent & { readonly type: 'delivery' },
-  track: Track,
-  { say, contradict }: Telling,
+  track: IncarnationProgress,
+  { addClaim, contradict }: ClaimSink,
 ): void {
-  const name = broadcastName(event);
-  if (rule.kind === 'same-content') return say(name, event.digest);
+  const name = formatBroadcastId(event);
+  if (rule.kind === 'same-content') return addClaim(name, event.digest);
   // A restarted node reports its earlier deliveries again, which does not count as delivering them twice.
   if (event.isRecovered) return;
   // Use the event's sequence number as the value, so that a second delivery of the same broadcast conflicts
   // with the first.
-  if (rule.kind === 'delivered-once') return say(`${event.node} ${event.life} ${name}`, `${event.seq}`);
+  if (rule.kind === 'delivered-once') return addClaim(`${event.node} ${event.incarnation} ${name}`, `${event.seq}`);
   claims.count();
   const before = track.delivered.get(originOf(event));
   if (before !== undefined && event.sequence < before.value) contradict(before, event.sequence);
 }
 
 /** Updates an incarnation's progress after an event was checked, for comparison with its later events. */
-function follow(track: Track, event: TraceEvent): void {
+function updateProgress(track: IncarnationProgress, event: TraceEvent): void {
   const at = refOf(event);
-  if (event.type === 'started') beginAnew(track);
+  if (event.type === 'started') resetProgress(track);
   else if (event.type === 'applied') track.applied = { value: event.last, event: at };
   // A snapshot skips the entries before its index, and that index is applied next.
   else if (event.type === 'snapshot')
@@ -219,30 +219,30 @@ function follow(track: Track, event: TraceEvent): void {
       track.applied !== null && event.index <= track.applied.value
         ? track.applied
         : { value: event.index - 1, event: at };
-  else if (event.type === 'role' && event.reign > (track.reign?.value ?? -1))
-    track.reign = { value: event.reign, event: at };
+  else if (event.type === 'role' && event.epoch > (track.epoch?.value ?? -1))
+    track.epoch = { value: event.epoch, event: at };
   else if (event.type === 'delivery') rememberDelivered(track, originOf(event), event.sequence, at);
 }
 
-function originOf({ origin, incarnation }: TraceEvent & { readonly type: 'delivery' }): string {
-  return `${origin} ${incarnation}`;
+function originOf({ origin, originIncarnation }: TraceEvent & { readonly type: 'delivery' }): string {
+  return `${origin} ${originIncarnation}`;
 }
 
-function refOf({ node, life, seq, wallMs }: TraceEvent): EventRef {
-  return { node, life, seq, wallMs };
+function refOf({ node, incarnation, seq, wallMs }: TraceEvent): TraceEventRef {
+  return { node, incarnation, seq, wallMs };
 }
 
-function verdictOf({ rule, claims }: Ruled, liars: ReadonlySet<NodeId>): RuleVerdict {
+function verdictOf({ rule, claims }: TrackedInvariant, byzantineNodes: ReadonlySet<NodeId>): InvariantVerdict {
   const broken = claims
     .contested()
-    .map(({ subject, sides }) => ({ subject, sides: without(sides, liars) }))
+    .map(({ subject, sides }) => ({ subject, sides: excludingNodes(sides, byzantineNodes) }))
     .filter(({ sides }) => sides.length > 1)
-    .map(({ subject, sides }): Break & { readonly unless: readonly NodeId[] } => ({
+    .map(({ subject, sides }): TraceViolation & { readonly unless: readonly NodeId[] } => ({
       subject,
       sides: sides.map(({ value, claims: same }) => ({
         value: value.trim(),
         nodes: [...new Set(same.map(({ event }) => event.node))],
-        event: (same[0] as Side['claims'][number]).event,
+        event: (same[0] as ClaimGroup['claims'][number]).event,
       })),
       unless: suspects(sides),
     }));
@@ -251,17 +251,17 @@ function verdictOf({ rule, claims }: Ruled, liars: ReadonlySet<NodeId>): RuleVer
     rule: rule.name,
     sentence: rule.sentence,
     kind: rule.kind,
-    verdict: broken.length > 0 ? 'broken' : claims.told === 0 ? 'unchecked' : 'holds',
-    told: claims.told,
+    verdict: broken.length > 0 ? 'broken' : claims.checked === 0 ? 'unchecked' : 'holds',
+    checked: claims.checked,
     forgotten: claims.forgotten,
     count: broken.length,
-    breaks: broken.slice(0, breaksShown),
+    breaks: broken.slice(0, maxViolationsShown),
     unless: (first?.unless ?? []).filter((node) => others.every(({ unless }) => unless.includes(node))),
   };
 }
 
 /** Removes the claims that depend on any of `nodes`, and any groups that become empty. */
-function without(sides: readonly Side[], nodes: ReadonlySet<NodeId>): readonly Side[] {
+function excludingNodes(sides: readonly ClaimGroup[], nodes: ReadonlySet<NodeId>): readonly ClaimGroup[] {
   return sides
     .map(({ value, claims }) => ({
       value,
@@ -270,7 +270,7 @@ function without(sides: readonly Side[], nodes: ReadonlySet<NodeId>): readonly S
     .filter(({ claims }) => claims.length > 0);
 }
 
-function suspects(sides: readonly Side[]): readonly NodeId[] {
+function suspects(sides: readonly ClaimGroup[]): readonly NodeId[] {
   const nodes = new Set(sides.flatMap(({ claims }) => claims.flatMap((claim) => claim.nodes)));
-  return [...nodes].filter((node) => without(sides, new Set([node])).length <= 1).sort();
+  return [...nodes].filter((node) => excludingNodes(sides, new Set([node])).length <= 1).sort();
 }

@@ -1,75 +1,75 @@
-import { forgetOldest, type NodeId } from '../../core/index.js';
+import { evictOldest, type NodeId } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import type { EventRef } from './claims.js';
+import type { TraceEventRef } from './claims.js';
 
 /** The progress of one incarnation of a node, according to its reports. */
-export type Track = {
+export type IncarnationProgress = {
   /**
    * Whether the node's server instance has reported anything. Only server reports are checked against
    * invariants.
    */
-  serves: boolean;
+  hasServer: boolean;
   /** Whether the server started from state that an earlier incarnation had persisted. */
-  isReturn: boolean;
+  startedFromDisk: boolean;
   /** Number of the last report. The next one follows consecutively unless some are lost. */
   report: number;
-  got: number;
+  receivedCount: number;
   highest: number;
   lost: number;
   /** The highest epoch reported, and the event that reported it. */
-  reign: { readonly value: number; readonly event: EventRef } | null;
+  epoch: { readonly value: number; readonly event: TraceEventRef } | null;
   /** The last applied index, or null if it is unknown and the next one cannot be checked. */
-  applied: { readonly value: number; readonly event: EventRef } | null;
+  applied: { readonly value: number; readonly event: TraceEventRef } | null;
   /** The last delivered sequence number for each origin and incarnation. */
-  readonly delivered: Map<string, { readonly value: number; readonly event: EventRef }>;
+  readonly delivered: Map<string, { readonly value: number; readonly event: TraceEventRef }>;
 };
 
 /** Maximum number of incarnations tracked. Beyond it, the oldest are evicted. */
-const tracksMax = 1_024;
-const originsMax = 512;
+const maxIncarnations = 1_024;
+const maxOrigins = 512;
 
 /** Tracks the reported progress of each incarnation of each node. */
-export class Tracks {
-  readonly #tracks = new Map<string, Track>();
+export class IncarnationTracker {
+  readonly #tracks = new Map<string, IncarnationProgress>();
 
-  of({ node, life }: Pick<TraceEvent, 'node' | 'life'>): Track {
-    const key = `${node} ${life}`;
+  of({ node, incarnation }: Pick<TraceEvent, 'node' | 'incarnation'>): IncarnationProgress {
+    const key = `${node} ${incarnation}`;
     const known = this.#tracks.get(key);
     if (known !== undefined) return known;
-    const track: Track = {
-      serves: false,
-      isReturn: false,
+    const track: IncarnationProgress = {
+      hasServer: false,
+      startedFromDisk: false,
       report: 0,
-      got: 0,
+      receivedCount: 0,
       highest: 0,
       lost: 0,
-      reign: null,
+      epoch: null,
       applied: null,
       delivered: new Map(),
     };
     this.#tracks.set(key, track);
-    forgetOldest(this.#tracks, tracksMax);
+    evictOldest(this.#tracks, maxIncarnations);
     return track;
   }
 
   /** Returns the nodes whose servers have reported anything, excluding `byzantineNodes`. */
-  reporters(liars: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
-    const serving = [...this.#tracks].filter(([, { serves }]) => serves);
+  reporters(byzantineNodes: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
+    const serving = [...this.#tracks].filter(([, { hasServer }]) => hasServer);
     const nodes = serving.map(([key]) => nodeOf(key));
-    return new Set(nodes.filter((node) => !liars.has(node)));
+    return new Set(nodes.filter((node) => !byzantineNodes.has(node)));
   }
 
   /**
    * Counts the server reports that are known to exist but have not arrived. An earlier incarnation that was
    * never seen counts as one.
    */
-  missing(liars: ReadonlySet<NodeId>): number {
-    const serving = [...this.#tracks].filter(([key, { serves }]) => serves && !liars.has(nodeOf(key)));
+  missing(byzantineNodes: ReadonlySet<NodeId>): number {
+    const serving = [...this.#tracks].filter(([key, { hasServer }]) => hasServer && !byzantineNodes.has(nodeOf(key)));
     const isFirst = (key: string): boolean =>
-      !serving.some(([other]) => nodeOf(other) === nodeOf(key) && lifeOf(other) < lifeOf(key));
+      !serving.some(([other]) => nodeOf(other) === nodeOf(key) && incarnationOf(other) < incarnationOf(key));
     let sum = 0;
-    for (const [key, { isReturn, highest, got, lost }] of serving)
-      sum += Math.max(0, highest - got) + lost + (isReturn && isFirst(key) ? 1 : 0);
+    for (const [key, { startedFromDisk, highest, receivedCount, lost }] of serving)
+      sum += Math.max(0, highest - receivedCount) + lost + (startedFromDisk && isFirst(key) ? 1 : 0);
     return sum;
   }
 }
@@ -78,7 +78,7 @@ function nodeOf(key: string): NodeId {
   return key.split(' ')[0] ?? '';
 }
 
-function lifeOf(key: string): number {
+function incarnationOf(key: string): number {
   return Number(key.split(' ')[1]);
 }
 
@@ -86,15 +86,15 @@ function lifeOf(key: string): number {
  * Resets an incarnation's progress when its server starts. That can happen more than once, because a node can
  * leave its group and rejoin.
  */
-export function beginAnew(track: Track): void {
-  track.reign = null;
+export function resetProgress(track: IncarnationProgress): void {
+  track.epoch = null;
   track.applied = null;
   track.delivered.clear();
 }
 
 /** Records the last delivery from an origin, and evicts the oldest origins if there are too many. */
-export function rememberDelivered(track: Track, key: string, value: number, event: EventRef): void {
+export function rememberDelivered(track: IncarnationProgress, key: string, value: number, event: TraceEventRef): void {
   track.delivered.delete(key);
   track.delivered.set(key, { value, event });
-  forgetOldest(track.delivered, originsMax);
+  evictOldest(track.delivered, maxOrigins);
 }

@@ -1,12 +1,12 @@
 import type { Index, NodeId } from '../../core/index.js';
 import { encodeAnswer } from '../../store/index.js';
-import { type Answering, countOpen, type OpenRequests, type PendingRead, respond } from './answers.js';
+import { type ResponseContext, countOpenRequests, type OpenRequests, type PendingRead, respond } from './answers.js';
 import type { ClientRequest } from './messages.js';
 
 /** How many more requests a leader can accept. */
-export type Room = {
+export type LeaderCapacity = {
   /** Maximum number of unanswered requests, including those that the leader already has. */
-  readonly pendingMax: number;
+  readonly maxPending: number;
   /** Number of additional uncommitted writes allowed. `bytes` is the corresponding limit on their size. */
   readonly writes: number;
   readonly bytes: number;
@@ -18,7 +18,7 @@ export type Room = {
  * The requests that a leader accepts, and those that get a `busy` response. Requests in neither list are
  * duplicates of pending writes.
  */
-export type Admitted = {
+export type AdmissionResult = {
   readonly taken: readonly ClientRequest[];
   readonly refused: readonly ClientRequest[];
 };
@@ -28,23 +28,23 @@ export type Admitted = {
  * because duplicates in the log would add load. A client may take no more capacity than it leaves free, so
  * that it cannot starve others.
  */
-export function admit(
+export function admitRequests(
   open: OpenRequests,
   client: NodeId,
   requests: readonly ClientRequest[],
-  { pendingMax, writes, bytes, commitIndex }: Room,
-): Admitted {
+  { maxPending, writes, bytes, commitIndex }: LeaderCapacity,
+): AdmissionResult {
   const isOwn = (pending: { readonly client: NodeId }): boolean => pending.client === client;
   const ownWrites = open.writes.filter(isOwn);
   const own = [...ownWrites, ...[...open.confirming, ...open.waiting, ...open.queries].filter(isOwn)];
   const known = new Set(ownWrites.map(({ request }) => request));
   const fresh = requests.filter(({ request }) => !known.has(request));
-  const room = pendingMax - countOpen(open);
+  const freeSlots = maxPending - countOpenRequests(open);
   const uncommitted = ownWrites.filter(({ index }) => index > commitIndex);
   const ownBytes = uncommitted.reduce((sum, write) => sum + write.bytes, 0);
   let [taken, entries, bytesTaken] = [0, 0, 0];
   for (const { mode, body } of fresh) {
-    if (own.length + taken >= room - taken) break;
+    if (own.length + taken >= freeSlots - taken) break;
     if (mode !== 'read') {
       const isFull =
         uncommitted.length + entries >= writes - entries || ownBytes + bytesTaken >= bytes - bytesTaken;
@@ -67,22 +67,22 @@ const notFromLeader = encodeAnswer({
  * claims are accepted only from the leader's own client, because a former leader's claim may count time in
  * which the session could not be renewed.
  */
-export function takeRequests(
-  step: Answering & { readonly state: { readonly self: NodeId } },
+export function acceptClientRequests(
+  step: ResponseContext & { readonly state: { readonly self: NodeId } },
   open: OpenRequests,
   client: NodeId,
-  asked: readonly ClientRequest[],
-  room: Room,
+  received: readonly ClientRequest[],
+  capacity: LeaderCapacity,
 ): { readonly writes: readonly ClientRequest[]; readonly reads: readonly PendingRead[] } {
   const isForeign = ({ mode }: ClientRequest): boolean => mode === 'claim' && client !== step.state.self;
-  const foreign = asked.filter(isForeign);
-  const requests = foreign.length === 0 ? asked : asked.filter((request) => !isForeign(request));
+  const foreign = received.filter(isForeign);
+  const requests = foreign.length === 0 ? received : received.filter((request) => !isForeign(request));
   respond(
     step,
     client,
     foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
   );
-  const { taken, refused } = admit(open, client, requests, room);
+  const { taken, refused } = admitRequests(open, client, requests, capacity);
   respond(
     step,
     client,

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import {
-  answerAllRetry,
-  answerExecuted,
-  answerQueried,
-  answerRetry,
-  countOpen,
+  respondRetryToAll,
+  respondToApplied,
+  respondToQuery,
+  respondRetry,
+  countOpenRequests,
   type OpenRequests,
   respond,
-  tellLeader,
-  track,
+  notifyLocalClientOfLeader,
+  trackWrites,
 } from './answers.js';
-import { type ClientResponses, requestBytesPerMessageMax, requestsPerMessageMax } from './messages.js';
+import { type ClientResponses, maxRequestBytesPerMessage, maxRequestsPerMessage } from './messages.js';
 
 const operation = new Uint8Array();
 const result = Uint8Array.of(1);
@@ -36,7 +36,7 @@ function open(): OpenRequests {
 }
 
 /** Runs a callback and formats each message that it sends, such as `a: 1 ok, 3 retry`. */
-function told(answers: (step: Parameters<typeof respond>[0]) => void): readonly string[] {
+function formatResponses(answers: (step: Parameters<typeof respond>[0]) => void): readonly string[] {
   const effects: Effect<ClientResponses>[] = [];
   answers({ state: { leader: 's1', appliedIndex: 0 }, effects });
   return effects.flatMap((effect) => {
@@ -53,21 +53,21 @@ function told(answers: (step: Parameters<typeof respond>[0]) => void): readonly 
 test('matches each applied entry to its pending write and skips other entries', () => {
   const requests = open();
   const outcomes = [5, 6, 7].map((index) => ({ index, result }));
-  expect(told((step) => answerExecuted(step, requests, outcomes))).toEqual(['a: 1 ok', 'b: 2 ok']);
+  expect(formatResponses((step) => respondToApplied(step, requests, outcomes))).toEqual(['a: 1 ok', 'b: 2 ok']);
   expect(requests.writes).toEqual([{ index: 8, client: 'a', request: 3, bytes: 0 }]);
 });
 
 test('responds to a read once, when its query result arrives', () => {
   const requests = open();
-  expect(told((step) => answerQueried(step, requests, 2, result))).toEqual(['b: 8 ok']);
-  expect(told((step) => answerQueried(step, requests, 2, result))).toEqual([]);
+  expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual(['b: 8 ok']);
+  expect(formatResponses((step) => respondToQuery(step, requests, 2, result))).toEqual([]);
   expect(requests.queries).toEqual([{ query: 1, client: 'a', request: 7 }]);
 });
 
 test('asks clients to retry all pending requests when the leader steps down', () => {
-  expect(countOpen(open())).toBe(8);
+  expect(countOpenRequests(open())).toBe(8);
   const others = [{ client: 'c', request: 9 }];
-  expect(told((step) => answerAllRetry(step, open(), others))).toEqual([
+  expect(formatResponses((step) => respondRetryToAll(step, open(), others))).toEqual([
     'a: 1 retry, 3 retry, 4 retry, 7 retry',
     'b: 2 retry, 5 retry, 6 retry, 8 retry',
     'c: 9 retry',
@@ -76,18 +76,18 @@ test('asks clients to retry all pending requests when the leader steps down', ()
 
 test('splits responses at the count and byte limits, and sends an oversized result alone', () => {
   const sizes = (responses: readonly number[]): readonly number[] =>
-    told((step) =>
+    formatResponses((step) =>
       respond(
         step,
         'a',
         responses.map((length, request) => ({ request, status: 'ok', result: new Uint8Array(length) })),
       ),
     ).map((line) => line.split(',').length);
-  const half = requestBytesPerMessageMax / 2;
+  const half = maxRequestBytesPerMessage / 2;
   expect(sizes([half, half, 0, 1])).toEqual([3, 1]);
   expect(sizes([3 * half, 3 * half])).toEqual([1, 1]);
-  expect(sizes(Array.from({ length: requestsPerMessageMax + 1 }, () => 0))).toEqual([
-    requestsPerMessageMax,
+  expect(sizes(Array.from({ length: maxRequestsPerMessage + 1 }, () => 0))).toEqual([
+    maxRequestsPerMessage,
     1,
   ]);
   expect(sizes([])).toEqual([]);
@@ -95,7 +95,7 @@ test('splits responses at the count and byte limits, and sends an oversized resu
 
 test('responds with retry to every request that was not accepted', () => {
   const requests = [4, 7].map((request) => ({ request, mode: 'read' as const, body: operation }));
-  expect(told((step) => answerRetry(step, 'a', requests))).toEqual(['a: 4 retry, 7 retry']);
+  expect(formatResponses((step) => respondRetry(step, 'a', requests))).toEqual(['a: 4 retry, 7 retry']);
 });
 
 test('tracks writes at consecutive log indexes', () => {
@@ -105,7 +105,7 @@ test('tracks writes at consecutive log indexes', () => {
     mode: 'write' as const,
     body: new Uint8Array(request),
   }));
-  track(requests, 'a', writes, 12);
+  trackWrites(requests, 'a', writes, 12);
   expect(requests.writes).toEqual([
     { index: 12, client: 'a', request: 4, bytes: 4 },
     { index: 13, client: 'a', request: 7, bytes: 7 },
@@ -115,9 +115,9 @@ test('tracks writes at consecutive log indexes', () => {
 test('sends an empty response to announce a new leader locally and to signal fired watches', () => {
   const effects: Effect<ClientResponses>[] = [];
   const step = { state: { self: 's1', leader: 's2', appliedIndex: 4 }, effects };
-  tellLeader(step);
-  answerExecuted(step, open(), [
-    { index: 4, result, untold: ['a'] },
+  notifyLocalClientOfLeader(step);
+  respondToApplied(step, open(), [
+    { index: 4, result, clientsToNotify: ['a'] },
     { index: 6, result },
   ]);
   const message = { type: 'clientResponses', leader: 's2', applied: 4, responses: [] };
@@ -126,7 +126,7 @@ test('sends an empty response to announce a new leader locally and to signal fir
 
 test('fills each response message up to the byte limit', () => {
   const effects: Effect<ClientResponses>[] = [];
-  const half = new Uint8Array(requestBytesPerMessageMax / 2);
+  const half = new Uint8Array(maxRequestBytesPerMessage / 2);
   const responses = [1, 2, 3, 4].map((request) => ({ request, status: 'ok', result: half }) as const);
   respond({ state: { leader: null, appliedIndex: 0 }, effects }, 'a', responses);
   expect(effects).toHaveLength(2);

@@ -1,10 +1,10 @@
-import { clientInstance, type Effect, type Index, type NodeId, type Outcome } from '../../core/index.js';
+import { clientInstance, type Effect, type Index, type NodeId, type ApplyResult } from '../../core/index.js';
 import {
   type ClientRequest,
   type ClientResponse,
   type ClientResponses,
-  requestBytesPerMessageMax,
-  requestsPerMessageMax,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
 } from './messages.js';
 
 /** A client's write that is in the leader's log and has not been answered yet. */
@@ -35,20 +35,20 @@ export type OpenRequests = {
 };
 
 /** The part of a server's step context that is needed to respond to clients. */
-export type Answering = {
+export type ResponseContext = {
   readonly state: { readonly leader: NodeId | null; readonly appliedIndex: Index };
   readonly effects: { push(effect: Effect<ClientResponses>): unknown };
 };
 
-export type Addressed = { readonly client: NodeId; readonly response: ClientResponse };
+export type AddressedResponse = { readonly client: NodeId; readonly response: ClientResponse };
 
 /** Sends responses to a client, split across messages so that each fits in a frame. */
-export function respond(step: Answering, client: NodeId, responses: readonly ClientResponse[]): void {
+export function respond(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
   let part: ClientResponse[] = [];
   let bytes = 0;
   for (const response of responses) {
     const more = response.status === 'ok' ? response.result.length : 0;
-    const isFull = part.length === requestsPerMessageMax || bytes + more > requestBytesPerMessageMax;
+    const isFull = part.length === maxRequestsPerMessage || bytes + more > maxRequestBytesPerMessage;
     if (isFull && part.length > 0) {
       sendResponses(step, client, part);
       part = [];
@@ -60,7 +60,7 @@ export function respond(step: Answering, client: NodeId, responses: readonly Cli
   if (part.length > 0) sendResponses(step, client, part);
 }
 
-function sendResponses(step: Answering, client: NodeId, responses: readonly ClientResponse[]): void {
+function sendResponses(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
   const { leader, appliedIndex: applied } = step.state;
   const message: ClientResponses = { type: 'clientResponses', leader, applied, responses };
   step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
@@ -70,12 +70,12 @@ function sendResponses(step: Answering, client: NodeId, responses: readonly Clie
  * Notifies the client on this node of the new leader, so that it need not wait for a timeout. The empty
  * response also prompts a client with watches to poll for events.
  */
-export function tellLeader(step: Answering & { readonly state: { readonly self: NodeId } }): void {
+export function notifyLocalClientOfLeader(step: ResponseContext & { readonly state: { readonly self: NodeId } }): void {
   sendResponses(step, step.state.self, []);
 }
 
 /** Sends responses to many requests, grouped into messages by client. */
-export function respondAll(step: Answering, answers: readonly Addressed[]): void {
+export function respondAll(step: ResponseContext, answers: readonly AddressedResponse[]): void {
   const byClient = new Map<NodeId, ClientResponse[]>();
   for (const { client, response } of answers) {
     const responses = byClient.get(client);
@@ -86,7 +86,7 @@ export function respondAll(step: Answering, answers: readonly Addressed[]): void
 }
 
 /** Responds with `retry` to requests that this server has not accepted. */
-export function answerRetry(step: Answering, client: NodeId, requests: readonly ClientRequest[]): void {
+export function respondRetry(step: ResponseContext, client: NodeId, requests: readonly ClientRequest[]): void {
   respond(
     step,
     client,
@@ -98,11 +98,11 @@ export function answerRetry(step: Answering, client: NodeId, requests: readonly 
  * Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3), and notifies
  * clients whose watches fired.
  */
-export function answerExecuted(step: Answering, open: OpenRequests, outcomes: readonly Outcome[]): void {
+export function respondToApplied(step: ResponseContext, open: OpenRequests, outcomes: readonly ApplyResult[]): void {
   const { writes } = open;
-  const answers: Addressed[] = [];
+  const answers: AddressedResponse[] = [];
   let done = 0;
-  for (const { untold = [] } of outcomes) for (const client of untold) sendResponses(step, client, []);
+  for (const { clientsToNotify = [] } of outcomes) for (const client of clientsToNotify) sendResponses(step, client, []);
   for (const { index, result } of outcomes) {
     const write = writes[done];
     if (write?.index !== index) continue;
@@ -114,8 +114,8 @@ export function answerExecuted(step: Answering, open: OpenRequests, outcomes: re
 }
 
 /** Sends the store's result for a read to the client that requested it. */
-export function answerQueried(
-  step: Answering,
+export function respondToQuery(
+  step: ResponseContext,
   { queries }: Pick<OpenRequests, 'queries'>,
   query: number,
   result: Uint8Array,
@@ -131,8 +131,8 @@ export function answerQueried(
  * Responds with `retry` to all pending requests when a leader steps down, since it can no longer know their
  * outcome.
  */
-export function answerAllRetry(
-  step: Answering,
+export function respondRetryToAll(
+  step: ResponseContext,
   { writes, confirming, waiting, queries }: OpenRequests,
   others: readonly { readonly client: NodeId; readonly request: number }[] = [],
 ): void {
@@ -144,12 +144,12 @@ export function answerAllRetry(
 }
 
 /** Returns the total number of pending writes and reads. */
-export function countOpen({ writes, confirming, waiting, queries }: OpenRequests): number {
+export function countOpenRequests({ writes, confirming, waiting, queries }: OpenRequests): number {
   return writes.length + confirming.length + waiting.length + queries.length;
 }
 
 /** Records a client's writes as pending at consecutive log indexes, starting at `firstIndex`. */
-export function track(
+export function trackWrites(
   { writes }: OpenRequests,
   client: NodeId,
   requests: readonly ClientRequest[],

@@ -10,13 +10,13 @@ import type {
 import type { ConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import type { Ownership } from './ownership.js';
+import type { SessionResources } from './ownership.js';
 
 /**
  * An unanswered request of a client. It comes from the local user, or from the client itself to open a
  * session, renew it or poll for events.
  */
-export type Request = {
+export type PendingRequest = {
   /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
@@ -33,7 +33,7 @@ export type Request = {
    * Number of attempts that timed out, which determines the retry backoff. A `retry` response during an
    * election does not count.
    */
-  silences: number;
+  timeouts: number;
   /** The batch in which the request is in flight, or 0 if it is not in flight. */
   batch: number;
 };
@@ -51,7 +51,7 @@ export type ClientState = JumpGuard & {
    * Servers of earlier configurations, most recent first. They are asked for the current servers when none of
    * those is reachable.
    */
-  former: readonly NodeId[];
+  formerServers: readonly NodeId[];
   lastWrite: WriteId;
   /**
    * The persisted incarnation number. It keeps request ids and sessions from before a restart distinct from
@@ -63,18 +63,18 @@ export type ClientState = JumpGuard & {
   /** True while a session is being opened. Writes wait until it is open. */
   opening: boolean;
   nextSequence: number;
-  ownership: Ownership;
+  ownership: SessionResources;
   /** The presumed leader. If it is null, `rotation` selects the server to contact. */
   leader: NodeId | null;
   rotation: number;
   /** The highest applied index in any response so far. Later reads must reflect at least this index. */
   seen: Index;
   /** True if this node also runs a server. */
-  isBesideServer: boolean;
+  hasLocalServer: boolean;
   /** The nodes to which this node currently has a link. */
-  readonly linked: NodeId[];
+  readonly connectedPeers: NodeId[];
   /** All unanswered requests, in ascending id order. */
-  readonly requests: Request[];
+  readonly requests: PendingRequest[];
   /** The batches in flight, each with its number of unanswered requests. */
   readonly batches: { readonly batch: number; open: number }[];
   nextBatch: number;

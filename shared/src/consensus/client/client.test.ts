@@ -8,10 +8,10 @@ import {
   encodeOperation,
   type Store,
 } from '../../store/index.js';
-import { encodeValue, frameBytesMax } from '../../wire/index.js';
+import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import type { RaftMessage } from '../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../raft/options.js';
-import { deliver, lead, nowMs, persisted, sent, server, step, TestCluster } from '../raft/testing/index.js';
+import { deliver, electAsLeader, nowMs, persisted, sent, createServer, step, TestCluster } from '../raft/testing/index.js';
 import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientRequests, ClientResponse } from './messages.js';
@@ -20,7 +20,7 @@ import type { ClientRequests, ClientResponse } from './messages.js';
 const client: Process<ClientState, RaftMessage, RaftOptions> = leaderClient;
 const voters = ['s1', 's2', 's3'];
 const operation = Uint8Array.of(1, 2, 3);
-const life = 2 ** 32;
+const firstIncarnationBase = 2 ** 32;
 
 /** Drives a client Process on node `self` and returns its effects. */
 class Client {
@@ -46,7 +46,7 @@ class Client {
     return this.step({ type: 'read', now: this.nowMs, request: this.#nextRequest++, operation });
   }
 
-  hear(leader: string | null, ...responses: readonly ClientResponse[]): Effect<RaftMessage>[] {
+  receive(leader: string | null, ...responses: readonly ClientResponse[]): Effect<RaftMessage>[] {
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader, responses };
     return this.step({ type: 'deliver', now: this.nowMs, from: leader ?? 's1', message });
   }
@@ -78,8 +78,8 @@ const expired = Uint8Array.of(0x91, 2);
 const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   const client = new Client(self, options);
   client.propose();
-  client.hear('s1', ok(life + 1, opened));
-  client.hear('s1', ok(life + 2, answered(0)));
+  client.receive('s1', ok(firstIncarnationBase + 1, opened));
+  client.receive('s1', ok(firstIncarnationBase + 2, answered(0)));
   return client;
 };
 
@@ -97,13 +97,13 @@ describe('the client (dissertation 6.2, 6.3)', () => {
           client: 'z',
           hops: 0,
           configuration: { term: 0, index: 0 },
-          requests: [{ request: life + 1, mode: 'write', body: encodeOpenSession('z', `1/${life + 1}`) }],
+          requests: [{ request: firstIncarnationBase + 1, mode: 'write', body: encodeOpenSession('z', `1/${firstIncarnationBase + 1}`) }],
         },
         after: 1,
       },
     ]);
     expect(client.propose().filter(({ type }) => type === 'send')).toEqual([]);
-    expect(sequencesIn(client.hear('s2', ok(life + 1, opened)))).toEqual([
+    expect(sequencesIn(client.receive('s2', ok(firstIncarnationBase + 1, opened)))).toEqual([
       [1, 1],
       [2, 1],
     ]);
@@ -111,15 +111,15 @@ describe('the client (dissertation 6.2, 6.3)', () => {
 
   it('uses new request ids in each incarnation and ignores responses to earlier ones', () => {
     const client = new Client('z', {}, 6);
-    expect(requestsIn(client.propose())[0]?.request).toBe(7 * life + 1);
-    expect(client.hear('s1', ok(life + 1, opened))).toEqual([]);
+    expect(requestsIn(client.propose())[0]?.request).toBe(7 * firstIncarnationBase + 1);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
   });
 
   it('gives each write the next sequence number and reports the first unanswered one', () => {
     const client = ready();
     expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
     expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
-    expect(client.hear('s1', ok(life + 3, answered(7)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(7) },
     ]);
     expect(sequencesIn(client.propose())).toEqual([[4, 3]]);
@@ -128,16 +128,16 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   it('sends reads unchanged and without a session', () => {
     const client = new Client();
     expect(requestsIn(client.read())).toEqual([
-      { to: 's1', request: life + 1, mode: 'read', body: operation },
+      { to: 's1', request: firstIncarnationBase + 1, mode: 'read', body: operation },
     ]);
     const result = Uint8Array.of(5);
-    expect(client.hear('s1', ok(life + 1, result))).toEqual([{ type: 'reply', request: 1, result }]);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, result))).toEqual([{ type: 'reply', request: 1, result }]);
   });
 
   it('contacts the local server first, and then the leader that it learns of', () => {
     const client = new Client('s3');
     expect(requestsIn(client.read())[0]?.to).toBe('s3');
-    expect(requestsIn(client.hear('s2', { request: life + 1, status: 'retry' }))[0]?.to).toBe('s2');
+    expect(requestsIn(client.receive('s2', { request: firstIncarnationBase + 1, status: 'retry' }))[0]?.to).toBe('s2');
     expect(requestsIn(client.read())[0]?.to).toBe('s2');
   });
 
@@ -146,7 +146,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     client.read();
     const targets = [];
     for (const waitMs of [50, 50, 50, 100, 100, 100]) {
-      expect(sent(client.hear(null, { request: life + 1, status: 'retry' }))).toEqual([]);
+      expect(sent(client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' }))).toEqual([]);
       expect(sent(client.later(waitMs - 1))).toEqual([]);
       targets.push(...requestsIn(client.later(1)).map(({ to }) => to));
     }
@@ -157,7 +157,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     const client = ready();
     expect(requestsIn(client.propose())[0]?.to).toBe('s1');
     const again = client.later(250);
-    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: life + 3 });
+    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 3 });
     expect(sequencesIn(again)).toEqual([[2, 2]]);
     expect(sent(client.later(250))).toEqual([]);
     expect(requestsIn(client.later(250))[0]?.to).toBe('s3');
@@ -168,7 +168,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's2' });
     const targets = requestsIn(client.read()).map(({ to }) => to);
     for (let i = 0; i < 6; i++) {
-      client.hear(null, { request: life + 1, status: 'retry' });
+      client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
       targets.push(...requestsIn(client.later(100)).map(({ to }) => to));
     }
     expect(targets.length).toBeGreaterThan(4);
@@ -180,7 +180,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     const client = new Client();
     client.read();
     for (let i = 0; i < 8; i++) {
-      client.hear(null, { request: life + 1, status: 'retry' });
+      client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
       client.later(100);
     }
     expect(requestsIn(client.later(250))).toHaveLength(1);
@@ -190,20 +190,20 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     const client = ready();
     client.propose();
     const effects = client.step({ type: 'peerDown', now: client.nowMs, peer: 's1' });
-    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: life + 3 }]);
+    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: firstIncarnationBase + 3 }]);
   });
 
   it('ignores a duplicate response', () => {
     const client = ready();
     client.propose();
-    client.hear('s1', ok(life + 3, answered(7)));
-    expect(client.hear('s1', ok(life + 3, answered(7)))).toEqual([]);
+    client.receive('s1', ok(firstIncarnationBase + 3, answered(7)));
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([]);
   });
 
   it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
     client.propose();
-    expect(client.hear('s1', { request: life + 3, status: 'busy' }).map(({ type }) => type)).toEqual([
+    expect(client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type)).toEqual([
       'setTimer',
     ]);
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
@@ -234,8 +234,8 @@ describe('the client (dissertation 6.2, 6.3)', () => {
 
   it('moves to another server after a request reaches its deadline', () => {
     const client = new Client('z', { requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 });
-    const asked = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
-    expect(asked.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
+    const requests = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
+    expect(requests.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
     client.later(1_250);
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
@@ -244,7 +244,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
-    const effects = client.hear('s1', ok(life + 3, answered(1)));
+    const effects = client.receive('s1', ok(firstIncarnationBase + 3, answered(1)));
     expect(sent(effects)).toHaveLength(1);
     expect(requestsIn(effects)).toHaveLength(6);
   });
@@ -252,14 +252,14 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   it('fails sent commands when the session expires, and moves unsent ones to a new session', () => {
     const client = ready();
     for (let i = 0; i < 6; i++) client.propose();
-    const effects = client.hear('s1', ok(life + 3, expired));
+    const effects = client.receive('s1', ok(firstIncarnationBase + 3, expired));
     expect(effects.filter(({ type }) => type === 'refuse')).toEqual(
       [2, 5, 4, 3].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
     );
     const [opening] = requestsIn(effects);
     if (opening === undefined) throw new Error('the client did not open a new session');
     expect(decodeLogCommand(opening.body)).toMatchObject({ kind: 'openSession' });
-    expect(sequencesIn(client.hear('s1', ok(opening.request, opened)))).toEqual([
+    expect(sequencesIn(client.receive('s1', ok(opening.request, opened)))).toEqual([
       [1, 1],
       [2, 1],
     ]);
@@ -268,11 +268,11 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   it('ignores a response from a non-voter', () => {
     const client = ready();
     client.propose();
-    const responses = [ok(life + 3, answered(7))];
+    const responses = [ok(firstIncarnationBase + 3, answered(7))];
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader: 's3', responses };
     expect(client.step({ type: 'deliver', now: client.nowMs, from: 'y', message })).toEqual([]);
     expect(client.state.leader).toBe('s1');
-    expect(client.hear('s1', ok(life + 3, answered(8)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(8)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(8) },
     ]);
   });
@@ -284,7 +284,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
       type: 'clientResponses',
       applied: 0,
       leader: 's3',
-      responses: [ok(life + 1, Uint8Array.of(5))],
+      responses: [ok(firstIncarnationBase + 1, Uint8Array.of(5))],
     };
     expect(client.step({ type: 'deliver', now: client.nowMs, from: 's3', message })).toEqual([
       { type: 'reply', request: 1, result: Uint8Array.of(5) },
@@ -294,7 +294,7 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   it('reports bad-command for a malformed result', () => {
     const client = ready();
     client.propose();
-    expect(client.hear('s1', ok(life + 3, Uint8Array.of(0xc1)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, Uint8Array.of(0xc1)))).toEqual([
       { type: 'refuse', request: 2, error: 'bad-command' },
     ]);
   });
@@ -324,14 +324,14 @@ describe('client requests at a Raft server', () => {
   } as const;
 
   it('a follower forwards requests to the leader and increments the hop count', () => {
-    const state = server();
+    const state = createServer();
     deliver(state, 'd', heartbeat);
     expect(sent(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
     expect(sent(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
   });
 
   it('a follower responds with retry if it has no leader or no link to it', () => {
-    const state = server();
+    const state = createServer();
     expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
     deliver(state, 'd', heartbeat);
     expect(step(state, { type: 'peerDown', now: nowMs, peer: 'd' })).toEqual([]);
@@ -339,7 +339,7 @@ describe('client requests at a Raft server', () => {
   });
 
   it('a leader responds busy to requests beyond its pending limit', () => {
-    const state = lead(server({}, { pendingRequestsMax: 64 }));
+    const state = electAsLeader(createServer({}, { pendingRequestsMax: 64 }));
     const requests = Array.from({ length: 34 }, (_, i) => ({
       request: i + 1,
       mode: 'write' as const,
@@ -364,7 +364,7 @@ describe('client requests at a Raft server', () => {
   });
 
   it('a leader responds busy at its uncommitted byte limit, and accepts the write after a commit', () => {
-    const state = lead(server({}, { uncommittedBytesMax: 1_024 }));
+    const state = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
       const requests = [{ request, mode: 'write' as const, body: new Uint8Array(400) }];
@@ -382,7 +382,7 @@ describe('client requests at a Raft server', () => {
   });
 
   it('a leader splits large responses into messages that fit in a frame, in order', () => {
-    const state = lead(server());
+    const state = electAsLeader(createServer());
     deliver(state, 'b', { ...accepted, matchIndex: 1 });
     deliver(state, 'c', { ...accepted, matchIndex: 1 });
     const requests = Array.from({ length: 256 }, (_, i) => ({
@@ -404,7 +404,7 @@ describe('client requests at a Raft server', () => {
     );
     expect(answers.every(({ responses }) => responses.length > 0)).toBe(true);
     const bytes = answers.map((body) => encodeValue(body).length).toSorted((a, b) => b - a);
-    expect(bytes[0]).toBeLessThan(frameBytesMax / 2);
+    expect(bytes[0]).toBeLessThan(maxFrameBytes / 2);
     expect(bytes[1]).toBeLessThan(160 * 1024);
   });
 });
@@ -421,7 +421,7 @@ describe('exactly once', () => {
     };
     const client = new Client();
     /** Relays messages between the client and the servers until none are left. */
-    const carry = (effects: readonly Effect<RaftMessage>[], hearsAnswers = true): Effect<RaftMessage>[] => {
+    const carry = (effects: readonly Effect<RaftMessage>[], deliversResponses = true): Effect<RaftMessage>[] => {
       const seen: Effect<RaftMessage>[] = [];
       let current = effects;
       for (;;) {
@@ -430,7 +430,7 @@ describe('exactly once', () => {
           cluster.step(to, { type: 'deliver', from: 'z', message });
         cluster.settle();
         const replies = cluster.replies.splice(0);
-        if (!hearsAnswers || replies.length === 0) return seen;
+        if (!deliversResponses || replies.length === 0) return seen;
         current = replies.flatMap((reply) =>
           client.step({ type: 'deliver', now: client.nowMs, from: 's1', message: reply.message }),
         );

@@ -11,26 +11,26 @@ import {
   serverInstance,
   type WriteId,
 } from '../../core/index.js';
-import { answersMax, isClaim } from '../../store/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
-import { firstConfiguration } from './configuration-id.js';
-import { askLeaderInstead, modeOfRead, nearestServer } from './local-reads.js';
+import { maxCachedAnswers, isExpiryClaim } from '../../store/index.js';
+import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
+import { initialConfigurationId } from './configuration-id.js';
+import { fallBackToLeader, chooseReadMode, nearestServer } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
   type ClientResponse,
-  requestBytesPerMessageMax,
-  requestsPerMessageMax,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
 } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import { noteProposed, ownsNothing } from './ownership.js';
-import { askAgain, enqueue, giveUp, isRead, leaveBatch, refuse, remove, reply, wake } from './requests.js';
-import { askable, isBelieved, isVoterSet, onClusterServers, recallServers } from './servers.js';
+import { recordProposal, emptySessionResources } from './ownership.js';
+import { resendNow, enqueue, failRequest, isRead, leaveBatch, refuse, removeRequest, reply, ensureWakeBy } from './requests.js';
+import { candidateServers, isTrustedSender, isVoterSet, onClusterServers, restoreServers } from './servers.js';
 import {
-  bodyOf,
+  encodeRequestBody,
   firstUnanswered,
-  onNudge,
-  onOpened,
+  onEventsAvailable,
+  onSessionOpened,
   onRead,
   onResult,
   openSession,
@@ -40,12 +40,12 @@ import {
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
 /** Number of request ids reserved for each incarnation. */
-const requestsPerLife = 2 ** 32;
+const requestsPerIncarnation = 2 ** 32;
 /**
  * Maximum number of unanswered request messages. Further requests wait and are batched, while a lone request
  * is never delayed.
  */
-const batchesMax = 4;
+const maxBatchesInFlight = 4;
 
 /**
  * The client Process of the leader-based protocols, which runs on every node. It finds the leader and retries
@@ -64,20 +64,20 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     seed,
     options,
     servers: voters,
-    former: [],
-    configuration: firstConfiguration,
+    formerServers: [],
+    configuration: initialConfigurationId,
     lastWrite: 0,
     incarnation: 0,
     nextRequest: 1,
     session: null,
     opening: false,
     nextSequence: 1,
-    ownership: ownsNothing(),
+    ownership: emptySessionResources(),
     leader: null,
     rotation: Math.max(0, voters.indexOf(self)),
     seen: 0,
-    isBesideServer: voters.includes(self),
-    linked: [],
+    hasLocalServer: voters.includes(self),
+    connectedPeers: [],
     requests: [],
     batches: [],
     nextBatch: 1,
@@ -89,26 +89,26 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
   const step: Step = { state, now: event.now, effects: [] };
   switch (event.type) {
     case 'start':
-      beginLife(step, event.disk.values[incarnationKey]);
-      recallServers(state, event.disk.values);
+      beginIncarnation(step, event.disk.values[incarnationKey]);
+      restoreServers(state, event.disk.values);
       break;
     case 'propose':
       add(step, event.request, 'write', event.operation);
       break;
     case 'read':
-      add(step, event.request, modeOfRead(state, event.operation), event.operation);
+      add(step, event.request, chooseReadMode(state, event.operation), event.operation);
       break;
     case 'control':
       addControl(step, event.request, event.action);
       break;
     case 'deliver':
-      if (isBelieved(state, event.from, event.message)) onDeliver(step, event.from, event.message);
+      if (isTrustedSender(state, event.from, event.message)) onDeliver(step, event.from, event.message);
       break;
     case 'timeout':
       onRetryTimeout(step);
       break;
     case 'peerUp':
-      if (!state.linked.includes(event.peer)) state.linked.push(event.peer);
+      if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
       break;
     case 'peerDown':
       onPeerDown(step, event.peer);
@@ -129,21 +129,21 @@ function onDeliver(step: Step, from: NodeId, message: ClientMessage): void {
   const { leader } = message;
   const { leader: former } = state;
   // The local server may be a non-voter, so it is not necessarily in `servers`.
-  if (from === state.self) state.isBesideServer = true;
+  if (from === state.self) state.hasLocalServer = true;
   // Forget the presumed leader if that server itself reports that there is no leader.
   if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
   // Resend only for the local server, which announces each leader once. Stale announcements from others could
   // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
-    askAgain(step, state.requests);
-  if (message.responses.length === 0) onNudge(step);
+    resendNow(step, state.requests);
+  if (message.responses.length === 0) onEventsAvailable(step);
   for (const response of message.responses) onResponse(step, response, message.applied);
 }
 
-function beginLife(step: Step, held: unknown): void {
+function beginIncarnation(step: Step, stored: unknown): void {
   const { state } = step;
-  state.incarnation = (typeof held === 'number' ? held : 0) + 1;
-  state.nextRequest = state.incarnation * requestsPerLife + 1;
+  state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
+  state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   state.lastWrite = incarnationWrite;
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });
@@ -165,7 +165,7 @@ function add(
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  if (mode === 'write') noteProposed(step, operation);
+  if (mode === 'write') recordProposal(step, operation);
   const added = enqueue(step, request, mode, operation);
   if (mode === 'localRead') sendLocalRead(step, added);
 }
@@ -179,9 +179,9 @@ function addControl(step: Step, request: RequestId, action: ControlAction): void
 /** Each kind of request has its own `clientRequestsMax`, so that a backlog of commands delays neither administration nor session expiry. */
 type Quota = 'command' | 'control' | 'claim';
 
-function quotaOf({ action, operation }: Pick<Request, 'action' | 'operation'>): Quota {
+function quotaOf({ action, operation }: Pick<PendingRequest, 'action' | 'operation'>): Quota {
   if (action !== null) return 'control';
-  return isClaim(operation) ? 'claim' : 'command';
+  return isExpiryClaim(operation) ? 'claim' : 'command';
 }
 
 /**
@@ -193,17 +193,17 @@ function isFull({ requests, options }: ClientState, quota: Quota): boolean {
   return counted.length >= options.clientRequestsMax;
 }
 
-function isDue({ now }: Step, { batch, resendAt }: Request): boolean {
+function isDue({ now }: Step, { batch, resendAt }: PendingRequest): boolean {
   return batch === 0 && resendAt <= now;
 }
 
 /** Sends the reads and writes that are due, as far as the window allows. */
 function sendCommands(step: Step): void {
   const { state } = step;
-  if (state.batches.length >= batchesMax) return;
+  if (state.batches.length >= maxBatchesInFlight) return;
   // The store retains at most `maxCachedAnswers` results from the first unanswered command onwards, and ends a
   // session that needs more.
-  let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + answersMax - state.nextSequence;
+  let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + maxCachedAnswers - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
       isDue(step, request) &&
@@ -211,20 +211,20 @@ function sendCommands(step: Step): void {
       request.mode !== 'localRead' &&
       (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
   );
-  for (let from = 0; from < waiting.length && state.batches.length < batchesMax; ) {
-    from += sendBatch(step, waiting.slice(from, from + requestsPerMessageMax));
+  for (let from = 0; from < waiting.length && state.batches.length < maxBatchesInFlight; ) {
+    from += sendBatch(step, waiting.slice(from, from + maxRequestsPerMessage));
   }
 }
 
 /** Sends as many of `requests` as fit in one message, and returns how many that is. */
-function sendBatch(step: Step, requests: readonly Request[]): number {
+function sendBatch(step: Step, requests: readonly PendingRequest[]): number {
   const { state } = step;
   const batch = state.nextBatch++;
   const sent: ClientRequest[] = [];
   let bytes = 0;
   for (const request of requests) {
     bytes += request.operation.length;
-    if (bytes > requestBytesPerMessageMax && sent.length > 0) break;
+    if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
     sent.push(toMessage(step, request, batch));
   }
   state.batches.push({ batch, open: sent.length });
@@ -241,11 +241,11 @@ function sendControls(step: Step): void {
   const { state } = step;
   const { self: client, configuration } = state;
   const controls = state.requests.filter(
-    (each): each is Request & { action: ControlAction } => each.action !== null,
+    (each): each is PendingRequest & { action: ControlAction } => each.action !== null,
   );
   const inFlight = controls.filter(({ batch }) => batch !== 0).length;
   const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
-  for (const control of due.slice(0, batchesMax - inFlight)) {
+  for (const control of due.slice(0, maxBatchesInFlight - inFlight)) {
     markSent(step, control, state.nextBatch++);
     const { id: request, action } = control;
     sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
@@ -256,42 +256,42 @@ function sendControls(step: Step): void {
  * Sends a local read immediately and outside the window, because its server can answer even when the leader
  * is unreachable.
  */
-function sendLocalRead(step: Step, read: Request): void {
+function sendLocalRead(step: Step, read: PendingRequest): void {
   const { state } = step;
   markSent(step, read, state.nextBatch++);
   const { self: client, configuration, seen } = state;
-  const requests = [{ request: read.id, mode: 'read', body: bodyOf(state, read) }] as const;
+  const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
   const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
   sendToServer(step, message, nearestServer(state));
 }
 
-function sendToServer(step: Step, message: ClientMessage, to = target(step.state)): void {
+function sendToServer(step: Step, message: ClientMessage, to = targetServer(step.state)): void {
   step.effects.push({ type: 'send', to, instance: serverInstance, message, after: incarnationWrite });
 }
 
-function toMessage(step: Step, request: Request, batch: number): ClientRequest {
+function toMessage(step: Step, request: PendingRequest, batch: number): ClientRequest {
   const { state } = step;
   if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
   markSent(step, request, batch);
   const asked = request.mode === 'read' ? 'read' : 'write';
   return {
     request: request.id,
-    mode: request.mode === 'write' && isClaim(request.operation) ? 'claim' : asked,
-    body: bodyOf(state, request),
+    mode: request.mode === 'write' && isExpiryClaim(request.operation) ? 'claim' : asked,
+    body: encodeRequestBody(state, request),
   };
 }
 
-function markSent(step: Step, request: Request, batch: number): void {
+function markSent(step: Step, request: PendingRequest, batch: number): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
   request.batch = batch;
-  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.silences);
+  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
   request.attempts += 1;
-  wake(step, request.resendAt);
+  ensureWakeBy(step, request.resendAt);
 }
 
-function target(state: ClientState): NodeId {
+function targetServer(state: ClientState): NodeId {
   const { leader, rotation, self } = state;
-  const servers = askable(state);
+  const servers = candidateServers(state);
   return leader ?? servers[rotation % servers.length] ?? self;
 }
 
@@ -304,35 +304,35 @@ function onResponse(step: Step, response: ClientResponse, applied: Index): void 
     // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
     // for the session.
     if (request.request === null) return;
-    remove(state, request);
+    removeRequest(state, request);
     return refuse(step, request.request, response.reason);
   }
-  if (response.status !== 'ok') return sendLater(step, request, response.status);
+  if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
   if (isRead(request.mode)) return onRead(step, request, response.result);
-  remove(state, request);
-  if (request.mode === 'openSession') onOpened(step, response.result);
+  removeRequest(state, request);
+  if (request.mode === 'openSession') onSessionOpened(step, response.result);
   else if (request.mode === 'write') onResult(step, request, response.result);
   else reply(step, request, response.result);
 }
 
 /** Maximum number of attempts that follow a leader hint without delay. Hints can form a cycle. */
-const promptAttemptsMax = 4;
+const maxImmediateRetries = 4;
 
 /**
  * Schedules a request that got `retry` or `busy` to be resent: immediately if a leader is known, otherwise
  * after a short delay.
  */
-function sendLater(step: Step, request: Request, status: 'retry' | 'busy'): void {
+function scheduleRetry(step: Step, request: PendingRequest, status: 'retry' | 'busy'): void {
   const { state, now } = step;
   if (request.batch === 0) return;
-  if (request.mode === 'localRead') askLeaderInstead(request);
+  if (request.mode === 'localRead') fallBackToLeader(request);
   leaveBatch(state, request);
   request.resendAt = now;
-  if (status === 'retry' && state.leader !== null && request.attempts < promptAttemptsMax) return;
+  if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
   const soonMs = Math.ceil(state.options.retryMinMs / 5);
-  request.resendAt += request.attempts < promptAttemptsMax ? soonMs : 2 * soonMs;
-  wake(step, request.resendAt);
+  request.resendAt += request.attempts < maxImmediateRetries ? soonMs : 2 * soonMs;
+  ensureWakeBy(step, request.resendAt);
 }
 
 /** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
@@ -340,7 +340,7 @@ function onRetryTimeout(step: Step): void {
   const { state, now } = step;
   state.wakeAt = null;
   for (const request of state.requests)
-    if (request.mode === 'localRead' && request.resendAt <= now) askLeaderInstead(request);
+    if (request.mode === 'localRead' && request.resendAt <= now) fallBackToLeader(request);
   // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so judge the
   // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
@@ -349,24 +349,24 @@ function onRetryTimeout(step: Step): void {
   );
   // Iterate in reverse, so that commands expire before the request that opens their session.
   for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
-    if (isStillWanted(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
-    else giveUp(step, request, 'timeout');
+    if (isSessionStillNeeded(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
+    else failRequest(step, request, 'timeout');
   }
   const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);
-  if (isSilent || (isRefused && state.leader === null)) turnToNext(state);
+  if (isSilent || (isRefused && state.leader === null)) rotateServer(state);
   for (const request of state.requests) {
     if (request.batch === 0 || request.resendAt > now) continue;
-    request.silences += 1;
+    request.timeouts += 1;
     leaveBatch(state, request);
   }
-  sleepUntilNext(step);
+  scheduleNextWake(step);
 }
 
 /**
  * Returns whether a session-opening request should outlive its deadline because writes still wait for it. A
  * new request could time out in the same way, for ever.
  */
-function isStillWanted(state: ClientState, request: Request): boolean {
+function isSessionStillNeeded(state: ClientState, request: PendingRequest): boolean {
   return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
@@ -374,9 +374,9 @@ function isStillWanted(state: ClientState, request: Request): boolean {
  * Forgets the presumed leader and selects the next server in the rotation. Advancing the rotation avoids
  * repeatedly asking a server that redirects to an unreachable leader.
  */
-function turnToNext(state: ClientState): void {
-  const servers = askable(state);
-  const silent = target(state);
+function rotateServer(state: ClientState): void {
+  const servers = candidateServers(state);
+  const silent = targetServer(state);
   const asked = state.leader === null ? servers.indexOf(silent) : state.rotation % servers.length;
   const next = (asked + 1) % servers.length;
   state.rotation = servers[next] === silent ? next + 1 : next;
@@ -386,34 +386,34 @@ function turnToNext(state: ClientState): void {
 /** Resends in-flight requests to the next server immediately if the link to the current one goes down. */
 function onPeerDown(step: Step, peer: NodeId): void {
   const { state } = step;
-  const wasAsked = target(state) === peer;
-  const at = state.linked.indexOf(peer);
-  if (at >= 0) state.linked.splice(at, 1);
+  const wasAsked = targetServer(state) === peer;
+  const at = state.connectedPeers.indexOf(peer);
+  if (at >= 0) state.connectedPeers.splice(at, 1);
   if (!wasAsked) return;
-  turnToNext(state);
-  askAgain(
+  rotateServer(state);
+  resendNow(
     step,
     state.requests.filter(({ batch }) => batch !== 0),
   );
 }
 
-function sleepUntilNext(step: Step): void {
+function scheduleNextWake(step: Step): void {
   for (const { deadlineAt, resendAt } of step.state.requests) {
     // A request that is already due is waiting for space in the window, so only its deadline needs a timer.
-    wake(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
+    ensureWakeBy(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
   }
 }
 
 function observe(state: ClientState): Observation {
   return {
     role: 'client',
-    reign: 0,
+    epoch: 0,
     leader: state.leader,
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [],
+    logEpochs: [],
     detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
   };
 }

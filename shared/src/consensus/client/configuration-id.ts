@@ -1,20 +1,20 @@
-import type { Index, Reign } from '../../core/index.js';
+import type { Index, Epoch } from '../../core/index.js';
 
 /**
  * Identifies a configuration by the term and index of its log entry. The initial configuration has term 0 and
  * index 0.
  */
-export type ConfigurationId = { readonly term: Reign; readonly index: Index };
+export type ConfigurationId = { readonly term: Epoch; readonly index: Index };
 
-export const firstConfiguration: ConfigurationId = { term: 0, index: 0 };
+export const initialConfigurationId: ConfigurationId = { term: 0, index: 0 };
 
 /**
  * Returns whether configuration `a` is newer than `b`. As for logs (Raft, section 5.4.1), the term is
  * compared before the index.
  */
-export function isNewer(a: ConfigurationId, b: ConfigurationId): boolean {
+export function isNewerConfiguration(a: ConfigurationId, b: ConfigurationId): boolean {
   return a.term > b.term || (a.term === b.term && a.index > b.index);
 }
 
 /** Maximum number of voters, of learners, and of voters in each half of a joint configuration. */
-export const votersMax = 9;
+export const maxVoters = 9;

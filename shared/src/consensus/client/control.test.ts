@@ -13,7 +13,7 @@ class Client {
   readonly state: ClientState;
   nowMs = 1_000;
 
-  constructor(options: object = {}, held: { readonly [key: string]: unknown } = {}) {
+  constructor(options: object = {}, stored: { readonly [key: string]: unknown } = {}) {
     this.state = leaderClient.create({
       self: 'z',
       run: 'run',
@@ -21,7 +21,7 @@ class Client {
       options: parseOptions(options),
       seed: 1,
     });
-    this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values: held } });
+    this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values: stored } });
   }
 
   step(event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
@@ -32,12 +32,12 @@ class Client {
     return this.step({ type: 'control', now: this.nowMs, request, action });
   }
 
-  hear(from: string, message: ClientMessage): Effect<ClientMessage>[] {
+  receive(from: string, message: ClientMessage): Effect<ClientMessage>[] {
     return this.step({ type: 'deliver', now: this.nowMs, from, message });
   }
 
   answer(from: string, response: ClientResponse, leader: string | null = from): Effect<ClientMessage>[] {
-    return this.hear(from, { type: 'clientResponses', applied: 0, leader, responses: [response] });
+    return this.receive(from, { type: 'clientResponses', applied: 0, leader, responses: [response] });
   }
 
   later(ms: number): Effect<ClientMessage>[] {
@@ -46,7 +46,7 @@ class Client {
   }
 }
 
-function asked(effects: readonly Effect<ClientMessage>[]): { readonly to: string; readonly id: number }[] {
+function controlRequestsIn(effects: readonly Effect<ClientMessage>[]): { readonly to: string; readonly id: number }[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'controlRequest'
       ? [{ to: effect.to, id: effect.message.request }]
@@ -55,7 +55,7 @@ function asked(effects: readonly Effect<ClientMessage>[]): { readonly to: string
 }
 
 /** Returns the values that the effects write to disk. */
-function heldAfter(effects: readonly Effect<ClientMessage>[]): { readonly [key: string]: unknown } {
+function diskValuesAfter(effects: readonly Effect<ClientMessage>[]): { readonly [key: string]: unknown } {
   const ops = effects.flatMap((effect) => (effect.type === 'persist' ? effect.ops : []));
   return Object.fromEntries(ops.flatMap((op) => (op.kind === 'set' ? [[op.key, op.value]] : [])));
 }
@@ -71,7 +71,7 @@ describe('a control request', () => {
       instance: 'server',
       message: { type: 'controlRequest', client: 'z', hops: 0, configuration: first, action },
     });
-    const [{ id } = { id: 0 }] = asked(sent === undefined ? [] : [sent]);
+    const [{ id } = { id: 0 }] = controlRequestsIn(sent === undefined ? [] : [sent]);
     expect(client.answer('s1', { request: id, status: 'ok', result: new Uint8Array() })).toEqual([
       { type: 'reply', request: 9, result: new Uint8Array() },
     ]);
@@ -79,16 +79,16 @@ describe('a control request', () => {
 
   it('is resent with the same id until it is answered', () => {
     const client = new Client();
-    const [before] = asked(client.control(action));
-    const [after] = asked(client.later(1_000));
+    const [before] = controlRequestsIn(client.control(action));
+    const [after] = controlRequestsIn(client.later(1_000));
     expect(after).toEqual({ to: 's2', id: before?.id });
-    const [prompt] = asked(client.answer('s2', { request: after?.id ?? 0, status: 'retry' }, 's3'));
+    const [prompt] = controlRequestsIn(client.answer('s2', { request: after?.id ?? 0, status: 'retry' }, 's3'));
     expect(prompt).toEqual({ to: 's3', id: before?.id });
   });
 
   it('is refused with the leader’s reason', () => {
     const client = new Client();
-    const [sent] = asked(client.control(action, 9));
+    const [sent] = controlRequestsIn(client.control(action, 9));
     const response = { request: sent?.id ?? 0, status: 'refused', reason: 'another-under-way' } as const;
     expect(client.answer('s1', response)).toEqual([
       { type: 'refuse', request: 9, error: 'another-under-way' },
@@ -114,14 +114,14 @@ describe('a control request', () => {
   it('is sent in its own message and does not delay commands', () => {
     const client = new Client();
     client.step({ type: 'read', now: 1_000, request: 1, operation: Uint8Array.of(1) });
-    expect(asked(client.control(action, 2))).toHaveLength(1);
+    expect(controlRequestsIn(client.control(action, 2))).toHaveLength(1);
     const effects = client.step({ type: 'read', now: 1_000, request: 3, operation: Uint8Array.of(2) });
     expect(effects).toMatchObject([{ type: 'send', message: { type: 'clientRequests' } }]);
   });
 
   it('does not make the client abandon the leader by taking a long time', () => {
     const client = new Client();
-    const [sent] = asked(client.control(action));
+    const [sent] = controlRequestsIn(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, 's3');
     client.later(100);
     for (let request = 2; request < 6; request += 1) {
@@ -136,9 +136,9 @@ describe('a control request', () => {
     }
   });
 
-  it.each([1, 8])('does not count against the command limit of %d', (most) => {
-    const client = new Client({ clientRequestsMax: most });
-    for (let request = 1; request <= most; request += 1) client.control(action, request);
+  it.each([1, 8])('does not count against the command limit of %d', (limit) => {
+    const client = new Client({ clientRequestsMax: limit });
+    for (let request = 1; request <= limit; request += 1) client.control(action, request);
     expect(client.control(action, 98)).toEqual([{ type: 'refuse', request: 98, error: 'busy' }]);
     const effects = client.step({ type: 'read', now: 1_000, request: 99, operation: Uint8Array.of(1) });
     expect(effects).toMatchObject([{ type: 'send', message: { type: 'clientRequests' } }]);
@@ -149,15 +149,15 @@ it('tries all servers even if the local server keeps naming an unreachable leade
   const client = new Client();
   for (const peer of voters) client.step({ type: 'peerUp', now: client.nowMs, peer });
   const to = new Set<string>();
-  let sent = asked(client.control(action));
-  while (sent[0]?.to !== 'z') sent = asked(client.later(5_000));
+  let sent = controlRequestsIn(client.control(action));
+  while (sent[0]?.to !== 'z') sent = controlRequestsIn(client.later(5_000));
   for (let tries = 0; tries < 12; tries += 1) {
     for (const each of sent) to.add(each.to);
     const own = sent.find((each) => each.to === 'z');
     sent =
       own === undefined
-        ? asked(client.later(5_000))
-        : asked(client.answer('z', { request: own.id, status: 'retry' }, 's3'));
+        ? controlRequestsIn(client.later(5_000))
+        : controlRequestsIn(client.answer('z', { request: own.id, status: 'retry' }, 's3'));
   }
   expect(to).toEqual(new Set(['z', ...voters]));
 });
@@ -171,54 +171,54 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
 
   it('persists the announced servers and then talks only to them', () => {
     const client = new Client();
-    const effects = client.hear('s2', servers(1, 7, 's4', 's5'));
+    const effects = client.receive('s2', servers(1, 7, 's4', 's5'));
     const ops = [{ key: 'servers' }, { key: 'former', value: ['s1', 's2', 's3'] }];
     expect(effects).toMatchObject([{ type: 'persist', write: 2, ops }]);
-    const [sent] = asked(client.control(action));
+    const [sent] = controlRequestsIn(client.control(action));
     expect(['s4', 's5']).toContain(sent?.to);
     const answer: ClientResponse = { request: sent?.id ?? 0, status: 'ok', result: new Uint8Array() };
     expect(client.answer('s1', answer)).toEqual([]);
     expect(client.answer('s5', answer)).toHaveLength(1);
-    const { state } = new Client({}, heldAfter(effects));
-    expect([state.servers, state.former]).toEqual([
+    const { state } = new Client({}, diskValuesAfter(effects));
+    expect([state.servers, state.formerServers]).toEqual([
       ['s4', 's5'],
       ['s1', 's2', 's3'],
     ]);
   });
 
   it('asks a former server for the current servers when none is reachable', () => {
-    const away = new Client({}, heldAfter(new Client().hear('s2', servers(1, 7, 's3'))));
+    const away = new Client({}, diskValuesAfter(new Client().receive('s2', servers(1, 7, 's3'))));
     away.step({ type: 'peerUp', now: away.nowMs, peer: 's1' });
-    const to = [asked(away.control(action)), asked(away.later(1_000)), asked(away.later(2_000))].flat();
+    const to = [controlRequestsIn(away.control(action)), controlRequestsIn(away.later(1_000)), controlRequestsIn(away.later(2_000))].flat();
     expect(to.map((each) => each.to)).toContain('s1');
     expect(to.map((each) => each.to)).not.toContain('s3');
-    away.hear('s1', servers(1, 9, 's1', 's2', 's4'));
+    away.receive('s1', servers(1, 9, 's1', 's2', 's4'));
     expect(away.state.servers).toEqual(['s1', 's2', 's4']);
   });
 
   it('also asks former servers when the only reachable server is the local one', () => {
     const client = new Client();
-    client.hear('s2', servers(1, 7, 'z', 's3'));
+    client.receive('s2', servers(1, 7, 'z', 's3'));
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
-    const to = [asked(client.control(action)), asked(client.later(1_000)), asked(client.later(2_000))].flat();
+    const to = [controlRequestsIn(client.control(action)), controlRequestsIn(client.later(1_000)), controlRequestsIn(client.later(2_000))].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z', 's1']));
   });
 
   it('contacts only the local server when that is the only voter', () => {
     const client = new Client();
     for (const peer of ['s1', 's2', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
-    client.hear('s2', servers(1, 7, 'z'));
-    const to = [asked(client.control(action)), asked(client.later(1_000)), asked(client.later(2_000))].flat();
+    client.receive('s2', servers(1, 7, 'z'));
+    const to = [controlRequestsIn(client.control(action)), controlRequestsIn(client.later(1_000)), controlRequestsIn(client.later(2_000))].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z']));
   });
 
   it('ignores former servers while a current server is reachable', () => {
     const client = new Client();
-    client.hear('s2', servers(1, 7, 's3'));
+    client.receive('s2', servers(1, 7, 's3'));
     for (const peer of ['s1', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
-    client.hear('s1', servers(9, 99, 's1'));
+    client.receive('s1', servers(9, 99, 's1'));
     expect(client.state.servers).toEqual(['s3']);
-    const [sent] = asked(client.control(action));
+    const [sent] = controlRequestsIn(client.control(action));
     expect(client.answer('s1', { request: sent?.id ?? 0, status: 'ok', result: new Uint8Array() })).toEqual(
       [],
     );
@@ -227,7 +227,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
   it('keeps its presumed leader only while that node is a voter', () => {
     const client = new Client();
     const leaderAfter = (message: ClientMessage): string | null => {
-      client.hear('s2', message);
+      client.receive('s2', message);
       return client.state.leader;
     };
     client.answer('s2', { request: 1, status: 'retry' });
@@ -237,46 +237,46 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
 
   it('ignores older configurations and announcements from unknown nodes', () => {
     const client = new Client();
-    client.hear('s2', servers(2, 7, 's4', 's5'));
-    client.hear('s4', servers(1, 9, 's8'));
-    client.hear('stranger', servers(9, 99, 'stranger'));
+    client.receive('s2', servers(2, 7, 's4', 's5'));
+    client.receive('s4', servers(1, 9, 's8'));
+    client.receive('stranger', servers(9, 99, 'stranger'));
     expect(client.state.servers).toEqual(['s4', 's5']);
   });
 
   it('forgets its presumed leader when that server reports no leader', () => {
     const client = new Client();
-    const [sent] = asked(client.control(action));
+    const [sent] = controlRequestsIn(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' });
     expect(client.state.leader).toBe('s1');
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, null);
     expect(client.state.leader).toBeNull();
-    const [next] = asked(client.later(1_000));
+    const [next] = controlRequestsIn(client.later(1_000));
     expect(next?.to).toBe('s2');
   });
 });
 
 describe('former servers', () => {
   const announce = (client: Client, index: number, servers: readonly string[]) =>
-    client.hear('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
+    client.receive('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
 
   it('are remembered across a restart, most recent first, without the current ones', () => {
     const client = new Client();
     announce(client, 1, ['s1', 'a']);
-    const restarted = new Client({}, heldAfter(announce(client, 2, ['s1', 's2', 'b'])));
-    expect(restarted.state.former).toEqual(['a', 's3']);
+    const restarted = new Client({}, diskValuesAfter(announce(client, 2, ['s1', 's2', 'b'])));
+    expect(restarted.state.formerServers).toEqual(['a', 's3']);
   });
 
   it('are limited to two configurations', () => {
     const client = new Client();
     for (let index = 1; index <= 30; index++) announce(client, index, [`n${index}`]);
-    expect(client.state.former).toHaveLength(18);
+    expect(client.state.formerServers).toHaveLength(18);
   });
 
   it('cannot answer a request, even when no current server is reachable', () => {
     const client = new Client();
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
     announce(client, 1, ['a']);
-    const [{ id = 0 } = {}] = asked(client.control({ kind: 'transferLeadership', to: 'a' }));
+    const [{ id = 0 } = {}] = controlRequestsIn(client.control({ kind: 'transferLeadership', to: 'a' }));
     const done = { request: id, status: 'ok', result: new Uint8Array() } as const;
     expect(client.answer('s1', done)).toEqual([]);
     expect(client.answer('a', done)).toMatchObject([{ type: 'reply' }]);

@@ -7,14 +7,14 @@ export function describeClientMessage(message: ClientMessage): MessageInfo {
     case 'clientRequests': {
       const { hops, requests } = message;
       const summary = { requests: requests.length, hops };
-      return { kind: 'ClientRequests', reign: 0, entries: requests.length, summary };
+      return { kind: 'ClientRequests', epoch: 0, entries: requests.length, summary };
     }
     case 'controlRequest': {
       const { action, hops } = message;
       const asked = action.kind === 'reconfigure' ? action.voters.join(' ') : action.to;
       return {
         kind: 'ControlRequest',
-        reign: 0,
+        epoch: 0,
         entries: 0,
         summary: { action: action.kind, asked, hops },
       };
@@ -22,12 +22,12 @@ export function describeClientMessage(message: ClientMessage): MessageInfo {
     case 'clusterServers': {
       const { configuration, servers } = message;
       const summary = { index: configuration.index, servers: servers.join(' ') };
-      return { kind: 'ClusterServers', reign: 0, entries: 0, summary };
+      return { kind: 'ClusterServers', epoch: 0, entries: 0, summary };
     }
     case 'clientResponses': {
       const ok = message.responses.filter(({ status }) => status === 'ok').length;
       const summary = { ok, others: message.responses.length - ok, leader: message.leader };
-      return { kind: 'ClientResponses', reign: 0, entries: 0, answer: ok > 0 ? 'yes' : 'no', summary };
+      return { kind: 'ClientResponses', epoch: 0, entries: 0, answer: ok > 0 ? 'yes' : 'no', summary };
     }
   }
 }

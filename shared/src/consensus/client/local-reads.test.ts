@@ -1,25 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
-import { Solo, sent } from '../../testing/index.js';
+import { ProcessHarness, sentMessages } from '../../testing/index.js';
 import { parseOptions } from '../zab/options.js';
 import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 
-type Client = Solo<ClientState, ClientMessage>;
+type Client = ProcessHarness<ClientState, ClientMessage>;
 
 const get = encodeOperation({ op: 'get', path: '/x' });
 const result = new Uint8Array();
 
 /** Creates a client with local reads enabled. Node `a` also runs a server, and node `z` does not. */
 function client(self: string, ...linked: readonly string[]): Client {
-  const solo = new Solo<ClientState, ClientMessage>(leaderClient, {
+  const harness = new ProcessHarness<ClientState, ClientMessage>(leaderClient, {
     self,
     options: parseOptions({ localReads: true }),
   });
-  solo.start(...linked);
-  return solo;
+  harness.start(...linked);
+  return harness;
 }
 
 let requests = 0;
@@ -30,8 +30,8 @@ const read = (of: Client, operation = get): Effect<ClientMessage>[] =>
  * Formats each sent read as its target: `a 5` is a local read that needs index 5, and `a` is a read for the
  * leader.
  */
-const asked = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
-  sent(effects).flatMap(([to, message]) =>
+const readTargets = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
+  sentMessages(effects).flatMap(([to, message]) =>
     message.type === 'clientRequests' ? [`${to} ${message.seen ?? ''}`.trim()] : [],
   );
 
@@ -45,11 +45,11 @@ function answer(of: Client, from: string, applied: number, given: Uint8Array | '
 describe('a client with local reads', () => {
   test('sends its first read to the leader and later ones to the local server with the index it has seen', () => {
     const a = client('a', 'b', 'c');
-    expect(asked(read(a))).toEqual(['a']);
+    expect(readTargets(read(a))).toEqual(['a']);
     answer(a, 'b', 5);
-    expect(asked(read(a))).toEqual(['a 5']);
+    expect(readTargets(read(a))).toEqual(['a 5']);
     answer(a, 'a', 7);
-    expect(asked(read(a))).toEqual(['a 7']);
+    expect(readTargets(read(a))).toEqual(['a 7']);
   });
 
   test('requires local reads to reflect its own writes', () => {
@@ -59,7 +59,7 @@ describe('a client with local reads', () => {
     a.propose(++requests, 'x');
     answer(a, 'b', 7, encodeAnswer({ kind: 'opened', session: 7 }));
     answer(a, 'b', 8, encodeAnswer({ kind: 'result', result }));
-    expect(asked(read(a))).toEqual(['a 8']);
+    expect(readTargets(read(a))).toEqual(['a 8']);
   });
 
   test('falls back to the leader if the local server is behind or does not respond', () => {
@@ -67,10 +67,10 @@ describe('a client with local reads', () => {
     read(a);
     answer(a, 'b', 5);
     read(a);
-    expect(asked(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
+    expect(readTargets(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
     answer(a, 'b', 6);
-    expect(asked(read(a))).toEqual(['a 6']);
-    expect(asked(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
+    expect(readTargets(read(a))).toEqual(['a 6']);
+    expect(readTargets(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
   });
 
   test('never lowers the index that it has seen', () => {
@@ -79,7 +79,7 @@ describe('a client with local reads', () => {
       read(a);
       answer(a, 'b', applied);
     }
-    expect(asked(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
+    expect(readTargets(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
   });
 
   test('gives each local read its own retry time', () => {
@@ -87,8 +87,8 @@ describe('a client with local reads', () => {
     read(a);
     answer(a, 'b', 5);
     read(a);
-    expect(asked(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
-    expect(asked(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
+    expect(readTargets(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
+    expect(readTargets(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
   });
 
   test('unwraps the result of a local read that comes with events', () => {
@@ -96,36 +96,36 @@ describe('a client with local reads', () => {
     read(a);
     answer(a, 'b', 5);
     read(a);
-    const news = { sessionMs: 0, events: [[1, 2, 3]] } as const;
-    expect(answer(a, 'a', 5, encodeAnswer({ kind: 'result', result, news }))).toMatchObject([
+    const update = { sessionMs: 0, events: [[1, 2, 3]] } as const;
+    expect(answer(a, 'a', 5, encodeAnswer({ kind: 'result', result, update }))).toMatchObject([
       { type: 'notify' },
       { type: 'reply', result },
     ]);
   });
 
   test('reads from the leader unless local reads are enabled', () => {
-    const a: Client = new Solo(leaderClient, { options: parseOptions({}) });
+    const a: Client = new ProcessHarness(leaderClient, { options: parseOptions({}) });
     a.start('b', 'c');
     read(a);
     answer(a, 'b', 5);
-    expect(asked(read(a))).toEqual(['b']);
+    expect(readTargets(read(a))).toEqual(['b']);
   });
 
   test('sends sync to the leader', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
-    expect(asked(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
+    expect(readTargets(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
   });
 
   test('uses one reachable server for local reads if its own node has none', () => {
     const z = client('z', 'c');
     read(z);
     answer(z, 'c', 5);
-    expect(asked(read(z))).toEqual(['c 5']);
+    expect(readTargets(read(z))).toEqual(['c 5']);
     // The client's own node now runs a server.
     z.deliver('z', { type: 'clientResponses', leader: 'b', applied: 9, responses: [] });
-    expect(asked(read(z))).toEqual(['z 5']);
+    expect(readTargets(read(z))).toEqual(['z 5']);
   });
 
   test('sends local reads while writes are still unanswered', () => {
@@ -133,6 +133,6 @@ describe('a client with local reads', () => {
     read(a);
     answer(a, 'b', 5);
     for (let i = 0; i < 10; i++) a.propose(++requests, 'x');
-    expect(asked(read(a))).toEqual(['a 5']);
+    expect(readTargets(read(a))).toEqual(['a 5']);
   });
 });

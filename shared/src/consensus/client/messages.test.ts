@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest';
-import { MessageError, messageParser, seedRandom } from '../../core/index.js';
-import { encodeClaim, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { votersMax } from './configuration-id.js';
+import { MessageError, createMessageParser, seedRandom } from '../../core/index.js';
+import { encodeExpiryClaim, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { maxVoters } from './configuration-id.js';
 import {
   type ClientMessage,
   clientSchemas,
-  commandBytesLimit,
-  hopsMax,
-  mayAsk,
-  requestsPerMessageMax,
+  maxCommandBytes,
+  maxHops,
+  isAuthorizedRequest,
+  maxRequestsPerMessage,
 } from './messages.js';
-import { type ClientOptions, checkClientOptions, clientOptions, drawClientOptions } from './options.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs, sampleClientOptions } from './options.js';
 
-const parse = messageParser<ClientMessage>('clients', clientSchemas);
+const parse = createMessageParser<ClientMessage>('clients', clientSchemas);
 const configuration = { term: 1, index: 2 };
 const request = { request: 1, mode: 'write', body: Uint8Array.of(1, 2) } as const;
 const requests = {
   type: 'clientRequests',
   client: 'z',
-  hops: hopsMax,
+  hops: maxHops,
   configuration,
   requests: [request, { ...request, mode: 'read' }],
 } as const;
 const operation = encodeOperation({ op: 'put', path: '/a', value: 1 });
 const commandOf = (client: string) =>
   encodeEnvelope({ client, session: 1, sequence: 1, firstUnanswered: 1, operation });
-const voters = Array.from({ length: votersMax }, (_, i) => `s${i}`);
+const voters = Array.from({ length: maxVoters }, (_, i) => `s${i}`);
 const control = {
   type: 'controlRequest',
   client: 'z',
@@ -59,22 +59,22 @@ test.each<ClientMessage>([
 });
 
 test('accepts a command of the maximum size', () => {
-  const body = new Uint8Array(commandBytesLimit);
+  const body = new Uint8Array(maxCommandBytes);
   expect(parse({ ...requests, requests: [{ ...request, body }] }).type).toBe('clientRequests');
 });
 
 const many = <Item>(item: Item): readonly Item[] =>
-  Array.from({ length: requestsPerMessageMax + 1 }, () => item);
+  Array.from({ length: maxRequestsPerMessage + 1 }, () => item);
 
 test.each<[string, unknown]>([
   [
     'a command that is too large',
-    { ...requests, requests: [{ ...request, body: new Uint8Array(commandBytesLimit + 1) }] },
+    { ...requests, requests: [{ ...request, body: new Uint8Array(maxCommandBytes + 1) }] },
   ],
   ['an unknown request mode', { ...requests, requests: [{ ...request, mode: 'open' }] }],
   ['too many requests', { ...requests, requests: many(request) }],
   ['no requests', { ...requests, requests: [] }],
-  ['too many hops', { ...requests, hops: hopsMax + 1 }],
+  ['too many hops', { ...requests, hops: maxHops + 1 }],
   ['an extra field in a request batch', { ...requests, more: 1 }],
   ['an unknown action', { ...control, action: { kind: 'stop' } }],
   ['a duplicate voter', { ...control, action: { kind: 'reconfigure', voters: ['s1', 's1'] } }],
@@ -93,7 +93,7 @@ test.each<[string, unknown]>([
 
 test('validates the retry options and samples them across their whole range', () => {
   const defaults = Object.fromEntries(
-    Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]),
+    Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]),
   ) as ClientOptions;
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_000 })).not.toThrow();
   expect(() => checkClientOptions({ ...defaults, retryMinMs: 2_001 })).toThrow(
@@ -104,11 +104,11 @@ test('validates the retry options and samples them across their whole range', ()
     'requestTimeoutMs must be at least four times retryMinMs',
   );
   const random = seedRandom(1, 'options');
-  const drawn = Array.from({ length: 300 }, () => drawClientOptions(random));
-  for (const options of drawn) checkClientOptions({ ...defaults, ...options });
-  const spread = (name: keyof (typeof drawn)[number]) => [
-    Math.min(...drawn.map((options) => options[name])),
-    Math.max(...drawn.map((options) => options[name])),
+  const samples = Array.from({ length: 300 }, () => sampleClientOptions(random));
+  for (const options of samples) checkClientOptions({ ...defaults, ...options });
+  const spread = (name: keyof (typeof samples)[number]) => [
+    Math.min(...samples.map((options) => options[name])),
+    Math.max(...samples.map((options) => options[name])),
   ];
   expect([spread('clientRequestsMax'), spread('requestTimeoutMs')]).toEqual([
     [1, 1_024],
@@ -126,7 +126,7 @@ test.each<[string, boolean, readonly Uint8Array[]]>([
 ])('a client submits %s (authorised: %s)', (_what, isTaken, bodies) => {
   const asked = bodies.map((body, number) => ({ request: number, mode: 'write' as const, body }));
   const message = { type: 'clientRequests', client: 'z', hops: 0, configuration, requests: asked } as const;
-  expect(mayAsk('z', message, voters)).toBe(isTaken);
+  expect(isAuthorizedRequest('z', message, voters)).toBe(isTaken);
 });
 
 test.each<[string, string, number, boolean]>([
@@ -137,13 +137,13 @@ test.each<[string, string, number, boolean]>([
   ['another client that claims to forward it', 'y', 1, false],
   ['the client itself with a non-zero hop count', 'z', 1, false],
 ])('checks the sender of a client’s request when it is %s', (_what, from, hops, isTaken) => {
-  for (const message of [requests, control]) expect(mayAsk(from, { ...message, hops }, voters)).toBe(isTaken);
+  for (const message of [requests, control]) expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
 });
 
 test('allows a session expiry claim in claim or read mode, but not as a write', () => {
-  const operation = encodeClaim({ session: 1, lastUse: 1 });
+  const operation = encodeExpiryClaim({ session: 1, lastUse: 1 });
   const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
   const asking = (mode: 'write' | 'read' | 'claim') =>
-    mayAsk('z', { ...requests, client: 'z', hops: 0, requests: [{ request: 1, mode, body }] }, voters);
+    isAuthorizedRequest('z', { ...requests, client: 'z', hops: 0, requests: [{ request: 1, mode, body }] }, voters);
   expect([asking('write'), asking('read'), asking('claim')]).toEqual([false, true, true]);
 });

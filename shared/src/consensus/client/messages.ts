@@ -4,11 +4,11 @@ import {
   type Index,
   type NodeId,
   NodeNameSchema,
-  nodeIdLengthMax,
+  maxNodeIdLength,
   type Senders,
 } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
-import { type ConfigurationId, votersMax } from './configuration-id.js';
+import { type ConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
  * One request from a client. A `write` carries a command in a session envelope. A `read` carries a query, in
@@ -91,23 +91,23 @@ export const clientSenders: Senders<ClientMessage> = {
 };
 
 /** Maximum number of requests or responses in one message. */
-export const requestsPerMessageMax = 512;
+export const maxRequestsPerMessage = 512;
 /**
  * Maximum bytes of commands or results in one message, unless a single one is larger. It is well below the
  * frame limit.
  */
-export const requestBytesPerMessageMax = 128 * 1024;
+export const maxRequestBytesPerMessage = 128 * 1024;
 /**
  * Maximum number of times that a request is forwarded: once to the presumed leader, and once more if the
  * leader has changed.
  */
-export const hopsMax = 2;
+export const maxHops = 2;
 
 /**
  * Returns whether `from` may submit this request. Clients may act only for themselves, and only servers may
  * forward. Otherwise any node could use up another client's session numbers or have responses sent to it.
  */
-export function mayAsk(
+export function isAuthorizedRequest(
   from: NodeId,
   message: ClientRequests | ControlRequest,
   servers: readonly NodeId[],
@@ -120,35 +120,35 @@ export function mayAsk(
   );
 }
 /** Maximum length of a node id. */
-export const idLengthMax = nodeIdLengthMax;
+export const maxIdLength = maxNodeIdLength;
 /** Maximum size of a command including its session envelope, under any options. */
-export const commandBytesLimit = 257 * 1024;
+export const maxCommandBytes = 257 * 1024;
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const bytes = v.instance(Uint8Array);
 
 /** Validates a command with its session envelope, as it appears in requests and logs. */
 export const commandSchema = v.pipe(
   bytes,
-  v.check((value) => value.length <= commandBytesLimit, 'a command is too large'),
+  v.check((value) => value.length <= maxCommandBytes, 'a command is too large'),
 );
 
 /** Validates a list of at most `maxVoters` distinct node ids. */
 export const nodesSchema = v.pipe(
   v.array(NodeNameSchema),
-  v.maxLength(votersMax),
+  v.maxLength(maxVoters),
   v.check((ids) => new Set(ids).size === ids.length, 'a node is named twice'),
 );
 export const votersSchema = v.pipe(nodesSchema, v.minLength(1));
 
-export const configurationIdSchema = v.strictObject({ term: whole, index: whole });
+export const configurationIdSchema = v.strictObject({ term: nonNegativeInt, index: nonNegativeInt });
 
 const actionSchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('reconfigure'), voters: votersSchema }),
   v.strictObject({ kind: v.literal('transferLeadership'), to: NodeNameSchema }),
 ]);
 
-const hops = v.pipe(whole, v.maxValue(hopsMax));
+const hops = v.pipe(nonNegativeInt, v.maxValue(maxHops));
 
 /** The schemas of client messages by type, for inclusion in a protocol's message parser. */
 export const clientSchemas = {
@@ -157,13 +157,13 @@ export const clientSchemas = {
     client: NodeNameSchema,
     hops,
     configuration: configurationIdSchema,
-    seen: v.exactOptional(whole),
+    seen: v.exactOptional(nonNegativeInt),
     requests: v.pipe(
       v.array(
-        v.strictObject({ request: whole, mode: v.picklist(['write', 'read', 'claim']), body: commandSchema }),
+        v.strictObject({ request: nonNegativeInt, mode: v.picklist(['write', 'read', 'claim']), body: commandSchema }),
       ),
       v.minLength(1),
-      v.maxLength(requestsPerMessageMax),
+      v.maxLength(maxRequestsPerMessage),
     ),
   }),
   controlRequest: v.strictObject({
@@ -171,31 +171,31 @@ export const clientSchemas = {
     client: NodeNameSchema,
     hops,
     configuration: configurationIdSchema,
-    request: whole,
+    request: nonNegativeInt,
     action: actionSchema,
   }),
   clusterServers: v.strictObject({
     type: v.literal('clusterServers'),
     configuration: configurationIdSchema,
-    servers: v.pipe(v.array(NodeNameSchema), v.minLength(1), v.maxLength(2 * votersMax)),
+    servers: v.pipe(v.array(NodeNameSchema), v.minLength(1), v.maxLength(2 * maxVoters)),
   }),
   clientResponses: v.strictObject({
     type: v.literal('clientResponses'),
     leader: v.nullable(NodeNameSchema),
-    applied: whole,
+    applied: nonNegativeInt,
     responses: v.pipe(
       v.array(
         v.variant('status', [
-          v.strictObject({ request: whole, status: v.literal('ok'), result: bytes }),
-          v.strictObject({ request: whole, status: v.picklist(['retry', 'busy']) }),
+          v.strictObject({ request: nonNegativeInt, status: v.literal('ok'), result: bytes }),
+          v.strictObject({ request: nonNegativeInt, status: v.picklist(['retry', 'busy']) }),
           v.strictObject({
-            request: whole,
+            request: nonNegativeInt,
             status: v.literal('refused'),
             reason: v.picklist(controlRefusals),
           }),
         ]),
       ),
-      v.maxLength(requestsPerMessageMax),
+      v.maxLength(maxRequestsPerMessage),
     ),
   }),
 } satisfies { readonly [Type in ClientMessage['type']]: v.GenericSchema<unknown, ClientMessage> };

@@ -25,7 +25,7 @@ export type LeaderClientOptions = ClientOptions & { readonly localReads?: boolea
 const retryMs = { min: 20, max: 5_000 } as const;
 
 /** The default value and valid range of each client option. */
-export const clientOptions = {
+export const clientOptionSpecs = {
   commandBytesMax: { byDefault: 64 * 1024, min: 1_024, max: 256 * 1024 },
   // The maximum matches the runtime's own limit on pending requests.
   clientRequestsMax: { byDefault: 1_024, min: 1, max: 4_096 },
@@ -52,7 +52,7 @@ export function checkClientOptions({ retryMinMs, retryMaxMs, requestTimeoutMs }:
  * Samples client options for a simulation, with short and long delays equally likely. The command size limit
  * is omitted, because simulated commands are small.
  */
-export function drawClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
+export function sampleClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
   const requestTimeoutMs = pick(random, [5_000, 10_000, 60_000]);
   const retryMinMs = nextInt(
     random,

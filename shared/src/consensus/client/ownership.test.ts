@@ -1,24 +1,24 @@
 import { beforeEach, expect, test } from 'vitest';
 import { type Effect, emptyDisk } from '../../core/index.js';
 import {
-  type Answer,
+  type StoreAnswer,
   decodeLogCommand,
   encodeAnswer,
-  encodeClaim,
+  encodeExpiryClaim,
   encodeOperation,
-  renewal,
-  type SessionNews,
+  sessionRenewal,
+  type SessionUpdate,
 } from '../../store/index.js';
 import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientRequest } from './messages.js';
-import { type ClientOptions, clientOptions } from './options.js';
+import { type ClientOptions, clientOptionSpecs } from './options.js';
 
 const watch = encodeOperation({ op: 'watch', path: '/a', of: 'value' });
 const get = encodeOperation({ op: 'get', path: '/a' });
 const found = Uint8Array.of(0x80);
-const answer = (news?: SessionNews): Answer =>
-  news === undefined ? { kind: 'result', result: found } : { kind: 'result', result: found, news };
+const answer = (update?: SessionUpdate): StoreAnswer =>
+  update === undefined ? { kind: 'result', result: found } : { kind: 'result', result: found, update };
 
 let state: ClientState;
 let nowMs: number;
@@ -35,7 +35,7 @@ function step(event: object): readonly Effect<ClientMessage>[] {
   return effects.filter(({ type }) => type === 'reply' || type === 'refuse' || type === 'notify');
 }
 
-function hear(...answers: readonly (readonly [ClientRequest | undefined, Uint8Array])[]): readonly string[] {
+function receive(...answers: readonly (readonly [ClientRequest | undefined, Uint8Array])[]): readonly string[] {
   const responses = answers.map(([asked, result]) => ({ request: asked?.request, status: 'ok', result }));
   const message = { type: 'clientResponses', leader: 's1', applied: 0, responses };
   return step({ type: 'deliver', from: 's1', message }).map(textOf);
@@ -51,7 +51,7 @@ function textOf(effect: Effect<ClientMessage>): string {
 function takeSent(): readonly string[] {
   const texts = sent.map(({ mode, body }) => {
     const command = decodeLogCommand(body);
-    const own = command?.kind === 'command' && command.operation.length === renewal.length;
+    const own = command?.kind === 'command' && command.operation.length === sessionRenewal.length;
     return `${mode}${command === null ? ' alone' : own ? ' renewal' : ''}`;
   });
   sent = [];
@@ -64,15 +64,15 @@ function after(ms: number): readonly string[] {
 }
 
 beforeEach(() => {
-  const defaults = Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]);
+  const defaults = Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]);
   const options = Object.fromEntries(defaults) as ClientOptions;
   state = leaderClient.create({ self: 'z', run: 'run', voters: ['s1'], options, seed: 1 });
   nowMs = 0;
   sent = [];
   step({ type: 'start', disk: emptyDisk });
   step({ type: 'propose', request: 1, operation: watch });
-  hear([sent[0], encodeAnswer({ kind: 'opened', session: 7 })]);
-  hear([sent[1], encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
+  receive([sent[0], encodeAnswer({ kind: 'opened', session: 7 })]);
+  receive([sent[1], encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
   takeSent();
 });
 
@@ -82,21 +82,21 @@ test('renews a session three times per timeout until a renewal reports no resour
   after(1);
   const [renewed] = sent;
   expect(takeSent()).toEqual(['write renewal']);
-  expect(hear([renewed, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))])).toEqual([]);
+  expect(receive([renewed, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))])).toEqual([]);
   after(1_000);
   const [last] = sent;
   expect(takeSent()).toEqual(['write renewal']);
-  hear([last, encodeAnswer(answer())]);
+  receive([last, encodeAnswer(answer())]);
   after(1_000);
   expect(takeSent()).toEqual([]);
 });
 
 test('keeps renewing without responses, with at most two renewals in flight', () => {
   const renewals = new Set<number>();
-  for (let word = 1; word <= 5; word += 1) {
+  for (let round = 1; round <= 5; round += 1) {
     after(1_000);
     for (const { request } of sent) renewals.add(request);
-    expect(renewals.size).toBe(Math.min(word, 2));
+    expect(renewals.size).toBe(Math.min(round, 2));
   }
 });
 
@@ -107,8 +107,8 @@ test('keeps renewing when a stale renewal response arrives after a newer watch',
   step({ type: 'propose', request: 2, operation: watch });
   const [watched] = sent;
   takeSent();
-  hear([watched, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
-  hear([renewed, encodeAnswer(answer())]);
+  receive([watched, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
+  receive([renewed, encodeAnswer(answer())]);
   after(1_000);
   expect(takeSent()).toEqual(['write renewal']);
 });
@@ -121,26 +121,26 @@ test('delivers watch events once, in order, and before the reply that carried th
     [1, 5, 8],
     [2, 4, 9],
   ] as const;
-  expect(hear([second, encodeAnswer(answer({ sessionMs: 0, events: two }))])).toEqual([
+  expect(receive([second, encodeAnswer(answer({ sessionMs: 0, events: two }))])).toEqual([
     'watch 5 fired at 8',
     'watch 4 fired at 9',
     'reply',
   ]);
-  expect(hear([first, encodeAnswer(answer({ sessionMs: 0, events: two.slice(0, 1) }))])).toEqual(['reply']);
+  expect(receive([first, encodeAnswer(answer({ sessionMs: 0, events: two.slice(0, 1) }))])).toEqual(['reply']);
 });
 
 test('polls for events after a notification, and once more if others arrived during the poll', () => {
-  hear();
-  hear();
-  hear();
+  receive();
+  receive();
+  receive();
   const [asked] = sent;
   expect(takeSent()).toEqual(['read renewal']);
-  expect(hear([asked, encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }))])).toEqual([
+  expect(receive([asked, encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }))])).toEqual([
     'watch 2 fired at 3',
   ]);
   const [again] = sent;
   expect(takeSent()).toEqual(['read renewal']);
-  hear([again, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
+  receive([again, encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
   expect(takeSent()).toEqual([]);
 });
 
@@ -148,7 +148,7 @@ test('reissues a read whose response lacks the session envelope while it has wat
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
-  expect(hear([asked, found])).toEqual([]);
+  expect(receive([asked, found])).toEqual([]);
   expect(takeSent()).toEqual(['read']);
 });
 
@@ -156,11 +156,11 @@ test('reports an expired session, reissues its reads without one and stops renew
   step({ type: 'read', request: 2, operation: get });
   const [asked] = sent;
   takeSent();
-  expect(hear([asked, encodeAnswer({ kind: 'session-expired' })])).toEqual(['session-expired']);
+  expect(receive([asked, encodeAnswer({ kind: 'session-expired' })])).toEqual(['session-expired']);
   const [plain] = sent;
   expect(takeSent()).toEqual(['read alone']);
-  expect(hear([asked, found])).toEqual([]);
-  expect(hear([plain, found])).toEqual(['reply']);
+  expect(receive([asked, found])).toEqual([]);
+  expect(receive([plain, found])).toEqual(['reply']);
   after(5_000);
   expect(takeSent()).toEqual([]);
 });
@@ -170,7 +170,7 @@ test('treats a rejected renewal as an expired session', () => {
   const [asked] = sent;
   expect(takeSent()).toEqual(['write renewal']);
   const refused = encodeAnswer({ kind: 'bad-command', why: 'the client has already acknowledged this answer' });
-  expect(hear([asked, refused])).toEqual(['session-expired']);
+  expect(receive([asked, refused])).toEqual(['session-expired']);
   expect(takeSent()).toEqual([]);
 });
 
@@ -195,15 +195,15 @@ test('postpones the renewal when it sends a write, but not for a read or a respo
   nowMs += 100;
   const write = submit('propose', put);
   nowMs += 100;
-  hear([write, owning]);
-  hear([submit('read', get), owning]);
+  receive([write, owning]);
+  receive([submit('read', get), owning]);
   after(899);
   expect(takeSent()).toEqual([]);
   nextRenewal(1);
 });
 
 test('requests events with every read as soon as a watch is submitted', () => {
-  hear([nextRenewal(), encodeAnswer(answer())]);
+  receive([nextRenewal(), encodeAnswer(answer())]);
   step({ type: 'read', request: 2, operation: get });
   step({ type: 'propose', request: 3, operation: watch });
   step({ type: 'read', request: 4, operation: get });
@@ -213,22 +213,22 @@ test('requests events with every read as soon as a watch is submitted', () => {
 test('keeps renewing if a watch is in flight when a renewal reports that nothing is owned', () => {
   const renewed = nextRenewal();
   submit('propose', watch);
-  hear([renewed, encodeAnswer(answer())]);
+  receive([renewed, encodeAnswer(answer())]);
   expect(state.ownership.sessionMs).toBe(3_000);
 });
 
 test('stops renewing only on the response to a renewal', () => {
   const nothingOwned = encodeAnswer(answer({ sessionMs: 0, events: [[1, 2, 3]] }));
-  hear([submit('propose', put), nothingOwned]);
+  receive([submit('propose', put), nothingOwned]);
   after(999);
   expect(takeSent()).toEqual([]);
-  hear([nextRenewal(1), nothingOwned]);
+  receive([nextRenewal(1), nothingOwned]);
   after(5_000);
   expect(takeSent()).toEqual([]);
 });
 
 test('renews sooner when a response reports a shorter timeout', () => {
-  hear([submit('propose', watch), encodeAnswer(answer({ sessionMs: 300, events: [] }))]);
+  receive([submit('propose', watch), encodeAnswer(answer({ sessionMs: 300, events: [] }))]);
   nextRenewal(100);
 });
 
@@ -236,48 +236,48 @@ test('renews and polls for events however many other requests are pending', () =
   for (const type of ['propose', 'propose', 'read'] as const) submit(type, type === 'read' ? get : put);
   after(1_000);
   expect(takeSent()).toEqual(['write', 'write', 'read', 'write renewal']);
-  hear();
+  receive();
   expect(takeSent()).toEqual(['read renewal']);
 });
 
 test('delivers an event once if two responses carry it, and acknowledges it in the next command', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
-  expect(hear([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
-  expect(hear([submit('propose', put), withEvent])).toEqual(['reply']);
+  expect(receive([submit('read', get), withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
+  expect(receive([submit('propose', put), withEvent])).toEqual(['reply']);
   for (const request of [submit('propose', put), submit('read', get)])
     expect(decodeLogCommand(request?.body ?? found)).toMatchObject({ lastEventSeen: 1 });
 });
 
 test('polls for events again only after the previous poll is answered', () => {
-  hear();
-  hear();
+  receive();
+  receive();
   takeSent();
-  hear([submit('read', get), owning]);
+  receive([submit('read', get), owning]);
   expect(takeSent()).toEqual([]);
 });
 
 test('carries unsent writes and watches over to a new session, whose events are numbered from one', () => {
   const withEvent = encodeAnswer(answer({ sessionMs: 3_000, events: [[1, 2, 3]] }));
-  hear([submit('propose', put), withEvent]);
+  receive([submit('propose', put), withEvent]);
   const [inFlight] = [1, 2, 3, 4].map(() => submit('propose', put));
   step({ type: 'propose', request: 3, operation: watch });
-  hear([inFlight, encodeAnswer({ kind: 'session-expired' })]);
+  receive([inFlight, encodeAnswer({ kind: 'session-expired' })]);
   expect(state.ownership.sessionMs).toBeGreaterThan(0);
   const [opening] = sent.splice(0);
   after(4_000);
   sent = [];
-  hear([opening, encodeAnswer({ kind: 'opened', session: 9 })]);
+  receive([opening, encodeAnswer({ kind: 'opened', session: 9 })]);
   const [watched] = sent;
   expect(decodeLogCommand(watched?.body ?? found)).toMatchObject({
     session: 9,
     sequence: 1,
     operation: watch,
   });
-  expect(hear([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
+  expect(receive([watched, withEvent])).toEqual(['watch 2 fired at 3', 'reply']);
 });
 
 test('sends a session expiry claim in claim mode', () => {
-  expect(submit('propose', encodeClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
+  expect(submit('propose', encodeExpiryClaim({ session: 3, lastUse: 4 }))?.mode).toBe('claim');
 });
 
 test('sets its timer for the next renewal', () => {
@@ -293,22 +293,22 @@ test('does not report a renewal that times out', () => {
 });
 
 test('answers a read while the session for a watch is still being opened', () => {
-  hear([nextRenewal(), encodeAnswer({ kind: 'session-expired' })]);
+  receive([nextRenewal(), encodeAnswer({ kind: 'session-expired' })]);
   submit('propose', watch);
   const read = submit('read', get);
-  expect([read?.body, hear([read, found])]).toEqual([get, ['reply']]);
+  expect([read?.body, receive([read, found])]).toEqual([get, ['reply']]);
 });
 
 test('gives a repeated read and the next request different ids', () => {
-  hear([submit('read', get), found]);
+  receive([submit('read', get), found]);
   const [repeated] = sent.splice(0);
   expect(submit('read', get)?.request).toBeGreaterThan(repeated?.request ?? Number.POSITIVE_INFINITY);
 });
 
 test('keeps renewing when a read completes between a watch and an older renewal’s response', () => {
   const renewed = nextRenewal();
-  hear([submit('propose', watch), owning]);
-  hear([submit('read', get), owning]);
-  hear([renewed, encodeAnswer(answer())]);
+  receive([submit('propose', watch), owning]);
+  receive([submit('read', get), owning]);
+  receive([renewed, encodeAnswer(answer())]);
   nextRenewal();
 });

@@ -1,5 +1,5 @@
 import type { ControlAction, RequestError, RequestId } from '../../core/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
+import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
 
 /* Manages a client's queue of unanswered requests. */
 
@@ -12,14 +12,14 @@ const retryTimer = 'retry';
 export function enqueue(
   step: Step,
   request: RequestId | null,
-  mode: Request['mode'],
+  mode: PendingRequest['mode'],
   operation: Uint8Array,
   action: ControlAction | null = null,
-): Request {
+): PendingRequest {
   const { state, now } = step;
   const deadlineAt = now + state.options.requestTimeoutMs;
   const id = state.nextRequest++;
-  const added: Request = {
+  const added: PendingRequest = {
     id,
     request,
     mode,
@@ -29,11 +29,11 @@ export function enqueue(
     deadlineAt,
     resendAt: now,
     attempts: 0,
-    silences: 0,
+    timeouts: 0,
     batch: 0,
   };
   state.requests.push(added);
-  wake(step, deadlineAt);
+  ensureWakeBy(step, deadlineAt);
   return added;
 }
 
@@ -43,23 +43,23 @@ export function refuse(step: Step, request: RequestId, error: RequestError): voi
 }
 
 /** Returns a result to the user. Results of the client's own requests are dropped. */
-export function reply(step: Step, { request }: Request, result: Uint8Array): void {
+export function reply(step: Step, { request }: PendingRequest, result: Uint8Array): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
 /** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
-export function askAnew(state: ClientState, request: Request): void {
-  remove(state, request);
+export function reissueRead(state: ClientState, request: PendingRequest): void {
+  removeRequest(state, request);
   state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
 }
 
 /** Returns whether a request is a read, either local or at the leader. */
-export function isRead(mode: Request['mode']): boolean {
+export function isRead(mode: PendingRequest['mode']): boolean {
   return mode === 'read' || mode === 'localRead';
 }
 
 /** Makes the requests due for resending immediately, after the target server has changed. */
-export function askAgain({ state, now }: Step, requests: readonly Request[]): void {
+export function resendNow({ state, now }: Step, requests: readonly PendingRequest[]): void {
   for (const request of requests) {
     if (request.batch !== 0) leaveBatch(state, request);
     request.resendAt = now;
@@ -69,7 +69,7 @@ export function askAgain({ state, now }: Step, requests: readonly Request[]): vo
 /**
  * Marks a request as no longer in flight, which frees its batch once all the batch's requests have left it.
  */
-export function leaveBatch(state: ClientState, request: Request): void {
+export function leaveBatch(state: ClientState, request: PendingRequest): void {
   const at = state.batches.findIndex(({ batch }) => batch === request.batch);
   const left = state.batches[at];
   request.batch = 0;
@@ -79,20 +79,20 @@ export function leaveBatch(state: ClientState, request: Request): void {
 }
 
 /** Removes a request from the queue and from its batch. */
-export function remove(state: ClientState, request: Request): void {
+export function removeRequest(state: ClientState, request: PendingRequest): void {
   state.requests.splice(state.requests.indexOf(request), 1);
   leaveBatch(state, request);
 }
 
 /** Removes a request and reports `error` to the user who submitted it. */
-export function giveUp(step: Step, request: Request, error: RequestError): void {
-  remove(step.state, request);
+export function failRequest(step: Step, request: PendingRequest, error: RequestError): void {
+  removeRequest(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
   else if (request.request !== null) refuse(step, request.request, error);
 }
 
 /** Ensures that the retry timer fires no later than `at`. The timer's handler checks all requests. */
-export function wake(step: Step, at: number): void {
+export function ensureWakeBy(step: Step, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;
   state.wakeAt = at;

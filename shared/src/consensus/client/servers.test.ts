@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { isNewer, votersMax } from './configuration-id.js';
-import { idLengthMax } from './messages.js';
+import { isNewerConfiguration, maxVoters } from './configuration-id.js';
+import { maxIdLength } from './messages.js';
 import { isVoterSet } from './servers.js';
 
 test.each<[string, number, number, boolean]>([
@@ -10,11 +10,11 @@ test.each<[string, number, number, boolean]>([
   ['an earlier entry of a later term', 3, 6, true],
   ['a later entry of an earlier term', 1, 8, false],
 ])('compares configuration ids by term and then index: %s', (_what, term, index, isLater) => {
-  expect(isNewer({ term, index }, { term: 2, index: 7 })).toBe(isLater);
+  expect(isNewerConfiguration({ term, index }, { term: 2, index: 7 })).toBe(isLater);
 });
 
 test('accepts only non-empty voter lists of distinct, valid ids within the size limit', () => {
-  const nodes = Array.from({ length: votersMax }, (_, i) => `${i}`.padEnd(idLengthMax, 'x'));
+  const nodes = Array.from({ length: maxVoters }, (_, i) => `${i}`.padEnd(maxIdLength, 'x'));
   expect(isVoterSet(nodes)).toBe(true);
   expect(isVoterSet(['a'])).toBe(true);
   for (const wrong of [[], [...nodes, 'a'], ['a', 'a'], ['a', ''], ['__proto__'], [`${nodes[0]}x`, 'a']])

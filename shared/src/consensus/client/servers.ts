@@ -1,40 +1,40 @@
 import * as v from 'valibot';
 import { admitJump, type NodeId, NodeNameSchema } from '../../core/index.js';
 import type { ClientState, ClientStep } from './client-state.js';
-import { isNewer, votersMax } from './configuration-id.js';
+import { isNewerConfiguration, maxVoters } from './configuration-id.js';
 import { type ClientMessage, type ClusterServers, clientSchemas, votersSchema } from './messages.js';
 
 const serversKey = 'servers';
 const formerKey = 'former';
 /** Maximum number of former servers to remember, which is two full configurations. */
-const formerMax = 2 * votersMax;
-const formerSchema = v.pipe(v.array(NodeNameSchema), v.maxLength(formerMax));
+const maxFormerServers = 2 * maxVoters;
+const formerSchema = v.pipe(v.array(NodeNameSchema), v.maxLength(maxFormerServers));
 
 /** Restores the known servers from disk. This is needed because all the initial voters may have left. */
-export function recallServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
+export function restoreServers(state: ClientState, values: { readonly [key: string]: unknown }): void {
   const { [serversKey]: servers, [formerKey]: former = [] } = values;
-  if (servers !== undefined) takeServers(state, v.parse(clientSchemas.clusterServers, servers));
-  state.former = v.parse(formerSchema, former);
+  if (servers !== undefined) adoptServers(state, v.parse(clientSchemas.clusterServers, servers));
+  state.formerServers = v.parse(formerSchema, former);
 }
 
 /** Adopts and persists a newer list of servers (Raft dissertation, section 6.1). */
 export function onClusterServers(step: ClientStep, message: ClusterServers): void {
   const { state, effects } = step;
-  if (!isNewer(message.configuration, state.configuration)) return;
+  if (!isNewerConfiguration(message.configuration, state.configuration)) return;
   if (!admitJump(state, message.configuration.term, state.configuration.term)) return;
-  takeServers(state, message);
+  adoptServers(state, message);
   state.lastWrite += 1;
   const ops = [
     { kind: 'set', key: serversKey, value: message },
-    { kind: 'set', key: formerKey, value: state.former },
+    { kind: 'set', key: formerKey, value: state.formerServers },
   ] as const;
   effects.push({ type: 'persist', write: state.lastWrite, ops });
 }
 
-function takeServers(state: ClientState, { configuration, servers }: ClusterServers): void {
+function adoptServers(state: ClientState, { configuration, servers }: ClusterServers): void {
   state.configuration = configuration;
-  const known = new Set([...state.servers, ...state.former]);
-  state.former = [...known].filter((node) => !servers.includes(node)).slice(0, formerMax);
+  const known = new Set([...state.servers, ...state.formerServers]);
+  state.formerServers = [...known].filter((node) => !servers.includes(node)).slice(0, maxFormerServers);
   state.servers = servers;
   state.leader = servers.find((node) => node === state.leader) ?? null;
 }
@@ -43,10 +43,10 @@ function takeServers(state: ClientState, { configuration, servers }: ClusterServ
  * Returns whether the client accepts a message from `node`, which must be a current server or this node. A
  * former server may only announce the current servers, and only while none of those is reachable.
  */
-export function isBelieved(state: ClientState, node: NodeId, { type }: ClientMessage): boolean {
+export function isTrustedSender(state: ClientState, node: NodeId, { type }: ClientMessage): boolean {
   const { servers, self } = state;
   return (
-    node === self || servers.includes(node) || (type === 'clusterServers' && askable(state).includes(node))
+    node === self || servers.includes(node) || (type === 'clusterServers' && candidateServers(state).includes(node))
   );
 }
 
@@ -55,13 +55,13 @@ export function isBelieved(state: ClientState, node: NodeId, { type }: ClientMes
  * preferred, since a lost message costs a timeout. If none is connected, it tries former servers, because the
  * voters may have changed.
  */
-export function askable({ servers, former, self, linked }: ClientState): readonly NodeId[] {
+export function candidateServers({ servers, formerServers, self, connectedPeers }: ClientState): readonly NodeId[] {
   const all = servers.includes(self) ? servers : [...servers, self];
-  const isReachable = (node: NodeId): boolean => node === self || linked.includes(node);
+  const isReachable = (node: NodeId): boolean => node === self || connectedPeers.includes(node);
   const reachable = all.filter(isReachable);
   const others = servers.filter((node) => node !== self);
   if (others.length === 0 || others.some(isReachable)) return reachable;
-  const past = former.filter((node) => node !== self && isReachable(node));
+  const past = formerServers.filter((node) => node !== self && isReachable(node));
   if (past.length > 0) return [...reachable, ...past];
   return servers.includes(self) ? reachable : all;
 }

@@ -1,15 +1,15 @@
 import {
   encodeEnvelope,
   encodeOpenSession,
-  isList,
+  isEncodedList,
   isResultDiscarded,
   isWatch,
-  readAnswer,
-  renewal,
+  tryDecodeAnswer,
+  sessionRenewal,
 } from '../../store/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
-import { endRenewal, loseAll, noteProposed, renewalsMax, renewLater, takeNews } from './ownership.js';
-import { askAnew, enqueue, giveUp, isRead, refuse, remove, reply, wake } from './requests.js';
+import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
+import { completeRenewal, dropSessionResources, recordProposal, maxRenewalsInFlight, scheduleRenewal, applySessionUpdate } from './ownership.js';
+import { reissueRead, enqueue, failRequest, isRead, refuse, removeRequest, reply, ensureWakeBy } from './requests.js';
 
 /*
  * Opens, renews and expires a client's session with the store, and handles its responses (Raft dissertation,
@@ -30,15 +30,15 @@ export function openSession(step: Step): void {
  * Returns the bytes to send for a request, wrapped in a session envelope if the store needs to know the
  * session.
  */
-export function bodyOf(state: ClientState, { mode, sequence, operation }: Request): Uint8Array {
+export function encodeRequestBody(state: ClientState, { mode, sequence, operation }: PendingRequest): Uint8Array {
   const { self: client, session, ownership } = state;
-  const { heard } = ownership;
+  const { lastEventSeen } = ownership;
   if (session === null) return operation;
   if (isRead(mode) && ownership.sessionMs > 0)
-    return encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, heard, operation });
+    return encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, lastEventSeen, operation });
   if (sequence === 0) return operation;
   const first = firstUnanswered(state);
-  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, heard, operation });
+  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, lastEventSeen, operation });
 }
 
 /** Returns the lowest sequence number that is still unanswered, whether in flight or waiting for a retry. The store may drop earlier answers. */
@@ -48,9 +48,9 @@ export function firstUnanswered(state: ClientState): number {
 }
 
 /** Records the newly opened session so that writes can be sent, or tries again if opening failed. */
-export function onOpened(step: Step, result: Uint8Array): void {
+export function onSessionOpened(step: Step, result: Uint8Array): void {
   const { state } = step;
-  const answer = readAnswer(result);
+  const answer = tryDecodeAnswer(result);
   state.opening = false;
   if (answer?.kind !== 'opened') return openSession(step);
   state.session = answer.session;
@@ -58,11 +58,11 @@ export function onOpened(step: Step, result: Uint8Array): void {
 }
 
 /** Handles the response to a write in the session. */
-export function onResult(step: Step, request: Request, result: Uint8Array): void {
-  const answer = readAnswer(result);
+export function onResult(step: Step, request: PendingRequest, result: Uint8Array): void {
+  const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
-    takeNews(step, answer.news, request.sequence);
-    if (request.request === null) endRenewal(step, answer.news, isWatching(step.state), request.sequence);
+    applySessionUpdate(step, answer.update, request.sequence);
+    if (request.request === null) completeRenewal(step, answer.update, isWatching(step.state), request.sequence);
     return reply(step, request, answer.result);
   }
   // A renewal is always valid, so a rejected one means that the session is unusable. So does a discarded
@@ -81,31 +81,31 @@ function isWatching({ requests }: ClientState): boolean {
  * Handles the response to a read. If the session has resources but the response carries no events, the read
  * is reissued, because it might reveal a change before the watch for it fires.
  */
-export function onRead(step: Step, request: Request, result: Uint8Array): void {
+export function onRead(step: Step, request: PendingRequest, result: Uint8Array): void {
   const { session, ownership } = step.state;
-  const answer = isList(result) ? readAnswer(result) : null;
+  const answer = isEncodedList(result) ? tryDecodeAnswer(result) : null;
   if (answer?.kind === 'session-expired') return expireSession(step);
-  const isWithout = answer?.kind !== 'result';
-  if (isWithout && session !== null && ownership.sessionMs > 0) return askAnew(step.state, request);
-  remove(step.state, request);
-  if (isWithout) return reply(step, request, result);
-  takeNews(step, answer.news, 0);
-  if (request.request === null && ownership.isNudged) askForNews(step);
+  const lacksEnvelope = answer?.kind !== 'result';
+  if (lacksEnvelope && session !== null && ownership.sessionMs > 0) return reissueRead(step.state, request);
+  removeRequest(step.state, request);
+  if (lacksEnvelope) return reply(step, request, result);
+  applySessionUpdate(step, answer.update, 0);
+  if (request.request === null && ownership.hasPendingEvents) pollForEvents(step);
   reply(step, request, answer.result);
 }
 
 /** Polls for watch events after a server's notification, with at most one poll in flight. */
-export function onNudge(step: Step): void {
+export function onEventsAvailable(step: Step): void {
   const { ownership, requests } = step.state;
   if (ownership.sessionMs === 0) return;
   const isAsking = requests.some(({ request, mode }) => request === null && mode === 'read');
-  if (isAsking) ownership.isNudged = true;
-  else askForNews(step);
+  if (isAsking) ownership.hasPendingEvents = true;
+  else pollForEvents(step);
 }
 
-function askForNews(step: Step): void {
-  step.state.ownership.isNudged = false;
-  enqueue(step, null, 'read', renewal);
+function pollForEvents(step: Step): void {
+  step.state.ownership.hasPendingEvents = false;
+  enqueue(step, null, 'read', sessionRenewal);
 }
 
 /** Sends a renewal if the session has watches or ephemeral entries and one is due. */
@@ -113,11 +113,11 @@ export function renewIfDue(step: Step): void {
   const { ownership, requests, session } = step.state;
   if (ownership.sessionMs === 0 || session === null) return;
   if (ownership.renewAt <= step.now) {
-    const underWay = requests.filter(({ request, mode }) => request === null && mode === 'write');
-    if (underWay.length < renewalsMax) enqueue(step, null, 'write', renewal);
-    renewLater(ownership, step.now);
+    const inFlight = requests.filter(({ request, mode }) => request === null && mode === 'write');
+    if (inFlight.length < maxRenewalsInFlight) enqueue(step, null, 'write', sessionRenewal);
+    scheduleRenewal(ownership, step.now);
   }
-  wake(step, ownership.renewAt);
+  ensureWakeBy(step, ownership.renewAt);
 }
 
 /**
@@ -127,10 +127,10 @@ export function renewIfDue(step: Step): void {
 function expireSession(step: Step): void {
   const { state } = step;
   state.session = null;
-  const hasLost = loseAll(step);
+  const hasLost = dropSessionResources(step);
   for (const request of state.requests.filter(({ sequence }) => sequence > 0).reverse())
-    giveUp(step, request, 'session-expired');
-  for (const { operation } of state.requests) noteProposed(step, operation);
-  if (hasLost) for (const read of state.requests.filter(({ mode }) => isRead(mode))) askAnew(state, read);
+    failRequest(step, request, 'session-expired');
+  for (const { operation } of state.requests) recordProposal(step, operation);
+  if (hasLost) for (const read of state.requests.filter(({ mode }) => isRead(mode))) reissueRead(state, read);
   if (!state.opening && state.requests.some(({ mode }) => mode === 'write')) openSession(step);
 }

@@ -3,11 +3,11 @@ import type { Effect } from '../../core/index.js';
 import {
   appendEntry,
   commitEntries,
-  createApplying,
+  createApplyState,
   createLog,
   type Log,
-  noteApplied,
-  settleSnapshot,
+  recordApplied,
+  completeSnapshot,
   snapshotIfDue,
 } from './index.js';
 
@@ -15,16 +15,16 @@ import {
 function createServer(entries: number, bytes = 100) {
   const log: Log<string, string> = createLog('');
   for (let index = 1; index <= entries; index++) appendEntry(log, `e${index}`, 1, bytes);
-  const state = createApplying<string>();
+  const state = createApplyState<string>();
   const effects: Effect<string>[] = [];
   const step = { state, now: 0, effects };
   return {
     state,
     effects,
     commit: (upTo: number) =>
-      commitEntries(step, log, upTo, (entry) => ({ reign: 1, command: new TextEncoder().encode(entry) })),
+      commitEntries(step, log, upTo, (entry) => ({ epoch: 1, command: new TextEncoder().encode(entry) })),
     execute(upTo: number) {
-      noteApplied(state, log, [{ index: upTo, result: new Uint8Array() }]);
+      recordApplied(state, log, [{ index: upTo, result: new Uint8Array() }]);
       effects.length = 0;
       snapshotIfDue(step, log, 4, 1, (index, compactedIndex) => `${index} behind ${compactedIndex}`);
       return effects;
@@ -52,7 +52,7 @@ test('takes a snapshot once enough entries are applied and the store has caught 
   expect(execute(5)).toEqual([{ type: 'takeSnapshot', index: 5, meta: '5 behind 4', ops }]);
   commit(9);
   expect(execute(9)).toEqual([]);
-  expect(settleSnapshot(state)).toBe('5 behind 4');
+  expect(completeSnapshot(state)).toBe('5 behind 4');
   expect(execute(9)).toHaveLength(1);
 });
 

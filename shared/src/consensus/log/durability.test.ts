@@ -4,10 +4,10 @@ import {
   appendEntry,
   createDurability,
   createLog,
-  cutFrom,
+  truncateAndPersist,
   lastIndex,
   markDurable,
-  promise,
+  sendWhenDurable,
   writeEntry,
   writeHardState,
 } from './index.js';
@@ -24,10 +24,10 @@ describe('sendWhenDurable', () => {
     const { durability, effects, step } = createServer();
     const first = writeHardState(step(), 'term', 1);
     const second = writeEntry(step(), 1, 'a');
-    promise(step(), 'b', 'has the entry', second);
-    promise(step(), 'b', 'is in the term');
+    sendWhenDurable(step(), 'b', 'has the entry', second);
+    sendWhenDurable(step(), 'b', 'is in the term');
     markDurable(durability, first);
-    promise(step(), 'b', 'is still in the term');
+    sendWhenDurable(step(), 'b', 'is still in the term');
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
       { type: 'send', to: 'b', message: 'has the entry', after: second },
       { type: 'send', to: 'b', message: 'is in the term', after: first },
@@ -57,7 +57,7 @@ describe('the durable index', () => {
     const first = writeEntry(step(), 1, 'a');
     const second = writeEntry(step(), 2, 'b');
     markDurable(durability, first);
-    cutFrom(step(), log, 1);
+    truncateAndPersist(step(), log, 1);
     expect(lastIndex(log)).toBe(0);
     expect(durability.durableIndex).toBe(0);
     const third = writeEntry(step(), 1, 'c');

@@ -1,4 +1,4 @@
-import { type Index, type NodeId, record, type WriteId, type WritingStepOf } from '../../core/index.js';
+import { type Index, type NodeId, addDiskOp, type WriteId, type WritingStepContext } from '../../core/index.js';
 import { type Log, truncateFrom } from './log.js';
 
 /** Tracks which of a server's writes are durable, and therefore what the server may acknowledge. */
@@ -19,13 +19,13 @@ export function createDurability(): Durability {
   return { lastWrite: 0, durableWrite: 0, hardStateWrite: 0, unstable: [], durableIndex: 0 };
 }
 
-type Step<Message> = WritingStepOf<{ readonly durability: Durability }, Message>;
+type Step<Message> = WritingStepContext<{ readonly durability: Durability }, Message>;
 
 /**
  * Sends a message once both `write` and the latest hard state are durable. Use it for messages that must stay
  * true after a crash.
  */
-export function promise<Message>(
+export function sendWhenDurable<Message>(
   { state, effects }: Step<Message>,
   to: NodeId,
   message: NoInfer<Message>,
@@ -37,7 +37,7 @@ export function promise<Message>(
 }
 
 export function writeHardState<Message>(step: Step<Message>, key: string, value: unknown): WriteId {
-  const write = record(step, { kind: 'set', key, value });
+  const write = addDiskOp(step, { kind: 'set', key, value });
   step.state.durability.hardStateWrite = write;
   return write;
 }
@@ -45,7 +45,7 @@ export function writeHardState<Message>(step: Step<Message>, key: string, value:
 /** Persists an entry that has been appended to the in-memory log, and returns the write's id. */
 export function writeEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
   const { unstable } = step.state.durability;
-  const write = record(step, { kind: 'append', index, value });
+  const write = addDiskOp(step, { kind: 'append', index, value });
   const last = unstable.at(-1);
   if (last?.write === write) last.lastIndex = index;
   else unstable.push({ write, lastIndex: index });
@@ -56,10 +56,10 @@ export function writeEntry<Message>(step: Step<Message>, index: Index, value: un
  * Deletes the entries from `index` onwards, in memory and on disk. Pending writes of those entries no longer
  * advance `durableIndex`.
  */
-export function cutFrom<Message>(step: Step<Message>, log: Log<unknown, unknown>, index: Index): void {
+export function truncateAndPersist<Message>(step: Step<Message>, log: Log<unknown, unknown>, index: Index): void {
   const { durability } = step.state;
   truncateFrom(log, index);
-  record(step, { kind: 'truncateFrom', index });
+  addDiskOp(step, { kind: 'truncateFrom', index });
   durability.durableIndex = Math.min(durability.durableIndex, index - 1);
   for (const unstable of durability.unstable) unstable.lastIndex = Math.min(unstable.lastIndex, index - 1);
 }

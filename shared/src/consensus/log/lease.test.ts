@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { type DiskImage, type Effect, emptyDisk } from '../../core/index.js';
+import { type DiskContents, type Effect, emptyDisk } from '../../core/index.js';
 import {
   announceSpeed,
   canReadByLease,
@@ -10,28 +10,28 @@ import {
   createLeaseState,
   endLease,
   extendLease,
-  forgoLease,
+  disableLease,
   grantLease,
   holdsLease,
-  isGuardedFrom,
+  isBlockedByGrant,
   type LeaseOptions,
-  leaseBound,
+  leaseClockAssumptions,
   leaseMs,
-  leaseRules,
-  readByLease,
+  leaseInvariants,
+  leaseReadNote,
   recordLeaderSpeed,
   recoverLeaderSpeed,
   type Speed,
   speedSchema,
-  timeRound,
+  recordRoundStart,
   waitOutLease,
 } from './index.js';
 
 test('measures a lease from the start of the latest round that a quorum has acknowledged', () => {
   const lease = createLease();
-  timeRound(lease, 1, 100);
-  timeRound(lease, 2, 150);
-  timeRound(lease, 3, 200);
+  recordRoundStart(lease, 1, 100);
+  recordRoundStart(lease, 2, 150);
+  recordRoundStart(lease, 3, 200);
   extendLease(lease, 2, 80);
   expect(holdsLease(lease, 229)).toBe(true);
   expect(holdsLease(lease, 230)).toBe(false);
@@ -39,22 +39,22 @@ test('measures a lease from the start of the latest round that a quorum has ackn
 
 test('renews an ended lease only with a later round, and never renews a disabled lease', () => {
   const lease = createLease();
-  timeRound(lease, 1, 100);
+  recordRoundStart(lease, 1, 100);
   endLease(lease);
   extendLease(lease, 1, 80);
   expect(holdsLease(lease, 101)).toBe(false);
-  timeRound(lease, 2, 110);
+  recordRoundStart(lease, 2, 110);
   extendLease(lease, 2, 80);
   expect(holdsLease(lease, 120)).toBe(true);
-  forgoLease(lease);
-  timeRound(lease, 3, 130);
+  disableLease(lease);
+  recordRoundStart(lease, 3, 130);
   extendLease(lease, 3, 80);
   expect(holdsLease(lease, 140)).toBe(false);
 });
 
 test('remembers the 64 newest unanswered rounds, and drops those that a quorum has answered', () => {
   const lease = createLease();
-  for (let round = 1; round <= 70; round++) timeRound(lease, round, round);
+  for (let round = 1; round <= 70; round++) recordRoundStart(lease, round, round);
   extendLease(lease, 6, 80);
   expect(holdsLease(lease, 0)).toBe(false);
   extendLease(lease, 7, 80);
@@ -69,10 +69,10 @@ test('a lease is shorter than a grant by the drift bound', () => {
 });
 
 test('declares a clock bound and the fresh-reads invariant only when lease reads are on', () => {
-  expect(leaseBound(options)).toEqual({ driftPercent: 25, jumps: false });
-  expect(leaseRules(options)).toMatchObject([{ kind: 'fresh-reads', note: readByLease }]);
-  expect(leaseBound({ ...options, leaseReads: false })).toBeNull();
-  expect(leaseRules({ ...options, leaseReads: false })).toEqual([]);
+  expect(leaseClockAssumptions(options)).toEqual({ driftPercent: 25, jumps: false });
+  expect(leaseInvariants(options)).toMatchObject([{ kind: 'fresh-reads', note: leaseReadNote }]);
+  expect(leaseClockAssumptions({ ...options, leaseReads: false })).toBeNull();
+  expect(leaseInvariants({ ...options, leaseReads: false })).toEqual([]);
 });
 
 const createServer = (leaseReads = true) => ({
@@ -83,7 +83,7 @@ const createServer = (leaseReads = true) => ({
 type Server = ReturnType<typeof createServer>;
 
 /** Handles a leader's message at time 0, and returns the values written to disk. */
-function receive(state: Server, epoch: number, speed?: Speed): DiskImage['values'] {
+function receive(state: Server, epoch: number, speed?: Speed): DiskContents['values'] {
   const effects: Effect<never>[] = [];
   recordLeaderSpeed({ state, now: 0, effects, ops: null }, epoch, speed);
   grantLease(state, 0, 'leader');
@@ -125,10 +125,10 @@ describe('a leader', () => {
 describe('a lease grant', () => {
   test('blocks every candidate but its holder until it expires', () => {
     const server = createServer();
-    expect(isGuardedFrom('other', server.guard, 0)).toBe(false);
+    expect(isBlockedByGrant('other', server.grant, 0)).toBe(false);
     receive(server, 1);
-    expect([149, 150].map((now) => isGuardedFrom('other', server.guard, now))).toEqual([true, false]);
-    expect(isGuardedFrom('leader', server.guard, 0)).toBe(false);
+    expect([149, 150].map((now) => isBlockedByGrant('other', server.grant, now))).toEqual([true, false]);
+    expect(isBlockedByGrant('leader', server.grant, 0)).toBe(false);
   });
 
   test.each([
@@ -140,7 +140,7 @@ describe('a lease grant', () => {
     const server = createServer();
     changeSpeed(server, 0, factor, false);
     receive(server, 1, quarter);
-    expect(server.guard.until).toBe(ms);
+    expect(server.grant.until).toBe(ms);
   });
 
   test('keeps its remaining fraction across speed changes, and stays expired once it has expired', () => {
@@ -148,11 +148,11 @@ describe('a lease grant', () => {
     changeSpeed(server, 0, 1 / 4, false);
     receive(server, 1, quarter);
     changeSpeed(server, 75, 1, false);
-    expect(server.guard).toEqual({ holder: 'leader', until: 375 });
+    expect(server.grant).toEqual({ holder: 'leader', until: 375 });
     changeSpeed(server, 225, 1 / 2, false);
-    expect(server.guard.until).toBe(300);
+    expect(server.grant.until).toBe(300);
     changeSpeed(server, 400, 1 / 4, false);
-    expect(server.guard.until).toBe(300);
+    expect(server.grant.until).toBe(300);
   });
 
   test.each([
@@ -165,16 +165,16 @@ describe('a lease grant', () => {
     const server = createServer();
     receive(server, 2, { ...quarter, version: 5 });
     receive(server, epoch, { factor: 1, version });
-    expect(server.guard.until).toBe(ms);
+    expect(server.grant.until).toBe(ms);
   });
 
   test("is waited out at the leader's speed after a restart", () => {
     const server = createServer();
-    const waitedMs = (values: DiskImage['values']): number => {
+    const waitedMs = (values: DiskContents['values']): number => {
       const restarted = createServer();
       recoverLeaderSpeed(restarted, { ...emptyDisk, values });
       waitOutLease(restarted, 0, null);
-      return restarted.guard.until;
+      return restarted.grant.until;
     };
     expect(waitedMs({})).toBe(150);
     expect(waitedMs(receive(server, 1, quarter))).toBe(600);
@@ -191,8 +191,8 @@ describe('a lease grant', () => {
   test("ignores the leader's speed and adds no restart delay when lease reads are off", () => {
     const server = createServer(false);
     waitOutLease(server, 0, null);
-    expect(server.guard.until).toBe(0);
+    expect(server.grant.until).toBe(0);
     expect(receive(server, 1, quarter)).toEqual({});
-    expect(server.guard.until).toBe(150);
+    expect(server.grant.until).toBe(150);
   });
 });

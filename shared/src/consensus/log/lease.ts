@@ -1,16 +1,16 @@
 import * as v from 'valibot';
 import {
-  type ClockBound,
+  type ClockAssumptions,
   CounterSchema,
-  type DiskImage,
+  type DiskContents,
   type NodeId,
-  type Reign,
-  type ReportRule,
-  speedMin,
-  type WritingStepOf,
+  type Epoch,
+  type TraceInvariant,
+  minSpeed,
+  type WritingStepContext,
 } from '../../core/index.js';
 import { type Durability, writeHardState } from './durability.js';
-import { readByLease } from './reads.js';
+import { leaseReadNote } from './reads.js';
 
 export type LeaseOptions = {
   readonly leaseReads: boolean;
@@ -31,14 +31,14 @@ export function leaseMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOption
  * Returns the clock assumptions of lease reads, or null if they are off. A follower whose clock runs too fast
  * could help elect a new leader while the old lease is still valid.
  */
-export function leaseBound({ leaseReads, clockDriftPercent }: LeaseOptions): ClockBound | null {
+export function leaseClockAssumptions({ leaseReads, clockDriftPercent }: LeaseOptions): ClockAssumptions | null {
   return leaseReads ? { driftPercent: clockDriftPercent, jumps: false } : null;
 }
 
 /** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
-export function leaseRules({ leaseReads }: LeaseOptions): readonly ReportRule[] {
+export function leaseInvariants({ leaseReads }: LeaseOptions): readonly TraceInvariant[] {
   const sentence = 'A read reflects every write that was committed before the read began.';
-  return leaseReads ? [{ name: 'fresh-reads', sentence, kind: 'fresh-reads', note: readByLease }] : [];
+  return leaseReads ? [{ name: 'fresh-reads', sentence, kind: 'fresh-reads', note: leaseReadNote }] : [];
 }
 
 /**
@@ -49,7 +49,7 @@ export function leaseRules({ leaseReads }: LeaseOptions): readonly ReportRule[] 
 export type Lease = {
   /** The expiry time on this node's clock, or 0 if there is no lease. */
   until: number;
-  isForgone: boolean;
+  isDisabled: boolean;
   /**
    * Heartbeat rounds that a quorum has not yet acknowledged, with the start times from which a lease is
    * measured.
@@ -58,16 +58,16 @@ export type Lease = {
 };
 
 /** Maximum number of unacknowledged rounds to track. A leader steps down long before it misses this many. */
-const roundsMax = 64;
+const maxPendingRounds = 64;
 
 export function createLease(): Lease {
-  return { until: 0, isForgone: false, rounds: [] };
+  return { until: 0, isDisabled: false, rounds: [] };
 }
 
 /** Records the start time of a heartbeat round. Call it before the round's messages are sent. */
-export function timeRound({ rounds }: Lease, round: number, now: number): void {
+export function recordRoundStart({ rounds }: Lease, round: number, now: number): void {
   rounds.push({ round, sentAt: now });
-  if (rounds.length > roundsMax) rounds.shift();
+  if (rounds.length > maxPendingRounds) rounds.shift();
 }
 
 /**
@@ -84,8 +84,8 @@ export function extendLease(lease: Lease, confirmed: number, leaseMs: number): v
   lease.rounds.splice(0, done);
 }
 
-export function holdsLease({ until, isForgone }: Lease, now: number): boolean {
-  return !isForgone && now < until;
+export function holdsLease({ until, isDisabled }: Lease, now: number): boolean {
+  return !isDisabled && now < until;
 }
 
 /** Ends the current lease and discards the pending rounds. Only rounds that start later can renew it. */
@@ -97,29 +97,29 @@ export function endLease(lease: Lease): void {
 /**
  * Disables the lease for the rest of this leadership, because another server may now be elected at any time.
  */
-export function forgoLease(lease: Lease): void {
+export function disableLease(lease: Lease): void {
   endLease(lease);
-  lease.isForgone = true;
+  lease.isDisabled = true;
 }
 
 /**
  * The follower's side of a lease. Until `until` on its own clock, the server helps elect no node other than
  * `holder`. A null `holder` blocks every candidate.
  */
-export type Guard = { readonly holder: NodeId | null; readonly until: number };
+export type LeaseGrant = { readonly holder: NodeId | null; readonly until: number };
 
-export const noGuard: Guard = { holder: null, until: 0 };
+export const noGrant: LeaseGrant = { holder: null, until: 0 };
 
 /** The speed of a server's clock as a fraction of real time. `version` counts its changes, so that receivers can order them. */
 export type Speed = { readonly factor: number; readonly version: number };
 
 /** The speed that the leader of `epoch` (a term or ballot) announced. */
-type LeaderSpeed = Speed & { readonly epoch: Reign };
+type LeaderSpeed = Speed & { readonly epoch: Epoch };
 
 const initialSpeed: Speed = { factor: 1, version: 0 };
 
 export const speedSchema = v.strictObject({
-  factor: v.pipe(v.number(), v.minValue(speedMin), v.maxValue(1)),
+  factor: v.pipe(v.number(), v.minValue(minSpeed), v.maxValue(1)),
   version: CounterSchema,
 });
 
@@ -129,7 +129,7 @@ export const leaderSpeedKey = 'leaderSpeed';
 
 /** The lease state of a server in any role. README.md explains why it is safe across speed changes and pauses. */
 export type LeaseState = {
-  guard: Guard;
+  grant: LeaseGrant;
   speed: Speed;
   isPaused: boolean;
   /** The newest speed announced by a leader. Persistent, because grants outlive a restart. */
@@ -137,11 +137,11 @@ export type LeaseState = {
 };
 
 export function createLeaseState(): LeaseState {
-  return { guard: noGuard, speed: initialSpeed, isPaused: false, leaderSpeed: { ...initialSpeed, epoch: 0 } };
+  return { grant: noGrant, speed: initialSpeed, isPaused: false, leaderSpeed: { ...initialSpeed, epoch: 0 } };
 }
 
 type Server = LeaseState & { readonly options: LeaseOptions };
-type Step<Message> = WritingStepOf<Server & { readonly durability: Durability }, Message>;
+type Step<Message> = WritingStepContext<Server & { readonly durability: Durability }, Message>;
 
 /** Returns whether a leader may serve a read locally. A paused leader may not: its lease expires in real time while its clock is stopped. */
 export function canReadByLease({ options, isPaused }: Server, lease: Lease, now: number): boolean {
@@ -160,12 +160,12 @@ function grantMs({ options, speed, leaderSpeed }: Server): number {
 
 /** Applies a change of this server's own speed. The same fraction of a running grant remains, so speeding up does not cut it short. */
 export function changeSpeed(server: Server, now: number, factor: number, isPaused: boolean): void {
-  const { guard, speed } = server;
+  const { grant, speed } = server;
   server.isPaused = isPaused;
   if (factor === speed.factor) return;
-  const remaining = (guard.until - now) / grantMs(server);
+  const remaining = (grant.until - now) / grantMs(server);
   server.speed = { factor, version: speed.version + 1 };
-  if (remaining > 0) server.guard = { ...guard, until: now + remaining * grantMs(server) };
+  if (remaining > 0) server.grant = { ...grant, until: now + remaining * grantMs(server) };
 }
 
 /**
@@ -173,7 +173,7 @@ export function changeSpeed(server: Server, now: number, factor: number, isPause
  * `grantLease`, and send the reply with `sendWhenDurable`, which waits for the write. A new leader calls it
  * without a speed: all earlier leases have expired by then.
  */
-export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Reign, speed = initialSpeed): void {
+export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Epoch, speed = initialSpeed): void {
   const { state } = step;
   const known = state.leaderSpeed;
   const isNewer = epoch === known.epoch ? speed.version > known.version : epoch > known.epoch;
@@ -184,14 +184,14 @@ export function recordLeaderSpeed<Message>(step: Step<Message>, epoch: Reign, sp
 }
 
 /** Restores what `recordLeaderSpeed` wrote. Throws if the stored value is malformed. */
-export function recoverLeaderSpeed(server: LeaseState, { values }: DiskImage): void {
+export function recoverLeaderSpeed(server: LeaseState, { values }: DiskContents): void {
   const stored = values[leaderSpeedKey];
   if (stored !== undefined) server.leaderSpeed = v.parse(leaderSpeedSchema, stored);
 }
 
 /** Grants or renews a lease. There is no separate message for this: every reply to a leader is a grant. */
 export function grantLease(server: Server, now: number, holder: NodeId | null): void {
-  server.guard = { holder, until: now + grantMs(server) };
+  server.grant = { holder, until: now + grantMs(server) };
 }
 
 /** Waits out a whole grant after a restart or a sleep, when the server cannot know how much of its last one remains. */
@@ -199,6 +199,6 @@ export function waitOutLease(server: Server, now: number, holder: NodeId | null)
   if (server.options.leaseReads) grantLease(server, now, holder);
 }
 
-export function isGuardedFrom(candidate: NodeId, { holder, until }: Guard, now: number): boolean {
+export function isBlockedByGrant(candidate: NodeId, { holder, until }: LeaseGrant, now: number): boolean {
   return holder !== candidate && now < until;
 }

@@ -11,75 +11,75 @@ import {
   lastPosition,
   positionAt,
   sliceFrom,
-  trailingFrom,
+  compactionPoint,
   truncateFrom,
 } from './index.js';
 
-type Position = { readonly reign: number };
+type Position = { readonly epoch: number };
 
-function logOf(reigns: readonly number[]): Log<Position, Position> {
-  const log: Log<Position, Position> = createLog({ reign: 0 });
-  for (const reign of reigns) appendEntry(log, { reign }, reign, 100);
+function logOf(epochs: readonly number[]): Log<Position, Position> {
+  const log: Log<Position, Position> = createLog({ epoch: 0 });
+  for (const epoch of epochs) appendEntry(log, { epoch }, epoch, 100);
   return log;
 }
 
-type Act =
-  | { readonly kind: 'append'; readonly rise: number }
-  | { readonly kind: 'truncate' | 'compact'; readonly share: number };
+type LogOperation =
+  | { readonly kind: 'append'; readonly increment: number }
+  | { readonly kind: 'truncate' | 'compact'; readonly fraction: number };
 
-const acts: fc.Arbitrary<readonly Act[]> = fc.array(
+const operations: fc.Arbitrary<readonly LogOperation[]> = fc.array(
   fc.oneof(
-    { weight: 4, arbitrary: fc.record({ kind: fc.constant('append' as const), rise: fc.nat(2) }) },
+    { weight: 4, arbitrary: fc.record({ kind: fc.constant('append' as const), increment: fc.nat(2) }) },
     fc.record({
       kind: fc.constantFrom('truncate' as const, 'compact' as const),
-      share: fc.double({ min: 0, max: 1, noNaN: true }),
+      fraction: fc.double({ min: 0, max: 1, noNaN: true }),
     }),
   ),
   { maxLength: 60 },
 );
 
 /** Applies the operations both to a log and to a reference list of epochs that is never compacted. */
-function run(all: readonly Act[]): {
+function run(all: readonly LogOperation[]): {
   readonly log: Log<Position, Position>;
-  readonly reigns: readonly number[];
+  readonly epochs: readonly number[];
 } {
   const log = logOf([]);
-  const reigns: number[] = [];
-  for (const act of all) {
-    const span = reigns.length - log.offset;
-    if (act.kind === 'append') {
-      const reign = (reigns.at(-1) ?? 1) + Math.max(0, act.rise - 1);
-      reigns.push(reign);
-      appendEntry(log, { reign }, reign, reign);
+  const epochs: number[] = [];
+  for (const operation of all) {
+    const span = epochs.length - log.offset;
+    if (operation.kind === 'append') {
+      const epoch = (epochs.at(-1) ?? 1) + Math.max(0, operation.increment - 1);
+      epochs.push(epoch);
+      appendEntry(log, { epoch }, epoch, epoch);
     } else if (span > 0) {
-      const index = log.offset + 1 + Math.floor(act.share * (span - 1));
-      if (act.kind === 'compact') compactTo(log, index, { reign: reigns[index - 1] ?? 0 });
+      const index = log.offset + 1 + Math.floor(operation.fraction * (span - 1));
+      if (operation.kind === 'compact') compactTo(log, index, { epoch: epochs[index - 1] ?? 0 });
       else {
         truncateFrom(log, index);
-        reigns.length = index - 1;
+        epochs.length = index - 1;
       }
     }
   }
-  return { log, reigns };
+  return { log, epochs };
 }
 
 test('a log matches a plain list after any sequence of appends, truncations and compactions', () => {
   fc.assert(
-    fc.property(acts, (all) => {
-      const { log, reigns } = run(all);
-      expect(lastIndex(log)).toBe(reigns.length);
-      expect(lastPosition(log).reign).toBe(reigns.at(-1) ?? 0);
-      expect(positionAt(log, reigns.length + 1)).toBeNull();
+    fc.property(operations, (all) => {
+      const { log, epochs } = run(all);
+      expect(lastIndex(log)).toBe(epochs.length);
+      expect(lastPosition(log).epoch).toBe(epochs.at(-1) ?? 0);
+      expect(positionAt(log, epochs.length + 1)).toBeNull();
       expect(positionAt(log, log.offset - 1)).toBeNull();
-      expect(positionAt(log, log.offset)?.reign).toBe(reigns[log.offset - 1] ?? 0);
+      expect(positionAt(log, log.offset)?.epoch).toBe(epochs[log.offset - 1] ?? 0);
       const runs: [number, number][] = [];
-      for (let index = log.offset + 1; index <= reigns.length; index++) {
-        const reign = reigns[index - 1] ?? 0;
-        expect(positionAt(log, index)?.reign).toBe(reign);
-        if (runs.at(-1)?.[1] !== reign) runs.push([index, reign]);
+      for (let index = log.offset + 1; index <= epochs.length; index++) {
+        const epoch = epochs[index - 1] ?? 0;
+        expect(positionAt(log, index)?.epoch).toBe(epoch);
+        if (runs.at(-1)?.[1] !== epoch) runs.push([index, epoch]);
       }
-      expect(log.runs).toEqual(runs);
-      expect(log.sizes).toEqual(reigns.slice(log.offset));
+      expect(log.epochRuns).toEqual(runs);
+      expect(log.sizes).toEqual(epochs.slice(log.offset));
     }),
   );
 });
@@ -87,10 +87,10 @@ test('a log matches a plain list after any sequence of appends, truncations and 
 test('a log throws when an index is out of range', () => {
   const log = logOf([3]);
   expect(() => truncateFrom(log, 2)).toThrow('truncation index is within the log');
-  expect(() => compactTo(log, 2, { reign: 3 })).toThrow('compaction index is within the log');
+  expect(() => compactTo(log, 2, { epoch: 3 })).toThrow('compaction index is within the log');
   expect(() => entryAt(log, 2)).toThrow('requested entry is in the log');
-  compactTo(log, 1, { reign: 3 });
-  appendEntry(log, { reign: 3 }, 3, 1);
+  compactTo(log, 1, { epoch: 3 });
+  appendEntry(log, { epoch: 3 }, 3, 1);
   expect(() => truncateFrom(log, 1)).toThrow('truncation index is within the log');
 });
 
@@ -106,19 +106,19 @@ describe('log size limits', () => {
     expect(taken(1, 9, 299)).toEqual([2, 200]);
     expect(taken(5, 9, 1)).toEqual([1, 100]);
     expect(taken(6, 9, 1_000)).toEqual([0, 0]);
-    compactTo(log, 1, { reign: 1 });
+    compactTo(log, 1, { epoch: 1 });
     expect(taken(2, 9, 1_000)).toEqual([4, 400]);
     expect(() => taken(1, 9, 1_000)).toThrow('have not been compacted');
   });
 
   test('keeps the entries retained after a snapshot within the entry and byte limits', () => {
     const log = logOf([1, 1, 1, 1, 1]);
-    expect(trailingFrom(log, 4, 2, 1_000)).toBe(2);
-    expect(trailingFrom(log, 4, 9, 300)).toBe(1);
-    expect(trailingFrom(log, 4, 9, 299)).toBe(2);
-    expect(trailingFrom(log, 4, 0, 1_000)).toBe(4);
-    compactTo(log, 3, { reign: 1 });
-    expect(trailingFrom(log, 4, 9, 1_000)).toBe(3);
+    expect(compactionPoint(log, 4, 2, 1_000)).toBe(2);
+    expect(compactionPoint(log, 4, 9, 300)).toBe(1);
+    expect(compactionPoint(log, 4, 9, 299)).toBe(2);
+    expect(compactionPoint(log, 4, 0, 1_000)).toBe(4);
+    compactTo(log, 3, { epoch: 1 });
+    expect(compactionPoint(log, 4, 9, 1_000)).toBe(3);
     expect(bytesBetween(log, 3, 5)).toBe(200);
   });
 });

@@ -1,4 +1,4 @@
-import { assert, type DiskImage, type Index, type Reign } from '../../core/index.js';
+import { assert, type DiskContents, type Index, type Epoch } from '../../core/index.js';
 
 /**
  * An in-memory log that holds the entries after `offset`. A snapshot covers the earlier ones. `epochRuns` is
@@ -10,35 +10,35 @@ import { assert, type DiskImage, type Index, type Reign } from '../../core/index
  */
 export type Log<Position, Entry extends Position> = {
   offset: Index;
-  covered: Position;
+  offsetPosition: Position;
   readonly entries: Entry[];
   /** A close upper bound on the encoded size of each entry, in bytes. */
   readonly sizes: number[];
-  readonly runs: [Index, Reign][];
+  readonly epochRuns: [Index, Epoch][];
 };
 
 type AnyLog = Log<unknown, unknown>;
 
 export function createLog<Position, Entry extends Position>(
-  covered: Position,
+  offsetPosition: Position,
   offset: Index = 0,
 ): Log<Position, Entry> {
-  return { offset, covered, entries: [], sizes: [], runs: [] };
+  return { offset, offsetPosition, entries: [], sizes: [], epochRuns: [] };
 }
 
 export function lastIndex({ offset, entries }: AnyLog): Index {
   return offset + entries.length;
 }
 
-export function lastPosition<Position>({ covered, entries }: Log<Position, Position>): Position {
-  return entries.at(-1) ?? covered;
+export function lastPosition<Position>({ offsetPosition, entries }: Log<Position, Position>): Position {
+  return entries.at(-1) ?? offsetPosition;
 }
 
 /**
  * Returns the position of the entry at `index`, or null if `index` is before the offset or beyond the end.
  */
 export function positionAt<Position>(log: Log<Position, Position>, index: Index): Position | null {
-  return index === log.offset ? log.covered : (log.entries[index - log.offset - 1] ?? null);
+  return index === log.offset ? log.offsetPosition : (log.entries[index - log.offset - 1] ?? null);
 }
 
 export function entryAt<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
@@ -50,18 +50,18 @@ export function entryAt<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
 export function appendEntry<Entry>(
   log: Log<unknown, Entry>,
   entry: Entry,
-  reign: Reign,
+  epoch: Epoch,
   bytes: number,
 ): Index {
   log.entries.push(entry);
   log.sizes.push(bytes);
   const index = lastIndex(log);
-  if (log.runs.at(-1)?.[1] !== reign) log.runs.push([index, reign]);
+  if (log.epochRuns.at(-1)?.[1] !== epoch) log.epochRuns.push([index, epoch]);
   return index;
 }
 
 /** Appends the entries on disk that follow the log's offset. Throws if they leave a gap. */
-export function restoreEntries(log: AnyLog, disk: DiskImage, append: (value: unknown) => Index): void {
+export function restoreEntries(log: AnyLog, disk: DiskContents, append: (value: unknown) => Index): void {
   for (const { index, value } of disk.log) {
     if (index > log.offset) assert(append(value) === index, 'the log on disk has no gaps');
   }
@@ -73,32 +73,32 @@ export function truncateFrom(log: AnyLog, index: Index): void {
   assert(index > log.offset && index <= lastIndex(log), 'the truncation index is within the log');
   log.entries.length = index - log.offset - 1;
   log.sizes.length = log.entries.length;
-  while ((log.runs.at(-1)?.[0] ?? 0) >= index) log.runs.pop();
+  while ((log.epochRuns.at(-1)?.[0] ?? 0) >= index) log.epochRuns.pop();
 }
 
 /** Discards the entries up to and including `index`, which a snapshot now covers. */
-export function compactTo<Position>(log: Log<Position, Position>, index: Index, covered: Position): void {
+export function compactTo<Position>(log: Log<Position, Position>, index: Index, offsetPosition: Position): void {
   assert(index >= log.offset && index <= lastIndex(log), 'the compaction index is within the log');
   log.entries.splice(0, index - log.offset);
   log.sizes.splice(0, index - log.offset);
   log.offset = index;
-  log.covered = covered;
-  const { runs } = log;
-  const kept = runs.findIndex((_, i) => (runs[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1);
-  runs.splice(0, kept < 0 ? runs.length : kept);
-  if (runs[0] !== undefined) runs[0][0] = index + 1;
+  log.offsetPosition = offsetPosition;
+  const { epochRuns } = log;
+  const firstRetained = epochRuns.findIndex((_, i) => (epochRuns[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1);
+  epochRuns.splice(0, firstRetained < 0 ? epochRuns.length : firstRetained);
+  if (epochRuns[0] !== undefined) epochRuns[0][0] = index + 1;
 }
 
 /**
  * Discards the whole log and restarts it after `offset`. Used when an installed snapshot conflicts with the
  * log.
  */
-export function resetTo<Position>(log: Log<Position, Position>, offset: Index, covered: Position): void {
+export function resetTo<Position>(log: Log<Position, Position>, offset: Index, offsetPosition: Position): void {
   log.offset = offset;
-  log.covered = covered;
+  log.offsetPosition = offsetPosition;
   log.entries.length = 0;
   log.sizes.length = 0;
-  log.runs.length = 0;
+  log.epochRuns.length = 0;
 }
 
 /** Returns the total size in bytes of the entries after `from`, up to and including `to`. */
@@ -112,18 +112,18 @@ export function bytesBetween({ offset, sizes }: AnyLog, from: Index, to: Index):
  * Returns the index to compact to, so that the retained entries up to `index` stay within `maxEntries` and
  * `maxBytes`.
  */
-export function trailingFrom(log: AnyLog, index: Index, entriesMax: number, bytesMax: number): Index {
+export function compactionPoint(log: AnyLog, index: Index, maxEntries: number, maxBytes: number): Index {
   let from = index;
   let bytes = 0;
-  while (from > log.offset && index - from < entriesMax) {
+  while (from > log.offset && index - from < maxEntries) {
     bytes += log.sizes[from - log.offset - 1] ?? 0;
-    if (bytes > bytesMax) break;
+    if (bytes > maxBytes) break;
     from -= 1;
   }
   return from;
 }
 
-export type Slice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
+export type LogSlice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
 
 /**
  * Returns a batch of entries that starts at `from` and fits both limits. The first entry is included even if
@@ -132,16 +132,16 @@ export type Slice<Entry> = { readonly entries: readonly Entry[]; readonly bytes:
 export function sliceFrom<Entry>(
   { offset, entries, sizes }: Log<unknown, Entry>,
   from: Index,
-  entriesMax: number,
-  bytesMax: number,
-): Slice<Entry> {
+  maxEntries: number,
+  maxBytes: number,
+): LogSlice<Entry> {
   const start = from - offset - 1;
   assert(start >= 0, 'the requested entries have not been compacted');
   let end = start;
   let bytes = 0;
-  while (end < entries.length && end - start < entriesMax) {
+  while (end < entries.length && end - start < maxEntries) {
     const more = sizes[end] ?? 0;
-    if (bytes + more > bytesMax && end > start) break;
+    if (bytes + more > maxBytes && end > start) break;
     bytes += more;
     end += 1;
   }

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { beginReads, createRequests, endReads } from './index.js';
+import { startReadRound, createLeaderRequests, completeReadRound } from './index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 
 test('batches reads that arrive during a confirmation round into the next round', () => {
-  const leader = createRequests();
+  const leader = createLeaderRequests();
   const effects: Effect<never>[] = [];
   const step = { state: { nextQuery: 1 }, now: 0, effects };
-  expect(beginReads(leader, 5)).toBe(false);
+  expect(startReadRound(leader, 5)).toBe(false);
   leader.waiting.push(read(1));
-  expect(beginReads(leader, 5)).toBe(true);
+  expect(startReadRound(leader, 5)).toBe(true);
   leader.waiting.push(read(2), read(3));
-  expect(beginReads(leader, 6)).toBe(false);
-  endReads(step, leader);
-  expect(beginReads(leader, 7)).toBe(true);
+  expect(startReadRound(leader, 6)).toBe(false);
+  completeReadRound(step, leader);
+  expect(startReadRound(leader, 7)).toBe(true);
   expect(leader.readRound).toBe(2);
-  endReads(step, leader);
+  completeReadRound(step, leader);
   const asked = effects.map((effect) => (effect.type === 'query' ? [effect.query, effect.atIndex] : []));
   expect(asked).toEqual([
     [1, 5],

@@ -1,4 +1,4 @@
-import { type Index, note, type StepOf } from '../../core/index.js';
+import { type Index, note, type StepContext } from '../../core/index.js';
 import type { OpenRequests, PendingRead } from '../client/index.js';
 
 /**
@@ -6,7 +6,7 @@ import type { OpenRequests, PendingRead } from '../client/index.js';
  * dissertation, section 6.4): each waits for a heartbeat round that starts after it arrives. A quorum's
  * acknowledgement proves that no other leader had committed anything when the round started.
  */
-export type Requests = OpenRequests & {
+export type LeaderRequests = OpenRequests & {
   waiting: PendingRead[];
   confirming: PendingRead[];
   readIndex: Index;
@@ -15,7 +15,7 @@ export type Requests = OpenRequests & {
   round: number;
 };
 
-export function createRequests(): Requests {
+export function createLeaderRequests(): LeaderRequests {
   return { writes: [], waiting: [], confirming: [], queries: [], readIndex: 0, readRound: 0, round: 0 };
 }
 
@@ -23,7 +23,7 @@ export function createRequests(): Requests {
  * Starts one confirmation round for all waiting reads, unless a round is in progress. Returns true if the
  * caller must now send heartbeats.
  */
-export function beginReads(leader: Requests, commitIndex: Index): boolean {
+export function startReadRound(leader: LeaderRequests, commitIndex: Index): boolean {
   if (leader.waiting.length === 0 || leader.confirming.length > 0) return false;
   leader.round += 1;
   leader.readRound = leader.round;
@@ -33,10 +33,10 @@ export function beginReads(leader: Requests, commitIndex: Index): boolean {
   return true;
 }
 
-type Step<Message> = StepOf<{ nextQuery: number }, Message>;
+type Step<Message> = StepContext<{ nextQuery: number }, Message>;
 
 /** Queries the store at the read index for the reads whose round a quorum has acknowledged. */
-export function endReads<Message>(step: Step<Message>, leader: Requests): void {
+export function completeReadRound<Message>(step: Step<Message>, leader: LeaderRequests): void {
   query(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
@@ -45,24 +45,24 @@ export function endReads<Message>(step: Step<Message>, leader: Requests): void {
  * Code of the note that a leader emits when it serves reads under its lease. The trace checker uses it to
  * detect stale reads.
  */
-export const readByLease = 'read-by-lease';
+export const leaseReadNote = 'read-by-lease';
 
 /** Serves reads without a confirmation round. The caller must hold a valid lease. */
 export function queryByLease<Message>(
   step: Step<Message>,
-  leader: Requests,
+  leader: LeaderRequests,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {
   const [first] = reads;
   if (first === undefined) return;
-  note(step, readByLease, { index: atIndex, client: first.client });
+  note(step, leaseReadNote, { index: atIndex, client: first.client });
   query(step, leader, reads, atIndex);
 }
 
 export function query<Message>(
   { state, effects }: Step<Message>,
-  { queries }: Pick<Requests, 'queries'>,
+  { queries }: Pick<LeaderRequests, 'queries'>,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {

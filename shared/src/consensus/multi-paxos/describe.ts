@@ -6,47 +6,47 @@ import type { MultiPaxosMessage } from './messages.js';
 export function describe(message: MultiPaxosMessage): MessageInfo {
   switch (message.type) {
     case 'prepare':
-      return { kind: 'Prepare', reign: message.ballot, entries: 0, summary: { after: message.after } };
+      return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { after: message.after } };
     case 'promise': {
-      const { ballot: reign, chosenIndex, accepted } = message;
-      return { kind: 'Promise', reign, entries: accepted.length, answer: 'yes', summary: { chosenIndex } };
+      const { ballot: epoch, chosenIndex, accepted } = message;
+      return { kind: 'Promise', epoch, entries: accepted.length, answer: 'yes', summary: { chosenIndex } };
     }
     case 'refused':
       return {
         kind: 'Refused',
-        reign: message.ballot,
+        epoch: message.ballot,
         entries: 0,
         answer: 'no',
         summary: { promised: message.promised },
       };
     case 'accept': {
-      const { ballot: reign, slot, values, chosenIndex } = message;
-      return { kind: 'Accept', reign, entries: values.length, summary: { slot, chosenIndex } };
+      const { ballot: epoch, slot, values, chosenIndex } = message;
+      return { kind: 'Accept', epoch, entries: values.length, summary: { slot, chosenIndex } };
     }
     case 'accepted': {
-      const { ballot: reign, slot, count } = message;
-      return { kind: 'Accepted', reign, entries: 0, answer: 'yes', summary: { slot, count } };
+      const { ballot: epoch, slot, count } = message;
+      return { kind: 'Accepted', epoch, entries: 0, answer: 'yes', summary: { slot, count } };
     }
     case 'heartbeat': {
-      const { ballot: reign, chosenIndex, round } = message;
-      return { kind: 'Heartbeat', reign, entries: 0, summary: { chosenIndex, round } };
+      const { ballot: epoch, chosenIndex, round } = message;
+      return { kind: 'Heartbeat', epoch, entries: 0, summary: { chosenIndex, round } };
     }
     case 'heard':
       return {
         kind: 'Heard',
-        reign: message.ballot,
+        epoch: message.ballot,
         entries: 0,
         answer: 'yes',
         summary: { round: message.round },
       };
     case 'fetch':
-      return { kind: 'Fetch', reign: 0, entries: 0, summary: { from: message.from } };
+      return { kind: 'Fetch', epoch: 0, entries: 0, summary: { from: message.from } };
     case 'learn': {
       const { from, chosen, chosenIndex } = message;
-      return { kind: 'Learn', reign: 0, entries: chosen.length, summary: { from, chosenIndex } };
+      return { kind: 'Learn', epoch: 0, entries: chosen.length, summary: { from, chosenIndex } };
     }
     case 'snapshot':
-      return { kind: 'Snapshot', reign: message.ballot, entries: 0, summary: { index: message.index } };
+      return { kind: 'Snapshot', epoch: message.ballot, entries: 0, summary: { index: message.index } };
     case 'clientRequests':
     case 'controlRequest':
     case 'clusterServers':

@@ -1,35 +1,35 @@
 import {
-  type Forgery,
-  type LiarContext,
-  type Lie,
-  otherBytes,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
+  corruptBytes,
   type RandomState,
-  type Word,
+  type MessageClass,
 } from '../../core/index.js';
-import { forgeResponses } from '../client/index.js';
-import { ownerOf } from '../log/index.js';
+import { corruptResponses } from '../client/index.js';
+import { ballotOwner } from '../log/index.js';
 import type { MultiPaxosMessage, Value } from './messages.js';
 
 /**
  * Mutates Multi-Paxos messages for a Byzantine node. Nothing is signed, so one node can violate safety by
  * proposing two values in a slot or by hiding the values it has accepted.
  */
-export const forgery: Forgery<MultiPaxosMessage> = {
-  wordOf,
-  learn: () => undefined,
-  forge,
-  agree,
+export const mutator: MessageMutator<MultiPaxosMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
   impersonate: () => null,
 };
 
-function wordOf(message: MultiPaxosMessage, voters: readonly string[]): Word {
+function classify(message: MultiPaxosMessage, voters: readonly string[]): MessageClass {
   switch (message.type) {
     case 'accept':
-      return { kind: 'proposal', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'proposal', leader: ballotOwner(message.ballot, voters) };
     case 'accepted':
-      return { kind: 'vote', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'vote', leader: ballotOwner(message.ballot, voters) };
     case 'promise':
-      return { kind: 'view-change', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'view-change', leader: ballotOwner(message.ballot, voters) };
     case 'clientResponses':
       return { kind: 'reply', leader: null };
     default:
@@ -37,37 +37,37 @@ function wordOf(message: MultiPaxosMessage, voters: readonly string[]): Word {
   }
 }
 
-function forge(message: MultiPaxosMessage, lie: Lie, { random }: LiarContext): MultiPaxosMessage | null {
+function mutate(message: MultiPaxosMessage, mutation: MutationKind, { random }: MutationContext): MultiPaxosMessage | null {
   switch (message.type) {
     case 'accept':
-      if (lie === 'other-digest')
-        return { ...message, values: message.values.map((value) => garbled(value, random)) };
-      return lie === 'other-order' ? { ...message, values: inOtherOrder(message.values) } : null;
+      if (mutation === 'other-digest')
+        return { ...message, values: message.values.map((value) => corruptValue(value, random)) };
+      return mutation === 'other-order' ? { ...message, values: reorderValues(message.values) } : null;
     case 'promise':
-      return lie === 'left-out' || lie === 'other-digest'
+      return mutation === 'left-out' || mutation === 'other-digest'
         ? { ...message, chosenIndex: 0, accepted: [] }
         : null;
     case 'clientResponses':
-      return lie === 'other-result' ? forgeResponses(message, random) : null;
+      return mutation === 'other-result' ? corruptResponses(message, random) : null;
     default:
       return null;
   }
 }
 
-function garbled(value: Value, random: RandomState): Value {
-  return value === null ? null : otherBytes(value, random);
+function corruptValue(value: Value, random: RandomState): Value {
+  return value === null ? null : corruptBytes(value, random);
 }
 
 /**
  * Reverses the values, or replaces a single value with a no-op. The result is deterministic, so all its
  * recipients get the same variant.
  */
-function inOtherOrder(values: readonly Value[]): readonly Value[] {
+function reorderValues(values: readonly Value[]): readonly Value[] {
   return values.length > 1 ? values.toReversed() : [null];
 }
 
 /** Promises every ballot and accepts every proposal. */
-function agree(message: MultiPaxosMessage): readonly MultiPaxosMessage[] {
+function voteFor(message: MultiPaxosMessage): readonly MultiPaxosMessage[] {
   switch (message.type) {
     case 'prepare':
       return [{ type: 'promise', ballot: message.ballot, chosenIndex: 0, accepted: [], isWhole: true }];

@@ -1,38 +1,38 @@
 import { type Index, majority, type NodeId } from '../../core/index.js';
 import {
-  answerRetry,
+  respondRetry,
   type ClientRequest,
   type ClientRequests,
-  hopsMax,
+  maxHops,
   type PendingRead,
-  takeRequests,
-  tellLeader,
-  track,
+  acceptClientRequests,
+  notifyLocalClientOfLeader,
+  trackWrites,
 } from '../client/index.js';
 import {
   announceSpeed,
-  beginReads,
+  startReadRound,
   canReadByLease,
-  endReads,
+  completeReadRound,
   extendLease,
   lastIndex,
   leaseMs,
   queryByLease,
-  timeRound,
+  recordRoundStart,
 } from '../log/index.js';
 import { resetElectionTimer, stepDown } from './acceptor.js';
-import { appendChosen, handChosen } from './learner.js';
-import { type Accepted, type Heard, sizeOf, type Value } from './messages.js';
-import { heartbeatTimer, type LeadingRole, openBytesMax, type Step, send } from './state.js';
+import { appendChosen, applyChosen } from './learner.js';
+import { type Accepted, type HeartbeatAck, valueSize, type Value } from './messages.js';
+import { heartbeatTimer, type LeadingRole, maxOpenBytes, type Step, send } from './state.js';
 
 /**
  * Starts phase 2 by proposing the values that phase 1 recovered, beginning at the first unchosen slot. A null
  * value is a no-op that fills a gap.
  */
-export function beginLeading(step: Step, role: LeadingRole, left: readonly Value[]): void {
-  tellLeader(step);
-  propose(step, role, left);
-  if (left.length === 0) heartbeat(step, role, 0);
+export function beginLeading(step: Step, role: LeadingRole, recovered: readonly Value[]): void {
+  notifyLocalClientOfLeader(step);
+  propose(step, role, recovered);
+  if (recovered.length === 0) heartbeat(step, role, 0);
   step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: step.state.options.heartbeatMs });
 }
 
@@ -41,17 +41,17 @@ export function onClientRequests(step: Step, message: ClientRequests): void {
   const { role, leader, options, log } = step.state;
   const { client, hops, requests } = message;
   if (role.name !== 'leading') {
-    if (leader === null || hops >= hopsMax) return answerRetry(step, client, requests);
+    if (leader === null || hops >= maxHops) return respondRetry(step, client, requests);
     return send(step, leader, { ...message, hops: hops + 1 });
   }
   const chosenIndex = lastIndex(log);
-  const room = {
-    pendingMax: options.pendingRequestsMax,
+  const capacity = {
+    maxPending: options.pendingRequestsMax,
     writes: options.window - (role.nextSlot - 1 - chosenIndex),
-    bytes: openBytesMax - role.openBytes,
+    bytes: maxOpenBytes - role.openBytes,
     commitIndex: chosenIndex,
   };
-  const { writes, reads } = takeRequests(step, role, client, requests, room);
+  const { writes, reads } = acceptClientRequests(step, role, client, requests, capacity);
   proposeWrites(step, role, client, writes);
   takeReads(step, role, reads);
 }
@@ -63,7 +63,7 @@ function proposeWrites(
   writes: readonly ClientRequest[],
 ): void {
   if (writes.length === 0) return;
-  track(role, client, writes, role.nextSlot);
+  trackWrites(role, client, writes, role.nextSlot);
   propose(
     step,
     role,
@@ -76,7 +76,7 @@ function propose(step: Step, role: LeadingRole, values: readonly Value[]): void 
   const slots = values.map((value) => {
     const slot = role.nextSlot++;
     role.open[slot] = { value, votes: [], isChosen: false, sentAt: step.now };
-    role.openBytes += sizeOf(value);
+    role.openBytes += valueSize(value);
     return slot;
   });
   for (const voter of step.state.voters) sendAccepts(step, role, voter, slots);
@@ -98,7 +98,7 @@ function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly 
   let next = 0;
   for (const slot of slots) {
     const value = role.open[slot]?.value ?? null;
-    const more = sizeOf(value);
+    const more = valueSize(value);
     const isFull = values.length === options.valuesPerMessageMax || bytes + more > options.bytesPerMessageMax;
     if (slot !== next || isFull) flush(next);
     values.push(value);
@@ -115,7 +115,7 @@ function sendAccepts(step: Step, role: LeadingRole, to: NodeId, slots: readonly 
 export function onAccepted(step: Step, role: LeadingRole, from: NodeId, message: Accepted): void {
   const { ballot, slot, count } = message;
   if (ballot !== role.ballot) return;
-  hear(step, role, from, 0);
+  recordResponse(step, role, from, 0);
   // Clamp the range, because a Byzantine acceptor could acknowledge slots that were never proposed.
   const first = Math.max(slot, lastIndex(step.state.log) + 1);
   for (let at = first; at < Math.min(slot + count, role.nextSlot); at += 1) {
@@ -124,10 +124,10 @@ export function onAccepted(step: Step, role: LeadingRole, from: NodeId, message:
     open.votes.push(from);
     open.isChosen ||= open.votes.length >= majority(step.state.voters.length);
   }
-  learnOwn(step, role);
+  appendChosenSlots(step, role);
 }
 
-function learnOwn(step: Step, role: LeadingRole): void {
+function appendChosenSlots(step: Step, role: LeadingRole): void {
   const { log } = step.state;
   const before = lastIndex(log);
   for (;;) {
@@ -135,11 +135,11 @@ function learnOwn(step: Step, role: LeadingRole): void {
     const next = role.open[slot];
     if (next?.isChosen !== true) break;
     appendChosen(step, { ballot: role.ballot, value: next.value });
-    role.openBytes -= sizeOf(next.value);
+    role.openBytes -= valueSize(next.value);
     delete role.open[slot];
   }
   if (lastIndex(log) === before) return;
-  handChosen(step);
+  applyChosen(step);
   heartbeat(step, role, 0);
   startRound(step, role);
 }
@@ -162,14 +162,14 @@ function heartbeat(step: Step, { ballot }: LeadingRole, round: number): void {
 export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
   const { state, now } = step;
   const { heartbeatMs, electionTimeoutMaxMs } = state.options;
-  const heard = Object.values(role.heard).filter(({ at }) => now - at <= electionTimeoutMaxMs);
-  if (now - role.since > electionTimeoutMaxMs && heard.length + 1 < majority(state.voters.length)) {
+  const responsive = Object.values(role.lastResponses).filter(({ at }) => now - at <= electionTimeoutMaxMs);
+  if (now - role.since > electionTimeoutMaxMs && responsive.length + 1 < majority(state.voters.length)) {
     stepDown(step, null);
     return resetElectionTimer(step);
   }
   step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: heartbeatMs });
   role.round += 1;
-  timeRound(role.lease, role.round, now);
+  recordRoundStart(role.lease, role.round, now);
   heartbeat(step, role, role.round);
   const due = Object.entries(role.open).filter(
     ([, { isChosen, sentAt }]) => !isChosen && now - sentAt >= heartbeatMs,
@@ -177,7 +177,7 @@ export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
   for (const [, open] of due) open.sentAt = now;
   for (const voter of state.voters) {
     const lacking = due.filter(([, { votes }]) => !votes.includes(voter)).map(([slot]) => Number(slot));
-    sendAccepts(step, role, voter, firstOf(step, role, lacking));
+    sendAccepts(step, role, voter, firstBatch(step, role, lacking));
   }
 }
 
@@ -185,31 +185,31 @@ export function onHeartbeatTimeout(step: Step, role: LeadingRole): void {
  * Returns the leading slots that fit in one message. The rest wait for the next heartbeat, so that
  * retransmissions do not flood a slow link.
  */
-function firstOf({ state }: Step, { open }: LeadingRole, slots: readonly Index[]): readonly Index[] {
+function firstBatch({ state }: Step, { open }: LeadingRole, slots: readonly Index[]): readonly Index[] {
   const { valuesPerMessageMax, bytesPerMessageMax } = state.options;
   let bytes = 0;
   const end = slots.findIndex((slot, i) => {
-    bytes += sizeOf(open[slot]?.value);
+    bytes += valueSize(open[slot]?.value);
     return i === valuesPerMessageMax || (bytes > bytesPerMessageMax && i > 0);
   });
   return end < 0 ? slots : slots.slice(0, end);
 }
 
-export function onHeard(step: Step, role: LeadingRole, from: NodeId, { ballot, round }: Heard): void {
+export function onHeartbeatAck(step: Step, role: LeadingRole, from: NodeId, { ballot, round }: HeartbeatAck): void {
   if (ballot !== role.ballot) return;
-  hear(step, role, from, Math.min(round, role.round));
+  recordResponse(step, role, from, Math.min(round, role.round));
   confirmRound(step, role);
 }
 
-function hear({ state, now }: Step, { heard }: LeadingRole, from: NodeId, round: number): void {
+function recordResponse({ state, now }: Step, { lastResponses }: LeadingRole, from: NodeId, round: number): void {
   if (from === state.self) return;
-  heard[from] = { at: now, round: Math.max(round, heard[from]?.round ?? 0) };
+  lastResponses[from] = { at: now, round: Math.max(round, lastResponses[from]?.round ?? 0) };
 }
 
 /** Serves reads under the lease if possible, and otherwise queues them for the next heartbeat round. */
 function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
   const { log } = step.state;
-  if (canReadByLease(step.state, role.lease, step.now) && knowsChosen(step, role))
+  if (canReadByLease(step.state, role.lease, step.now) && hasRecoveredSlots(step, role))
     return queryByLease(step, role, reads, lastIndex(log));
   role.waiting.push(...reads);
   startRound(step, role);
@@ -219,23 +219,23 @@ function takeReads(step: Step, role: LeadingRole, reads: readonly PendingRead[])
  * Returns whether all slots recovered in phase 1 are in the log. Until then the store may lack values chosen
  * under an earlier leader, so reads must wait.
  */
-function knowsChosen({ state }: Step, { limboIndex }: LeadingRole): boolean {
-  return lastIndex(state.log) >= limboIndex;
+function hasRecoveredSlots({ state }: Step, { lastRecoveredSlot }: LeadingRole): boolean {
+  return lastIndex(state.log) >= lastRecoveredSlot;
 }
 
 function startRound(step: Step, role: LeadingRole): void {
-  if (!knowsChosen(step, role) || !beginReads(role, lastIndex(step.state.log))) return;
-  timeRound(role.lease, role.round, step.now);
+  if (!hasRecoveredSlots(step, role) || !startReadRound(role, lastIndex(step.state.log))) return;
+  recordRoundStart(role.lease, role.round, step.now);
   heartbeat(step, role, role.round);
   confirmRound(step, role);
 }
 
 function confirmRound(step: Step, role: LeadingRole): void {
   const { voters, options } = step.state;
-  const rounds = [role.round, ...Object.values(role.heard).map(({ round }) => round)];
+  const rounds = [role.round, ...Object.values(role.lastResponses).map(({ round }) => round)];
   const confirmed = rounds.toSorted((a, b) => b - a)[majority(voters.length) - 1] ?? 0;
   extendLease(role.lease, confirmed, leaseMs(options));
   if (role.confirming.length === 0 || confirmed < role.readRound) return;
-  endReads(step, role);
+  completeReadRound(step, role);
   startRound(step, role);
 }

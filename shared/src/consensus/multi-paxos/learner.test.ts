@@ -3,7 +3,7 @@ import { emptyDisk } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { observe } from './observe.js';
-import { accept, heartbeat, lines, promise, Server, to } from './testing/server.js';
+import { accept, heartbeat, formatLines, promise, TestServer, to } from './testing/server.js';
 
 const fetch = (from: number): MultiPaxosMessage => ({ type: 'fetch', from });
 const learn = (
@@ -18,27 +18,27 @@ const learn = (
   chosenIndex,
 });
 
-function execute(a: Server, index: number): readonly string[] {
-  return lines(a.step({ type: 'executed', outcomes: [{ index, result: bytes('') }], digest: '' }));
+function execute(a: TestServer, index: number): readonly string[] {
+  return formatLines(a.step({ type: 'executed', outcomes: [{ index, result: bytes('') }], digest: '' }));
 }
 
-function receiveSnapshot(a: Server, index: number): readonly string[] {
+function receiveSnapshot(a: TestServer, index: number): readonly string[] {
   const message = { type: 'snapshot', index, ballot: 2 } as const;
-  return lines(a.step({ type: 'deliver', from: 'b', message, snapshot: {} }));
+  return formatLines(a.step({ type: 'deliver', from: 'b', message, snapshot: {} }));
 }
 
 /** Returns a server whose log holds these chosen values. */
-function learnerOf(texts: readonly string[], options: object = {}): Server {
-  const a = new Server(options);
-  a.hear('b', learn(1, texts, texts.length));
+function learnerOf(texts: readonly string[], options: object = {}): TestServer {
+  const a = new TestServer(options);
+  a.receive('b', learn(1, texts, texts.length));
   return a;
 }
 
 describe('learning from the leader', () => {
   test('commits accepted values up to the leader’s chosen index, and no further', () => {
-    const a = new Server();
-    for (const [i, text] of ['x', 'y', 'z'].entries()) a.hear('b', accept(2, i + 1, text));
-    expect(lines(a.deliver('b', heartbeat(2, 2)))).toEqual([
+    const a = new TestServer();
+    for (const [i, text] of ['x', 'y', 'z'].entries()) a.receive('b', accept(2, i + 1, text));
+    expect(formatLines(a.deliver('b', heartbeat(2, 2)))).toEqual([
       'election timer reset',
       'write 4: 1 = {ballot 2, value "x"}; 2 = {ballot 2, value "y"}',
       'commit, entries [{index 1, epoch 2, command "x"} {index 2, epoch 2, command "y"}]',
@@ -47,11 +47,11 @@ describe('learning from the leader', () => {
   });
 
   test('stops at a gap and fetches it, at most once per heartbeat interval', () => {
-    const a = new Server();
-    a.hear('b', accept(2, 2, 'y'));
+    const a = new TestServer();
+    a.receive('b', accept(2, 2, 'y'));
     const fetchesAfter = (ms: number) => {
       a.nowMs += ms;
-      return to('b', a.hear('b', heartbeat(2, 2)));
+      return to('b', a.receive('b', heartbeat(2, 2)));
     };
     expect([0, 49, 1].map(fetchesAfter)).toEqual([[fetch(1)], [], [fetch(1)]]);
     expect(a.state.commitIndex).toBe(0);
@@ -61,8 +61,8 @@ describe('learning from the leader', () => {
 describe('a learn message', () => {
   test('appends only the entries that are new, and prefers them to accepted values', () => {
     const a = learnerOf(['x']);
-    a.hear('b', accept(2, 2, 'not chosen'));
-    expect(lines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
+    a.receive('b', accept(2, 2, 'not chosen'));
+    expect(formatLines(a.deliver('c', learn(1, ['x', 'y'], 2, 3)))).toEqual([
       'write 3: 2 = {ballot 3, value "y"}',
       'commit, entries [{index 2, epoch 3, command "y"}]',
     ]);
@@ -70,29 +70,29 @@ describe('a learn message', () => {
   });
 
   test('is followed at once by a fetch for the rest, unless it was empty', () => {
-    const a = new Server();
-    a.hear('b', heartbeat(2, 3));
-    expect(a.hear('b', learn(1, ['x'], 3))).toEqual([['b', fetch(2)]]);
-    expect(a.hear('b', learn(2, [], 3))).toEqual([]);
+    const a = new TestServer();
+    a.receive('b', heartbeat(2, 3));
+    expect(a.receive('b', learn(1, ['x'], 3))).toEqual([['b', fetch(2)]]);
+    expect(a.receive('b', learn(2, [], 3))).toEqual([]);
     expect(a.state.commitIndex).toBe(1);
   });
 
   test('keeps the ballots along the log from decreasing', () => {
     const a = learnerOf(['x']);
-    a.hear('c', learn(2, ['y'], 2, 1));
+    a.receive('c', learn(2, ['y'], 2, 1));
     expect(a.state.log.entries.map(({ ballot }) => ballot)).toEqual([2, 2]);
   });
 
   test('from a non-voter is ignored', () => {
-    expect(new Server().deliver('z', learn(1, ['x'], 1))).toEqual([]);
+    expect(new TestServer().deliver('z', learn(1, ['x'], 1))).toEqual([]);
   });
 });
 
 describe('a fetch', () => {
   test('is answered with chosen entries only', () => {
     const a = learnerOf(['x', 'y']);
-    a.hear('b', accept(2, 3, 'not chosen'));
-    expect([2, 3, 4].map((from) => to('c', a.hear('c', fetch(from))))).toEqual([
+    a.receive('b', accept(2, 3, 'not chosen'));
+    expect([2, 3, 4].map((from) => to('c', a.receive('c', fetch(from))))).toEqual([
       [learn(2, ['y'], 2)],
       [learn(3, [], 2)],
       [],
@@ -102,9 +102,9 @@ describe('a fetch', () => {
   test('is answered within the message size limit, before and after a restart', () => {
     const texts = ['x', 'y', 'z'].map((letter) => letter.repeat(330));
     const a = learnerOf(texts, { bytesPerMessageMax: 1_024 });
-    expect(a.hear('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
+    expect(a.receive('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
     a.restart();
-    expect(a.hear('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
+    expect(a.receive('c', fetch(1))).toEqual([['c', learn(1, texts.slice(0, 2), 3)]]);
   });
 });
 
@@ -112,10 +112,10 @@ describe('taking a snapshot', () => {
   const options = { snapshotEverySlots: 3, snapshotTrailingSlots: 1 };
 
   /** Returns a server that is writing a snapshot at slot 3. */
-  function snapshotting(): Server {
+  function snapshotting(): TestServer {
     const a = learnerOf(['x', 'y'], options);
     expect(execute(a, 2)).toEqual([]);
-    a.hear('c', learn(3, ['z'], 3, 3));
+    a.receive('c', learn(3, ['z'], 3, 3));
     expect(execute(a, 3)).toEqual([
       'takeSnapshot, index 3, meta {ballot 3, compactedIndex 2, compactedBallot 2}, ops [{kind compactTo, index 2}]',
     ]);
@@ -127,7 +127,7 @@ describe('taking a snapshot', () => {
     expect(a.state.log.offset).toBe(0);
     a.step({ type: 'snapshotTaken', index: 3 });
     expect(a.state.log).toMatchObject({ offset: 2, offsetPosition: { ballot: 2 } });
-    expect(a.hear('c', fetch(3))).toEqual([['c', learn(3, ['z'], 3, 3)]]);
+    expect(a.receive('c', fetch(3))).toEqual([['c', learn(3, ['z'], 3, 3)]]);
   });
 
   test('sends the snapshot for compacted slots, one transfer per learner at a time', () => {
@@ -136,7 +136,7 @@ describe('taking a snapshot', () => {
     const transfer = (node: string) => [
       `sendSnapshot, to ${node}, message {type snapshot, index 3, ballot 3}`,
     ];
-    const fetchAll = () => ['b', 'c'].map((node) => lines(a.deliver(node, fetch(2))));
+    const fetchAll = () => ['b', 'c'].map((node) => formatLines(a.deliver(node, fetch(2))));
     expect(fetchAll()).toEqual([transfer('b'), transfer('c')]);
     expect(fetchAll()).toEqual([[], []]);
     a.step({ type: 'snapshotSent', to: 'b', ok: false });
@@ -153,8 +153,8 @@ describe('installing a snapshot', () => {
 
   test('replaces the log, and keeps the values accepted after it', () => {
     const a = learnerOf(['x']);
-    for (const slot of [4, 5, 6]) a.hear('b', accept(2, slot, `${slot}`));
-    a.hear('b', heartbeat(2, 5));
+    for (const slot of [4, 5, 6]) a.receive('b', accept(2, slot, `${slot}`));
+    a.receive('b', heartbeat(2, 5));
     expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops [{kind truncateFrom, index 1}]`]);
     a.step({ type: 'snapshotInstalled', index: 5 });
     expect(a.state).toMatchObject({
@@ -162,29 +162,29 @@ describe('installing a snapshot', () => {
       log: { offset: 5, offsetPosition: { ballot: 2 }, entries: [] },
     });
     expect(Object.keys(a.state.accepted)).toEqual(['6']);
-    expect(lines(a.deliver('b', heartbeat(2, 7))).slice(-2)).toEqual([
+    expect(formatLines(a.deliver('b', heartbeat(2, 7))).slice(-2)).toEqual([
       'commit, entries [{index 6, epoch 2, command "6"}]',
       'b <- fetch, from 7',
     ]);
   });
 
   test('suspends learning, fetching and elections until it has failed or finished', () => {
-    const a = new Server();
-    a.hear('b', accept(2, 1, 'x'));
+    const a = new TestServer();
+    a.receive('b', accept(2, 1, 'x'));
     expect(receiveSnapshot(a, 5)).toEqual([`${install}, ops []`]);
     expect(receiveSnapshot(a, 6)).toEqual([]);
     expect(a.deliver('b', learn(1, ['x'], 5))).toEqual([]);
-    expect(lines(a.deliver('b', heartbeat(2, 5)))).toEqual(['election timer reset']);
-    expect(lines(a.fire('election', 300))).toEqual(['election timer reset']);
+    expect(formatLines(a.deliver('b', heartbeat(2, 5)))).toEqual(['election timer reset']);
+    expect(formatLines(a.fire('election', 300))).toEqual(['election timer reset']);
     a.step({ type: 'snapshotRejected', reason: 'damaged' });
-    expect(a.hear('b', heartbeat(2, 5))).toEqual([['b', fetch(2)]]);
+    expect(a.receive('b', heartbeat(2, 5))).toEqual([['b', fetch(2)]]);
   });
 
   test('prevents a candidate from becoming leader until the installation ends', () => {
-    const a = new Server();
-    a.wait('election', 300);
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
     receiveSnapshot(a, 5);
-    a.hear('c', promise(1));
+    a.receive('c', promise(1));
     expect(a.state.role.name).toBe('preparing');
   });
 
@@ -206,10 +206,10 @@ test('updates the observed durable index after a restart and after installing a 
 
 describe('a restart', () => {
   test('applies the chosen log again, and keeps only the accepted values after it', () => {
-    const a = new Server({ window: 2 });
-    a.hear('b', accept(2, 1, 'x'));
-    a.hear('b', accept(2, 2, 'y', 1));
-    expect(lines(a.restart())).toEqual([
+    const a = new TestServer({ window: 2 });
+    a.receive('b', accept(2, 1, 'x'));
+    a.receive('b', accept(2, 2, 'y', 1));
+    expect(formatLines(a.restart())).toEqual([
       'commit, entries [{index 1, epoch 2, command "x"}]',
       'election timer reset',
     ]);
@@ -217,14 +217,14 @@ describe('a restart', () => {
   });
 
   test('resumes from the snapshot and the trailing entries', () => {
-    const a = new Server();
+    const a = new TestServer();
     const snapshot = { index: 3, meta: { ballot: 2, compactedIndex: 2, compactedBallot: 1 } };
     const log = [3, 4].map((index) => ({ index, value: { ballot: 2, value: bytes(`${index}`) } }));
-    expect(lines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
+    expect(formatLines(a.step({ type: 'start', disk: { ...emptyDisk, snapshot, log } }))).toEqual([
       'commit, entries [{index 4, epoch 2, command "4"}]',
       'election timer reset',
     ]);
-    expect(a.state.log.covered).toEqual({ ballot: 1 });
-    expect(a.hear('c', fetch(3))).toEqual([['c', learn(3, ['3', '4'], 4)]]);
+    expect(a.state.log.offsetPosition).toEqual({ ballot: 1 });
+    expect(a.receive('c', fetch(3))).toEqual([['c', learn(3, ['3', '4'], 4)]]);
   });
 });

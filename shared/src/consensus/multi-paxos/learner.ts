@@ -1,20 +1,20 @@
-import { assert, type Index, type NodeId, type Reign } from '../../core/index.js';
+import { assert, type Index, type NodeId, type Epoch } from '../../core/index.js';
 import {
   appendEntry,
-  type Committed,
+  type CommittedEntry,
   commitEntries,
   compactTo,
   lastIndex,
   lastPosition,
   positionAt,
   resetTo,
-  settleSnapshot,
+  completeSnapshot,
   sliceFrom,
   snapshotIfDue,
-  startAt,
+  resetToSnapshot,
   writeEntry,
 } from '../log/index.js';
-import { type Fetch, type Learn, type Proposal, type Snapshot, sizeOf } from './messages.js';
+import { type Fetch, type Learn, type Proposal, type SnapshotMessage, valueSize } from './messages.js';
 import { type Step, send } from './state.js';
 
 /** Upper bound on the bytes that an entry's field names add to its value in a message. */
@@ -22,7 +22,7 @@ const fieldsBytes = 24;
 
 /** Returns an upper bound on the size of a log entry in a message. */
 export function entrySize({ value }: Proposal): number {
-  return fieldsBytes + sizeOf(value);
+  return fieldsBytes + valueSize(value);
 }
 
 /**
@@ -38,8 +38,8 @@ export function appendChosen(step: Step, { ballot, value }: Proposal): void {
   delete state.accepted[index];
 }
 
-export function handChosen(step: Step): void {
-  const read = ({ ballot, value }: Proposal): Committed => ({ reign: ballot, command: value });
+export function applyChosen(step: Step): void {
+  const read = ({ ballot, value }: Proposal): CommittedEntry => ({ epoch: ballot, command: value });
   commitEntries(step, step.state.log, lastIndex(step.state.log), read);
 }
 
@@ -47,7 +47,7 @@ export function handChosen(step: Step): void {
  * Learns the slots up to `chosenIndex` whose values were accepted in the leader's `ballot`, since those
  * values are the chosen ones.
  */
-export function learnAccepted(step: Step, ballot: Reign, chosenIndex: Index): void {
+export function learnFromAccepted(step: Step, ballot: Epoch, chosenIndex: Index): void {
   const { state } = step;
   if (state.installing !== null) return;
   while (lastIndex(state.log) < chosenIndex) {
@@ -55,7 +55,7 @@ export function learnAccepted(step: Step, ballot: Reign, chosenIndex: Index): vo
     if (next?.ballot !== ballot) break;
     appendChosen(step, next);
   }
-  handChosen(step);
+  applyChosen(step);
 }
 
 /**
@@ -71,12 +71,12 @@ export function fetchMissing(step: Step, from: NodeId): void {
 }
 
 export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
-  const { log, options, transfers, snapshot } = step.state;
+  const { log, options, snapshotRecipients, snapshot } = step.state;
   const chosenIndex = lastIndex(log);
-  if (from > chosenIndex + 1 || transfers.includes(to)) return;
+  if (from > chosenIndex + 1 || snapshotRecipients.includes(to)) return;
   if (from <= log.offset) {
     assert(snapshot !== null, 'a compacted log has a snapshot');
-    transfers.push(to);
+    snapshotRecipients.push(to);
     const { index, meta } = snapshot;
     step.effects.push({
       type: 'sendSnapshot',
@@ -99,11 +99,11 @@ export function onLearn(step: Step, sender: NodeId, { from, chosen, chosenIndex 
   if (state.installing !== null || from > next) return;
   state.fetchedAt = null;
   for (const proposal of chosen.slice(next - from)) appendChosen(step, proposal);
-  handChosen(step);
+  applyChosen(step);
   if (lastIndex(state.log) < chosenIndex && chosen.length > 0) fetchMissing(step, sender);
 }
 
-export function onSnapshot(step: Step, { index, ballot }: Snapshot): void {
+export function onSnapshot(step: Step, { index, ballot }: SnapshotMessage): void {
   const { state, effects } = step;
   const { log, installing, taking } = state;
   state.fetchedAt = null;
@@ -119,7 +119,7 @@ export function onSnapshotInstalled({ state }: Step): void {
   const { installing, log, durability, accepted } = state;
   assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
-  startAt(state, installing);
+  resetToSnapshot(state, installing);
   resetTo(log, index, { ballot: meta.ballot });
   durability.unstable.length = 0;
   durability.durableIndex = index;
@@ -136,13 +136,13 @@ export function takeSnapshotIfDue(step: Step): void {
   }));
 }
 
-function ballotAt({ state: { log } }: Step, index: Index): Reign {
+function ballotAt({ state: { log } }: Step, index: Index): Epoch {
   const position = positionAt(log, index);
   assert(position !== null, 'the ballots at the snapshot and compaction indexes are known');
   return position.ballot;
 }
 
 export function onSnapshotTaken({ state }: Step): void {
-  const { compactedIndex, compactedBallot: ballot } = settleSnapshot(state);
+  const { compactedIndex, compactedBallot: ballot } = completeSnapshot(state);
   compactTo(state.log, compactedIndex, { ballot });
 }

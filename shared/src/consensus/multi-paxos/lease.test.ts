@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { accepted, promise, Server, to } from './testing/server.js';
+import { accepted, promise, TestServer, to } from './testing/server.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
 /** The leader's lease duration for a follower's grant of 150 ms. */
@@ -14,7 +14,7 @@ const read: MultiPaxosMessage = {
   configuration: { term: 0, index: 0 },
   requests: [{ request: 1, mode: 'read', body: bytes('r') }],
 };
-const heard = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heard', ballot, round });
+const heartbeatAck = (round: number, ballot = 1): MultiPaxosMessage => ({ type: 'heard', ballot, round });
 const prepare = (ballot: number): MultiPaxosMessage => ({ type: 'prepare', ballot, after: 0 });
 const heartbeat = (ballot: number): MultiPaxosMessage => ({
   type: 'heartbeat',
@@ -24,96 +24,96 @@ const heartbeat = (ballot: number): MultiPaxosMessage => ({
 });
 
 /** Creates leader `a` of three with ballot 1, just after it has sent heartbeat round 1. */
-function leading(options: object = leases): Server {
-  const a = new Server(options);
-  a.wait('election', 300);
-  a.hear('b', promise(1));
-  a.wait('heartbeat', 50);
+function leading(options: object = leases): TestServer {
+  const a = new TestServer(options);
+  a.fireAndSettle('election', 300);
+  a.receive('b', promise(1));
+  a.fireAndSettle('heartbeat', 50);
   return a;
 }
 
 /** Sends a read after `afterMs` and returns whether the leader serves it without contacting the acceptors. */
-function answersAlone(a: Server, afterMs: number): boolean {
+function servesReadLocally(a: TestServer, afterMs: number): boolean {
   a.nowMs += afterMs;
   return a.deliver('b', read).some(({ type }) => type === 'query');
 }
 
-const answerTo = (a: Server, from: string, ballot: number): string | undefined =>
-  to(from, a.hear(from, prepare(ballot)))[0]?.type;
+const answerTo = (a: TestServer, from: string, ballot: number): string | undefined =>
+  to(from, a.receive(from, prepare(ballot)))[0]?.type;
 
 describe('the leader’s lease', () => {
   test('lasts from when the acknowledged heartbeat was sent, shortened by the drift bound', () => {
     const a = leading();
-    expect(answersAlone(a, 0)).toBe(false);
+    expect(servesReadLocally(a, 0)).toBe(false);
     const b = leading();
     b.nowMs += 20;
-    b.hear('b', heard(1));
-    expect(answersAlone(b, leaseMs - 21)).toBe(true);
-    expect(answersAlone(b, 1)).toBe(false);
+    b.receive('b', heartbeatAck(1));
+    expect(servesReadLocally(b, leaseMs - 21)).toBe(true);
+    expect(servesReadLocally(b, 1)).toBe(false);
   });
 
   test('is not granted by an acknowledgement that arrives after it would have expired', () => {
     const a = leading();
     a.nowMs += leaseMs;
-    a.hear('b', heard(1));
-    expect(answersAlone(a, 0)).toBe(false);
+    a.receive('b', heartbeatAck(1));
+    expect(servesReadLocally(a, 0)).toBe(false);
   });
 
   test('is renewed by each acknowledged heartbeat', () => {
     const a = leading();
-    a.hear('b', heard(1));
-    a.wait('heartbeat', 50);
-    a.hear('c', heard(2));
-    expect(answersAlone(a, leaseMs - 1)).toBe(true);
+    a.receive('b', heartbeatAck(1));
+    a.fireAndSettle('heartbeat', 50);
+    a.receive('c', heartbeatAck(2));
+    expect(servesReadLocally(a, leaseMs - 1)).toBe(true);
   });
 
   test('serves no reads until the slots recovered in phase 1 are chosen', () => {
-    const a = new Server(leases);
-    a.wait('election', 300);
-    a.wait('election', 300);
-    a.hear('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
-    a.wait('heartbeat', 50);
-    a.hear('b', heard(1, 4));
-    expect(answersAlone(a, 1)).toBe(false);
-    a.hear('b', accepted(4, 1));
-    expect(answersAlone(a, 1)).toBe(true);
+    const a = new TestServer(leases);
+    a.fireAndSettle('election', 300);
+    a.fireAndSettle('election', 300);
+    a.receive('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
+    a.fireAndSettle('heartbeat', 50);
+    a.receive('b', heartbeatAck(1, 4));
+    expect(servesReadLocally(a, 1)).toBe(false);
+    a.receive('b', accepted(4, 1));
+    expect(servesReadLocally(a, 1)).toBe(true);
   });
 
   test('ends when the leader learns of a higher ballot, and must be acquired again in its next ballot', () => {
     const a = leading();
-    a.hear('b', heard(1));
-    expect(answersAlone(a, 1)).toBe(true);
-    a.hear('c', { type: 'refused', ballot: 1, promised: 3 });
-    expect(answersAlone(a, 1)).toBe(false);
-    a.hear('b', promise(4));
-    a.wait('heartbeat', 50);
+    a.receive('b', heartbeatAck(1));
+    expect(servesReadLocally(a, 1)).toBe(true);
+    a.receive('c', { type: 'refused', ballot: 1, promised: 3 });
+    expect(servesReadLocally(a, 1)).toBe(false);
+    a.receive('b', promise(4));
+    a.fireAndSettle('heartbeat', 50);
     // An acknowledgement for the previous ballot no longer grants a lease.
-    a.hear('b', heard(1));
-    expect([a.state.role.name, answersAlone(a, 1)]).toEqual(['leading', false]);
-    a.hear('b', heard(1, 4));
-    expect(answersAlone(a, 1)).toBe(true);
+    a.receive('b', heartbeatAck(1));
+    expect([a.state.role.name, servesReadLocally(a, 1)]).toEqual(['leading', false]);
+    a.receive('b', heartbeatAck(1, 4));
+    expect(servesReadLocally(a, 1)).toBe(true);
   });
 
   test('ends on a clock jump, and is not renewed by heartbeats sent before it', () => {
     const a = leading();
-    a.hear('b', heard(1));
-    a.wait('heartbeat', 50);
+    a.receive('b', heartbeatAck(1));
+    a.fireAndSettle('heartbeat', 50);
     a.step({ type: 'clockJumped', byMs: 0 });
-    a.hear('b', heard(2));
-    expect(answersAlone(a, 1)).toBe(false);
+    a.receive('b', heartbeatAck(2));
+    expect(servesReadLocally(a, 1)).toBe(false);
   });
 
   test('is not used when lease reads are off', () => {
     const a = leading({ leaseReads: false });
-    a.hear('b', heard(1));
-    expect(answersAlone(a, 1)).toBe(false);
+    a.receive('b', heartbeatAck(1));
+    expect(servesReadLocally(a, 1)).toBe(false);
   });
 });
 
 describe('an acceptor that has granted a lease', () => {
   test('rejects other candidates until the grant expires, even if the link to the leader is lost', () => {
-    const a = new Server(leases);
-    a.hear('b', heartbeat(2));
+    const a = new TestServer(leases);
+    a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });
     a.nowMs += 149;
     expect(answerTo(a, 'c', 3)).toBe('refused');
@@ -122,38 +122,38 @@ describe('an acceptor that has granted a lease', () => {
   });
 
   test('extends a running grant with every heartbeat', () => {
-    const a = new Server(leases);
-    a.hear('b', heartbeat(2));
+    const a = new TestServer(leases);
+    a.receive('b', heartbeat(2));
     a.nowMs += 100;
-    a.hear('b', heartbeat(2));
+    a.receive('b', heartbeat(2));
     a.nowMs += 149;
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
   test('immediately promises a higher ballot to the lease holder', () => {
-    const a = new Server(leases);
-    a.hear('b', heartbeat(2));
+    const a = new TestServer(leases);
+    a.receive('b', heartbeat(2));
     expect(answerTo(a, 'b', 5)).toBe('promise');
     expect(answerTo(a, 'c', 6)).toBe('refused');
   });
 
   test('moves its grant to the leader of a higher ballot and rejects the previous leader', () => {
-    const a = new Server(leases);
-    a.hear('b', heartbeat(2));
-    expect(a.hear('c', heartbeat(3))).toEqual([['c', heard(1, 3)]]);
-    expect(a.hear('b', heartbeat(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
+    const a = new TestServer(leases);
+    a.receive('b', heartbeat(2));
+    expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
+    expect(a.receive('b', heartbeat(2))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
   test('neither promises nor starts a ballot for a whole grant after a restart or a sleep', () => {
     for (const disturb of [
-      (a: Server) => a.restart('b', 'c'),
-      (a: Server) => a.step({ type: 'clockJumped', byMs: 60_000 }),
+      (a: TestServer) => a.restart('b', 'c'),
+      (a: TestServer) => a.step({ type: 'clockJumped', byMs: 60_000 }),
     ]) {
-      const a = new Server(leases);
+      const a = new TestServer(leases);
       a.nowMs += 1_000;
       disturb(a);
-      expect(a.wait('election', 149)).toEqual([]);
+      expect(a.fireAndSettle('election', 149)).toEqual([]);
       expect(answerTo(a, 'c', 3)).toBe('refused');
       a.nowMs += 1;
       expect(answerTo(a, 'c', 3)).toBe('promise');
@@ -161,22 +161,22 @@ describe('an acceptor that has granted a lease', () => {
   });
 
   test('grants a lease to an established leader immediately after a restart', () => {
-    const a = new Server(leases);
+    const a = new TestServer(leases);
     a.restart('b', 'c');
-    expect(a.hear('c', heartbeat(3))).toEqual([['c', heard(1, 3)]]);
+    expect(a.receive('c', heartbeat(3))).toEqual([['c', heartbeatAck(1, 3)]]);
     expect([answerTo(a, 'b', 5), answerTo(a, 'c', 6)]).toEqual(['refused', 'promise']);
   });
 
   test('keeps following its leader when the link to another node fails, even without leases', () => {
-    const a = new Server({ leaseReads: false });
-    a.hear('b', heartbeat(2));
+    const a = new TestServer({ leaseReads: false });
+    a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(answerTo(a, 'c', 3)).toBe('refused');
   });
 
   test('drops its grant when the link to the leader fails and lease reads are off', () => {
-    const a = new Server({ leaseReads: false });
-    a.hear('b', heartbeat(2));
+    const a = new TestServer({ leaseReads: false });
+    a.receive('b', heartbeat(2));
     a.step({ type: 'peerDown', peer: 'b' });
     expect(answerTo(a, 'c', 3)).toBe('promise');
   });

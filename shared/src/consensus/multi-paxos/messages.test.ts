@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { MessageError } from '../../core/index.js';
-import { bytes, spoilt } from '../../testing/index.js';
+import { bytes, malformedVariants } from '../../testing/index.js';
 import { type MultiPaxosMessage, parseMessage } from './messages.js';
-import { commandsMax } from './options.js';
-import { accept, accepted, heartbeat, promise, requests, Server } from './testing/server.js';
+import { maxValuesPerMessage } from './options.js';
+import { accept, accepted, heartbeat, promise, requests, TestServer } from './testing/server.js';
 
 const proposal = { ballot: 2, value: bytes('x') };
 const messages: readonly MultiPaxosMessage[] = [
@@ -22,14 +22,14 @@ const messages: readonly MultiPaxosMessage[] = [
 
 test.each(messages)('parses $type, and rejects a missing, extra or malformed field', (message) => {
   expect(parseMessage(message)).toEqual(message);
-  for (const malformed of spoilt(message)) expect(() => parseMessage(malformed)).toThrow(MessageError);
+  for (const malformed of malformedVariants(message)) expect(() => parseMessage(malformed)).toThrow(MessageError);
 });
 
 test.each([
   ['slot 0', accept(1, 0, 'x')],
   ['ballot 0', accept(0, 1, 'x')],
   ['no values', { ...accept(1, 1, 'x'), values: [] }],
-  ['too many values', { ...accept(1, 1, 'x'), values: new Array(commandsMax + 1).fill(null) }],
+  ['too many values', { ...accept(1, 1, 'x'), values: new Array(maxValuesPerMessage + 1).fill(null) }],
 ])('rejects an accept with %s', (_, message) => {
   expect(() => parseMessage(message)).toThrow(MessageError);
 });
@@ -42,5 +42,5 @@ test('a server ignores messages that are meant for clients or for other protocol
     { type: 'clusterServers', configuration, servers: ['b'] },
     { type: 'clientResponses', leader: 'b', applied: 0, responses: [] },
   ];
-  expect(ignored.flatMap((message) => new Server().deliver('b', message))).toEqual([]);
+  expect(ignored.flatMap((message) => new TestServer().deliver('b', message))).toEqual([]);
 });

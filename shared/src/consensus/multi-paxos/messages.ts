@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { CounterSchema, type Index, messageParser, type Reign } from '../../core/index.js';
+import { CounterSchema, type Index, createMessageParser, type Epoch } from '../../core/index.js';
 import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
 import { type Speed, speedSchema } from '../log/index.js';
-import { commandsMax } from './options.js';
+import { maxValuesPerMessage } from './options.js';
 
 /**
  * The value of a Multi-Paxos slot: an encoded store command with its session envelope, or null for a no-op
@@ -11,23 +11,23 @@ import { commandsMax } from './options.js';
 export type Value = Uint8Array | null;
 
 /** Returns the size of a value in bytes: 0 for a no-op or an empty slot. */
-export function sizeOf(value: Value | undefined): number {
+export function valueSize(value: Value | undefined): number {
   return value?.length ?? 0;
 }
 /** A value together with the ballot in which an acceptor accepted it. */
-export type Proposal = { readonly ballot: Reign; readonly value: Value };
+export type Proposal = { readonly ballot: Epoch; readonly value: Value };
 export type SlotProposal = Proposal & { readonly slot: Index };
 
 /** Phase 1a: asks for a promise, and for the proposals accepted in all slots after `after`. */
-export type Prepare = { readonly type: 'prepare'; readonly ballot: Reign; readonly after: Index };
+export type Prepare = { readonly type: 'prepare'; readonly ballot: Epoch; readonly after: Index };
 /**
  * Phase 1b: promises to accept no lower ballot. The sender knows the chosen values up to `chosenIndex`, and
  * `accepted` lists its proposals in later slots. `isWhole` is false if more proposals remain than fit in this
  * message.
  */
-export type Promised = {
+export type PromiseMessage = {
   readonly type: 'promise';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly chosenIndex: Index;
   readonly accepted: readonly SlotProposal[];
   readonly isWhole: boolean;
@@ -36,14 +36,14 @@ export type Promised = {
  * Rejects a ballot because the acceptor has promised a higher one or has an active leader. `promised` is its
  * current promise.
  */
-export type Refused = { readonly type: 'refused'; readonly ballot: Reign; readonly promised: Reign };
+export type Refused = { readonly type: 'refused'; readonly ballot: Epoch; readonly promised: Epoch };
 /**
  * Phase 2a: proposes values for consecutive slots starting at `slot`. It also reports that all slots up to
  * `chosenIndex` are chosen.
  */
 export type Accept = {
   readonly type: 'accept';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly slot: Index;
   readonly values: readonly Value[];
   readonly chosenIndex: Index;
@@ -51,21 +51,21 @@ export type Accept = {
 /** Phase 2b: confirms that `count` slots starting at `slot` are accepted in `ballot` and durable. */
 export type Accepted = {
   readonly type: 'accepted';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly slot: Index;
   readonly count: number;
 };
 /** The leader's heartbeat, which carries its chosen index. A `round` above 0 requests an acknowledgement. */
 export type Heartbeat = {
   readonly type: 'heartbeat';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly chosenIndex: Index;
   readonly round: number;
   /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
   readonly speed?: Speed;
 };
 /** Acknowledges a heartbeat round, confirming that the sender has promised no higher ballot. */
-export type Heard = { readonly type: 'heard'; readonly ballot: Reign; readonly round: number };
+export type HeartbeatAck = { readonly type: 'heard'; readonly ballot: Epoch; readonly round: number };
 /** A learner's request for the chosen values from slot `from` onwards. */
 export type Fetch = { readonly type: 'fetch'; readonly from: Index };
 export type Learn = {
@@ -78,65 +78,65 @@ export type Learn = {
  * Accompanies a snapshot sent in place of compacted slots. The runtime delivers it once all the snapshot's
  * data has arrived.
  */
-export type Snapshot = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Reign };
+export type SnapshotMessage = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Epoch };
 
 /** A message between Multi-Paxos servers. */
 export type ServerMessage =
   | Prepare
-  | Promised
+  | PromiseMessage
   | Refused
   | Accept
   | Accepted
   | Heartbeat
-  | Heard
+  | HeartbeatAck
   | Fetch
   | Learn
-  | Snapshot;
+  | SnapshotMessage;
 export type MultiPaxosMessage = ServerMessage | ClientMessage;
 
 const number = CounterSchema;
-const place = v.pipe(number, v.minValue(1));
+const positiveCounter = v.pipe(number, v.minValue(1));
 const value = v.nullable(commandSchema);
 const proposal = { ballot: number, value };
 
 /** Validates a proposal in a message or on disk. */
 export const proposalSchema = v.strictObject(proposal);
-export const slotProposalSchema = v.strictObject({ ...proposal, slot: place });
+export const slotProposalSchema = v.strictObject({ ...proposal, slot: positiveCounter });
 
 /** Validates a decoded frame body as a Multi-Paxos message. Throws `MessageError` if it is invalid. */
-export const parseMessage = messageParser<MultiPaxosMessage>('Multi-Paxos', {
+export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos', {
   ...clientSchemas,
-  prepare: v.strictObject({ type: v.literal('prepare'), ballot: place, after: number }),
+  prepare: v.strictObject({ type: v.literal('prepare'), ballot: positiveCounter, after: number }),
   promise: v.strictObject({
     type: v.literal('promise'),
-    ballot: place,
+    ballot: positiveCounter,
     chosenIndex: number,
-    accepted: v.pipe(v.array(slotProposalSchema), v.maxLength(commandsMax)),
+    accepted: v.pipe(v.array(slotProposalSchema), v.maxLength(maxValuesPerMessage)),
     isWhole: v.boolean(),
   }),
-  refused: v.strictObject({ type: v.literal('refused'), ballot: place, promised: number }),
+  refused: v.strictObject({ type: v.literal('refused'), ballot: positiveCounter, promised: number }),
   accept: v.strictObject({
     type: v.literal('accept'),
-    ballot: place,
-    slot: place,
-    values: v.pipe(v.array(value), v.minLength(1), v.maxLength(commandsMax)),
+    ballot: positiveCounter,
+    slot: positiveCounter,
+    values: v.pipe(v.array(value), v.minLength(1), v.maxLength(maxValuesPerMessage)),
     chosenIndex: number,
   }),
-  accepted: v.strictObject({ type: v.literal('accepted'), ballot: place, slot: place, count: place }),
+  accepted: v.strictObject({ type: v.literal('accepted'), ballot: positiveCounter, slot: positiveCounter, count: positiveCounter }),
   heartbeat: v.strictObject({
     type: v.literal('heartbeat'),
-    ballot: place,
+    ballot: positiveCounter,
     chosenIndex: number,
     round: number,
     speed: v.exactOptional(speedSchema),
   }),
-  heard: v.strictObject({ type: v.literal('heard'), ballot: place, round: number }),
-  fetch: v.strictObject({ type: v.literal('fetch'), from: place }),
+  heard: v.strictObject({ type: v.literal('heard'), ballot: positiveCounter, round: number }),
+  fetch: v.strictObject({ type: v.literal('fetch'), from: positiveCounter }),
   learn: v.strictObject({
     type: v.literal('learn'),
-    from: place,
-    chosen: v.pipe(v.array(proposalSchema), v.maxLength(commandsMax)),
+    from: positiveCounter,
+    chosen: v.pipe(v.array(proposalSchema), v.maxLength(maxValuesPerMessage)),
     chosenIndex: number,
   }),
-  snapshot: v.strictObject({ type: v.literal('snapshot'), index: place, ballot: number }),
+  snapshot: v.strictObject({ type: v.literal('snapshot'), index: positiveCounter, ballot: number }),
 });

@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { accept, accepted, promise, Server, to } from './testing/server.js';
+import { accept, accepted, promise, TestServer, to } from './testing/server.js';
 
-const log = ({ state }: Server): readonly (string | null)[] =>
+const log = ({ state }: TestServer): readonly (string | null)[] =>
   state.log.entries.map(({ value }) => (value === null ? null : String.fromCharCode(...value)));
 
 describe('a new leader', () => {
   test('re-proposes the highest reported value in each slot once a majority has promised', () => {
-    const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
-    a.wait('election', 300);
-    expect(to('b', a.wait('election', 300))).toEqual([{ type: 'prepare', ballot: 6, after: 0 }]);
-    const told = (slot: number, ballot: number, text: string) => ({ slot, ballot, value: bytes(text) });
-    expect(a.hear('b', promise(6, 0, [told(1, 3, 'higher'), told(3, 2, 'third')]))).toEqual([]);
-    const [proposed] = to('b', a.hear('c', promise(6, 0, [told(1, 2, 'lower')])));
+    const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
+    a.fireAndSettle('election', 300);
+    expect(to('b', a.fireAndSettle('election', 300))).toEqual([{ type: 'prepare', ballot: 6, after: 0 }]);
+    const reported = (slot: number, ballot: number, text: string) => ({ slot, ballot, value: bytes(text) });
+    expect(a.receive('b', promise(6, 0, [reported(1, 3, 'higher'), reported(3, 2, 'third')]))).toEqual([]);
+    const [proposed] = to('b', a.receive('c', promise(6, 0, [reported(1, 2, 'lower')])));
     // No acceptor in the majority has a value in slot 2, so none can be chosen there and a no-op fills the
     // gap.
     const values = [bytes('higher'), null, bytes('third')];
@@ -22,40 +22,40 @@ describe('a new leader', () => {
   });
 
   test('counts a promise only after all its parts have arrived', () => {
-    const a = new Server();
-    a.wait('election', 300);
-    a.wait('election', 300);
-    const told = (slot: number) => [{ slot, ballot: 2, value: bytes(`${slot}`) }];
-    const half = { ...promise(4, 0, told(1)), isWhole: false } as const;
-    expect(a.hear('b', half)).toEqual([['b', { type: 'prepare', ballot: 4, after: 1 }]]);
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
+    a.fireAndSettle('election', 300);
+    const reported = (slot: number) => [{ slot, ballot: 2, value: bytes(`${slot}`) }];
+    const half = { ...promise(4, 0, reported(1)), isWhole: false } as const;
+    expect(a.receive('b', half)).toEqual([['b', { type: 'prepare', ballot: 4, after: 1 }]]);
     expect(a.state.role.name).toBe('preparing');
-    const [proposed] = to('b', a.hear('b', promise(4, 0, told(2))));
+    const [proposed] = to('b', a.receive('b', promise(4, 0, reported(2))));
     expect(proposed).toMatchObject({ type: 'accept', slot: 1, values: [bytes('1'), bytes('2')] });
   });
 
   test('fetches missing chosen values first and does not propose in their slots', () => {
-    const a = new Server();
-    a.wait('election', 300);
-    expect(a.hear('b', promise(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
+    expect(a.receive('b', promise(1, 2))).toEqual([['b', { type: 'fetch', from: 1 }]]);
     const chosen = ['x', 'y'].map((text) => ({ ballot: 0, value: bytes(text) }));
-    const said = a.hear('b', { type: 'learn', from: 1, chosen, chosenIndex: 2 });
-    expect(said.filter(([, { type }]) => type === 'accept')).toEqual([]);
+    const replies = a.receive('b', { type: 'learn', from: 1, chosen, chosenIndex: 2 });
+    expect(replies.filter(([, { type }]) => type === 'accept')).toEqual([]);
     expect([a.state.role.name, log(a)]).toEqual(['leading', ['x', 'y']]);
   });
 
   test('keeps the higher chosen index when an acceptor’s promises arrive out of order', () => {
-    const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
-    a.wait('election', 300);
-    a.hear('b', promise(1, 3));
-    a.hear('b', promise(1, 0));
-    expect(a.hear('c', promise(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
+    const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
+    a.fireAndSettle('election', 300);
+    a.receive('b', promise(1, 3));
+    a.receive('b', promise(1, 0));
+    expect(a.receive('c', promise(1, 0))).toEqual([['b', { type: 'fetch', from: 1 }]]);
   });
 
   test('ignores late responses to fetches from before its election', () => {
-    const a = new Server();
-    a.wait('election', 300);
-    a.hear('b', promise(1));
-    a.hear('c', { type: 'learn', from: 1, chosen: [{ ballot: 1, value: bytes('x') }], chosenIndex: 1 });
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
+    a.receive('b', promise(1));
+    a.receive('c', { type: 'learn', from: 1, chosen: [{ ballot: 1, value: bytes('x') }], chosenIndex: 1 });
     expect(a.state.log.entries).toEqual([]);
     const late = a.step({
       type: 'deliver',
@@ -67,45 +67,45 @@ describe('a new leader', () => {
   });
 
   test('serves no read until the slots recovered in phase 1 are chosen', () => {
-    const a = new Server();
-    a.wait('election', 300);
-    a.wait('election', 300);
-    a.hear('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
+    a.fireAndSettle('election', 300);
+    a.receive('b', promise(4, 0, [{ slot: 1, ballot: 2, value: bytes('old') }]));
     const configuration = { term: 0, index: 0 };
     const requests = [{ request: 1, mode: 'read', body: bytes('r') }] as const;
     a.deliver('b', { type: 'clientRequests', client: 'b', hops: 0, configuration, requests });
-    const asks = (effects: readonly Effect<MultiPaxosMessage>[]): boolean =>
+    const hasQuery = (effects: readonly Effect<MultiPaxosMessage>[]): boolean =>
       effects.some(({ type }) => type === 'query');
-    const heard: MultiPaxosMessage = { type: 'heard', ballot: 4, round: 1_000 };
+    const heartbeatAck: MultiPaxosMessage = { type: 'heard', ballot: 4, round: 1_000 };
     a.fire('heartbeat', 50);
-    expect(asks(a.deliver('b', heard))).toBe(false);
+    expect(hasQuery(a.deliver('b', heartbeatAck))).toBe(false);
     a.deliver('b', accepted(4, 1));
     a.deliver('c', accepted(4, 1));
-    expect(asks(a.deliver('b', heard))).toBe(true);
+    expect(hasQuery(a.deliver('b', heartbeatAck))).toBe(true);
   });
 
   test('ignores a Byzantine acceptor’s reports about slots far beyond the window', () => {
-    const a = new Server();
-    a.wait('election', 300);
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
     const far = { slot: 2 ** 40, ballot: 1, value: bytes('far') };
-    a.hear('b', promise(1, 0, [far]));
-    a.hear('b', accepted(1, 1, 2 ** 40));
+    a.receive('b', promise(1, 0, [far]));
+    a.receive('b', accepted(1, 1, 2 ** 40));
     expect([a.state.role.name, a.state.log.entries]).toEqual(['leading', []]);
   });
 
   test('uses a new ballot after a restart', () => {
-    const a = new Server();
-    a.wait('election', 300);
+    const a = new TestServer();
+    a.fireAndSettle('election', 300);
     a.restart('b', 'c');
-    expect(to('b', a.wait('election', 300))).toMatchObject([{ type: 'prepare', ballot: 4 }]);
+    expect(to('b', a.fireAndSettle('election', 300))).toMatchObject([{ type: 'prepare', ballot: 4 }]);
   });
 });
 
 describe('slots', () => {
-  function leading(options: object = {}): Server {
-    const a = new Server(options);
-    a.wait('election', 300);
-    a.hear('b', promise(1));
+  function leading(options: object = {}): TestServer {
+    const a = new TestServer(options);
+    a.fireAndSettle('election', 300);
+    a.receive('b', promise(1));
     return a;
   }
   const request = (number: number, body: string): MultiPaxosMessage => ({
@@ -119,63 +119,63 @@ describe('slots', () => {
   test('can be chosen out of order but enter the log in order', () => {
     const a = leading();
     for (const [number, body] of ['one', 'two'].entries()) a.deliver('b', request(number + 1, body));
-    a.hear('c', accepted(1, 2));
-    a.hear('b', accepted(1, 2));
+    a.receive('c', accepted(1, 2));
+    a.receive('b', accepted(1, 2));
     expect(log(a)).toEqual([]);
-    a.hear('b', accepted(1, 1));
-    a.hear('c', accepted(1, 1));
+    a.receive('b', accepted(1, 1));
+    a.receive('c', accepted(1, 1));
     expect(log(a)).toEqual(['one', 'two']);
   });
 
   test('are chosen by a majority of distinct acceptors in the same ballot', () => {
-    const a = new Server({}, ['a', 'b', 'c', 'd', 'e']);
-    a.wait('election', 300);
-    for (const node of ['b', 'c']) a.hear(node, promise(1));
-    a.hear('b', { type: 'refused', ballot: 1, promised: 2 });
-    for (const node of ['b', 'c']) a.hear(node, promise(6));
-    a.hear('b', request(1, 'x'));
-    for (const vote of [accepted(6, 1), accepted(6, 1)]) a.hear('b', vote);
-    a.hear('c', accepted(1, 1));
+    const a = new TestServer({}, ['a', 'b', 'c', 'd', 'e']);
+    a.fireAndSettle('election', 300);
+    for (const node of ['b', 'c']) a.receive(node, promise(1));
+    a.receive('b', { type: 'refused', ballot: 1, promised: 2 });
+    for (const node of ['b', 'c']) a.receive(node, promise(6));
+    a.receive('b', request(1, 'x'));
+    for (const vote of [accepted(6, 1), accepted(6, 1)]) a.receive('b', vote);
+    a.receive('c', accepted(1, 1));
     expect(log(a)).toEqual([]);
-    a.hear('c', accepted(6, 1));
+    a.receive('c', accepted(6, 1));
     expect(log(a)).toEqual(['x']);
   });
 
   test('are learned only in order, without gaps or duplicates', () => {
-    const a = new Server();
-    a.hear('b', { type: 'heartbeat', ballot: 2, chosenIndex: 3, round: 0 });
+    const a = new TestServer();
+    a.receive('b', { type: 'heartbeat', ballot: 2, chosenIndex: 3, round: 0 });
     const learn = (from: number, text: string): MultiPaxosMessage => ({
       type: 'learn',
       from,
       chosen: [{ ballot: 2, value: bytes(text) }],
       chosenIndex: 3,
     });
-    a.hear('b', learn(2, 'second'));
+    a.receive('b', learn(2, 'second'));
     expect(log(a)).toEqual([]);
-    a.hear('b', learn(1, 'first'));
-    a.hear('b', learn(1, 'first'));
+    a.receive('b', learn(1, 'first'));
+    a.receive('b', learn(1, 'first'));
     expect(log(a)).toEqual(['first']);
   });
 
   test('are not accepted beyond the window', () => {
-    const a = new Server({ window: 2 });
-    expect(a.hear('b', accept(2, 3, 'too far'))).toEqual([]);
-    expect(a.hear('b', accept(2, 2, 'second'))).toEqual([['b', accepted(2, 2)]]);
+    const a = new TestServer({ window: 2 });
+    expect(a.receive('b', accept(2, 3, 'too far'))).toEqual([]);
+    expect(a.receive('b', accept(2, 2, 'second'))).toEqual([['b', accepted(2, 2)]]);
   });
 });
 
 describe('an acceptor', () => {
   test('rejects a Prepare below its promised ballot', () => {
-    const a = new Server();
+    const a = new TestServer();
     a.nowMs += 150;
-    expect(a.hear('b', { type: 'prepare', ballot: 5, after: 0 })).toMatchObject([['b', { type: 'promise' }]]);
-    expect(a.hear('c', { type: 'prepare', ballot: 3, after: 0 })).toEqual([
+    expect(a.receive('b', { type: 'prepare', ballot: 5, after: 0 })).toMatchObject([['b', { type: 'promise' }]]);
+    expect(a.receive('c', { type: 'prepare', ballot: 3, after: 0 })).toEqual([
       ['c', { type: 'refused', ballot: 3, promised: 5 }],
     ]);
   });
 
   test('sends Accepted only once the value is on disk', () => {
-    const a = new Server();
+    const a = new TestServer();
     a.deliver('b', accept(2, 1, 'x'));
     const effects = a.deliver('b', accept(2, 2, 'y'));
     // The reply waits for the latest write, which follows the write of the promise.
@@ -184,16 +184,16 @@ describe('an acceptor', () => {
   });
 
   test('remembers its promise and each slot’s accepted proposal across a restart', () => {
-    const a = new Server();
-    a.hear('b', accept(2, 1, 'x'));
-    a.hear('b', accept(2, 3, 'z'));
+    const a = new TestServer();
+    a.receive('b', accept(2, 1, 'x'));
+    a.receive('b', accept(2, 3, 'z'));
     // The higher ballot replaces only slot 1.
-    a.hear('c', accept(3, 1, 'y'));
+    a.receive('c', accept(3, 1, 'y'));
     a.restart('b', 'c');
     a.nowMs += 150;
-    expect(a.hear('b', accept(2, 2, 'late'))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
-    const [said] = to('c', a.hear('c', { type: 'prepare', ballot: 6, after: 0 }));
-    expect(said).toMatchObject({
+    expect(a.receive('b', accept(2, 2, 'late'))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
+    const [replies] = to('c', a.receive('c', { type: 'prepare', ballot: 6, after: 0 }));
+    expect(replies).toMatchObject({
       type: 'promise',
       accepted: [
         { slot: 1, ballot: 3, value: bytes('y') },
@@ -203,32 +203,32 @@ describe('an acceptor', () => {
   });
 
   test('stops accepting values at twice the leader’s open-byte limit', () => {
-    const a = new Server();
+    const a = new TestServer();
     const values = Array.from({ length: 9 }, () => new Uint8Array(1024 * 1024));
-    const said = a.hear('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
-    expect(said).toEqual([['b', accepted(2, 1, 8)]]);
+    const replies = a.receive('b', { type: 'accept', ballot: 2, slot: 1, values, chosenIndex: 0 });
+    expect(replies).toEqual([['b', accepted(2, 1, 8)]]);
   });
 
   test('rejects other candidates while its leader is active', () => {
-    const a = new Server();
-    a.hear('b', accept(2, 1, 'x'));
-    expect(to('c', a.hear('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
+    const a = new TestServer();
+    a.receive('b', accept(2, 1, 'x'));
+    expect(to('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
       { type: 'refused' },
     ]);
     a.nowMs += 150;
-    expect(to('c', a.hear('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
+    expect(to('c', a.receive('c', { type: 'prepare', ballot: 3, after: 0 }))).toMatchObject([
       { type: 'promise' },
     ]);
   });
 
   test('fetches a chosen slot unless it accepted that slot in the leader’s own ballot', () => {
-    const a = new Server();
-    a.hear('b', accept(2, 1, 'x'));
+    const a = new TestServer();
+    a.receive('b', accept(2, 1, 'x'));
     a.nowMs += 500;
-    const said = a.hear('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
-    expect([log(a), said]).toEqual([[], [['c', { type: 'fetch', from: 1 }]]]);
-    a.hear('c', accept(3, 1, 'y'));
-    a.hear('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
+    const replies = a.receive('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
+    expect([log(a), replies]).toEqual([[], [['c', { type: 'fetch', from: 1 }]]]);
+    a.receive('c', accept(3, 1, 'y'));
+    a.receive('c', { type: 'heartbeat', ballot: 3, chosenIndex: 1, round: 0 });
     expect(log(a)).toEqual(['y']);
   });
 });

@@ -1,17 +1,17 @@
 import {
   type Effect,
   type NodeId,
-  type Outcome,
+  type ApplyResult,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, mayAsk } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, noteApplied, waitOutLease } from '../log/index.js';
+import { respondToApplied, respondToQuery, isAuthorizedRequest } from '../client/index.js';
+import { changeSpeed, endLease, markDurable, recordApplied, waitOutLease } from '../log/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
-import { onAccepted, onClientRequests, onHeard, onHeartbeatTimeout } from './leader.js';
+import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
 import {
-  handChosen,
+  applyChosen,
   onFetch,
   onLearn,
   onSnapshot,
@@ -19,11 +19,11 @@ import {
   onSnapshotTaken,
   takeSnapshotIfDue,
 } from './learner.js';
-import { forgetHolder } from './lease.js';
+import { onLeaderLinkDown } from './lease.js';
 import type { MultiPaxosMessage, ServerMessage } from './messages.js';
-import { observe, standing } from './observe.js';
+import { observe, leadershipStatus } from './observe.js';
 import type { MultiPaxosOptions } from './options.js';
-import { leadIfPromised, onPromise, onRefused, prepare } from './proposer.js';
+import { leadIfPromised, onPromise, onRefused, startBallot } from './proposer.js';
 import { recover } from './recovery.js';
 import { createState, electionTimer, heartbeatTimer, type MultiPaxosState, type Step } from './state.js';
 
@@ -35,7 +35,7 @@ export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, Multi
   create: createState,
   step,
   observe,
-  standing,
+  leadershipStatus,
 };
 
 function step(state: MultiPaxosState, event: ProcessEvent<MultiPaxosMessage>): Effect<MultiPaxosMessage>[] {
@@ -50,7 +50,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
   switch (event.type) {
     case 'start':
       recover(state, event.disk);
-      handChosen(step);
+      applyChosen(step);
       waitOutLease(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
@@ -58,7 +58,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       if (event.message.type === 'snapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      if (event.timer === electionTimer && role.name !== 'leading') return prepare(step);
+      if (event.timer === electionTimer && role.name !== 'leading') return startBallot(step);
       if (event.timer === heartbeatTimer && role.name === 'leading') return onHeartbeatTimeout(step, role);
       return;
     case 'persisted':
@@ -66,10 +66,10 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leading') answerQueried(step, role, event.query, event.result);
+      if (role.name === 'leading') respondToQuery(step, role, event.query, event.result);
       return;
     case 'peerDown':
-      return forgetHolder(step, event.peer);
+      return onLeaderLinkDown(step, event.peer);
     case 'speedChanged':
       return changeSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
@@ -82,7 +82,7 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       state.installing = null;
       return;
     case 'snapshotSent':
-      state.transfers.splice(0, state.transfers.length, ...state.transfers.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(0, state.snapshotRecipients.length, ...state.snapshotRecipients.filter((to) => to !== event.to));
       return;
     // Requests arrive as messages from the client Process.
     default:
@@ -93,23 +93,23 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
 /** The node slept, or (0 ms) resumed or changed speed. A leader ends its lease; an acceptor gives the leader another election timeout. */
 function onClockJumped(step: Step, byMs: number): void {
   const { state, now } = step;
-  const { role, guard, options } = state;
-  if (byMs > 0) waitOutLease(state, now, guard.holder);
+  const { role, grant, options } = state;
+  if (byMs > 0) waitOutLease(state, now, grant.holder);
   if (role.name === 'leading') endLease(role.lease);
   else if (options.leaseReads) resetElectionTimer(step);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.log, outcomes);
-  if (state.role.name === 'leading') answerExecuted(step, state.role, outcomes);
+  recordApplied(state, state.log, outcomes);
+  if (state.role.name === 'leading') respondToApplied(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
 function onDeliver(step: Step, from: NodeId, message: MultiPaxosMessage): void {
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, step.state.voters)) onClientRequests(step, message);
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
       return;
     case 'controlRequest':
     case 'clusterServers':
@@ -136,7 +136,7 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
       if (role.name === 'leading') onAccepted(step, role, from, message);
       return;
     case 'heard':
-      if (role.name === 'leading') onHeard(step, role, from, message);
+      if (role.name === 'leading') onHeartbeatAck(step, role, from, message);
       return;
     case 'refused':
       return onRefused(step, message);

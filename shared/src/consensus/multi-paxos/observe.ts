@@ -1,25 +1,25 @@
-import { type Lease, majority, type Observation, type Standing, slotsShownMax } from '../../core/index.js';
-import { countOpen } from '../client/index.js';
+import { type LeaseStatus, majority, type Observation, type LeadershipStatus, maxObservedSlots } from '../../core/index.js';
+import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import type { MultiPaxosState } from './state.js';
 
 /** Returns the server's role, leader and ballot. The ballot is its highest promise, which never decreases. */
-export function standing({ role, promised, leader }: MultiPaxosState): Standing {
-  return { role: role.name, reign: promised, leader };
+export function leadershipStatus({ role, promised, leader }: MultiPaxosState): LeadershipStatus {
+  return { role: role.name, epoch: promised, leader };
 }
 
 /** Summarises a Multi-Paxos server for display. The log shown contains only chosen values. */
 export function observe(state: MultiPaxosState): Observation {
   const { log, role, accepted, voters } = state;
   // Integer keys are enumerated in ascending order.
-  const open = Object.entries(accepted).slice(0, slotsShownMax);
+  const open = Object.entries(accepted).slice(0, maxObservedSlots);
   return {
-    ...standing(state),
+    ...leadershipStatus(state),
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,
     appliedIndex: state.appliedIndex,
-    logReigns: log.runs.map(([index, ballot]) => [index, ballot] as const),
+    logEpochs: log.epochRuns.map(([index, ballot]) => [index, ballot] as const),
     ...(role.name === 'preparing'
       ? {
           votes: Object.fromEntries(Object.keys(role.promises).map((node) => [node, 'yes' as const])),
@@ -33,12 +33,12 @@ export function observe(state: MultiPaxosState): Observation {
       accepted: Object.keys(accepted).length,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leading' ? countOpen(role) : 0,
+      pendingRequests: role.name === 'leading' ? countOpenRequests(role) : 0,
     },
   };
 }
 
-function leaseOf({ role, guard }: MultiPaxosState): Lease {
+function leaseOf({ role, grant }: MultiPaxosState): LeaseStatus {
   const held = role.name === 'leading' ? role.lease.until : 0;
-  return { heldUntilMs: held || null, grantedUntilMs: guard.until || null };
+  return { heldUntilMs: held || null, grantedUntilMs: grant.until || null };
 }

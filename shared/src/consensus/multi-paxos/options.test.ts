@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { optionRows } from '../../testing/index.js';
-import { drawOptions, parseOptions } from './options.js';
+import { parseOptionsTable } from '../../testing/index.js';
+import { sampleOptions, parseOptions } from './options.js';
 
 test('the README lists each option with its default and its range', () => {
-  const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
+  const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
   const defaults = Object.entries(parseOptions({})).map(([name, value]) => [name, String(value)]);
   expect(rows.map(({ name, byDefault }) => [name, byDefault])).toEqual(defaults);
   for (const { name, min, max } of rows.filter(({ min }) => !Number.isNaN(min)))
@@ -25,7 +25,7 @@ test.each([
 
 test('the simulator samples valid options, including the smallest limits', () => {
   const random = seedRandom(1, 'options');
-  const samples = Array.from({ length: 100 }, () => drawOptions(random));
+  const samples = Array.from({ length: 100 }, () => sampleOptions(random));
   for (const smallest of [
     { window: 1 },
     { valuesPerMessageMax: 1 },

@@ -1,8 +1,8 @@
-import { nextChance, nextInt, OptionsError, parseNamed, pick, type RandomState } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptions, drawClientOptions } from '../client/index.js';
+import { nextChance, nextInt, OptionsError, parseNamedOptions, pick, type RandomState } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs, sampleClientOptions } from '../client/index.js';
 
 /** Hard limit on the number of values in one message. */
-export const commandsMax = 4_096;
+export const maxValuesPerMessage = 4_096;
 
 /** The options of Multi-Paxos. Durations are in milliseconds of cluster time. */
 export type MultiPaxosOptions = ClientOptions & {
@@ -30,19 +30,19 @@ export type MultiPaxosOptions = ClientOptions & {
   readonly pendingRequestsMax: number;
 };
 
-export const ranges = {
+export const optionSpecs = {
   electionTimeoutMinMs: { byDefault: 150, min: 100, max: 60_000 },
   electionTimeoutMaxMs: { byDefault: 300, min: 100, max: 60_000 },
   heartbeatMs: { byDefault: 50, min: 5, max: 30_000 },
   leaseReads: true,
   clockDriftPercent: { byDefault: 10, min: 0, max: 1_000 },
   window: { byDefault: 1_024, min: 1, max: 4_096 },
-  valuesPerMessageMax: { byDefault: 512, min: 1, max: commandsMax },
+  valuesPerMessageMax: { byDefault: 512, min: 1, max: maxValuesPerMessage },
   bytesPerMessageMax: { byDefault: 128 * 1024, min: 1_024, max: 512 * 1024 },
   snapshotEverySlots: { byDefault: 4_096, min: 1, max: 1_000_000 },
   snapshotTrailingSlots: { byDefault: 512, min: 0, max: 1_000_000 },
   pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
-  ...clientOptions,
+  ...clientOptionSpecs,
 } as const;
 
 /**
@@ -50,7 +50,7 @@ export const ranges = {
  * invalid.
  */
 export function parseOptions(given: unknown): MultiPaxosOptions {
-  const options = parseNamed('Multi-Paxos', ranges, given);
+  const options = parseNamedOptions('Multi-Paxos', optionSpecs, given);
   const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs } = options;
   if (min > max) throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
   if (2 * heartbeatMs > min)
@@ -60,7 +60,7 @@ export function parseOptions(given: unknown): MultiPaxosOptions {
 }
 
 /** Samples Multi-Paxos options for a simulation, favouring small messages, windows and logs. */
-export function drawOptions(random: RandomState): MultiPaxosOptions {
+export function sampleOptions(random: RandomState): MultiPaxosOptions {
   const electionTimeoutMinMs = nextInt(random, 100, 400);
   return parseOptions({
     electionTimeoutMinMs,
@@ -74,6 +74,6 @@ export function drawOptions(random: RandomState): MultiPaxosOptions {
     snapshotEverySlots: pick(random, [1, 5, 20, 100, 4_096]),
     snapshotTrailingSlots: pick(random, [0, 3, 20, 512]),
     pendingRequestsMax: pick(random, [64, 4_096]),
-    ...drawClientOptions(random),
+    ...sampleClientOptions(random),
   });
 }

@@ -1,35 +1,35 @@
 import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
 import {
-  ballotAbove,
+  nextBallot,
   createLease,
-  createRequests,
+  createLeaderRequests,
   lastIndex,
-  noGuard,
-  promise,
+  noGrant,
+  sendWhenDurable,
   recordLeaderSpeed,
 } from '../log/index.js';
 import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
 import { fetchMissing } from './learner.js';
-import { isBound } from './lease.js';
-import type { Promised, Proposal, Refused } from './messages.js';
+import { mustRejectCandidate } from './lease.js';
+import type { PromiseMessage, Proposal, Refused } from './messages.js';
 import { electionTimer, type LeadingRole, type PreparingRole, type Step, send } from './state.js';
 
 /**
  * Starts phase 1a for all slots after the log. The server persists its own promise first, so that it never
  * reuses the ballot after a crash.
  */
-export function prepare(step: Step, above = 0): void {
+export function startBallot(step: Step, above = 0): void {
   const { state } = step;
   const { self, voters } = state;
   stepDown(step, null);
   resetElectionTimer(step);
   // The timer normally outlasts the lease grant, but a user can fire it by hand. Without leases the ballot
   // proceeds and the others reject it.
-  if (state.options.leaseReads && isBound(step, self)) return;
-  state.guard = noGuard;
-  state.inVain += 1;
-  const ballot = ballotAbove(Math.max(state.promised, above), self, voters);
+  if (state.options.leaseReads && mustRejectCandidate(step, self)) return;
+  state.grant = noGrant;
+  state.failedBallots += 1;
+  const ballot = nextBallot(Math.max(state.promised, above), self, voters);
   // A server must not become leader while it is installing a snapshot.
   if (state.installing !== null) return;
   if (ballot === null) return note(step, 'no-ballot-left', { highest: state.promised });
@@ -37,28 +37,28 @@ export function prepare(step: Step, above = 0): void {
   raisePromise(step, ballot);
   note(step, 'ballot-begun', { ballot });
   const after = lastIndex(state.log);
-  for (const voter of voters) promise(step, voter, { type: 'prepare', ballot, after });
+  for (const voter of voters) sendWhenDurable(step, voter, { type: 'prepare', ballot, after });
 }
 
-export function onPromise(step: Step, role: PreparingRole, from: NodeId, message: Promised): void {
+export function onPromise(step: Step, role: PreparingRole, from: NodeId, message: PromiseMessage): void {
   if (message.ballot !== role.ballot) return;
   const { chosenIndex, accepted } = message;
   // Promises for duplicate Prepares can arrive in any order, so merge them instead of replacing earlier ones.
   const before = role.promises[from];
   const isWhole = message.isWhole || before?.isWhole === true;
-  const told = before?.accepted ?? [];
-  const lastTold = told.at(-1)?.slot ?? 0;
+  const reported = before?.accepted ?? [];
+  const lastReportedSlot = reported.at(-1)?.slot ?? 0;
   // Ignore slots beyond the acceptor's window, which only a Byzantine node would report.
   const end = chosenIndex + step.state.options.window;
-  const more = accepted.filter(({ slot }) => slot > lastTold && slot <= end);
-  told.push(...more);
+  const more = accepted.filter(({ slot }) => slot > lastReportedSlot && slot <= end);
+  reported.push(...more);
   role.promises[from] = {
     chosenIndex: Math.max(chosenIndex, before?.chosenIndex ?? 0),
     isWhole,
-    accepted: told,
+    accepted: reported,
   };
   if (!isWhole && more.length > 0) {
-    const after = told.at(-1)?.slot ?? 0;
+    const after = reported.at(-1)?.slot ?? 0;
     send(step, from, { type: 'prepare', ballot: role.ballot, after });
     // Extend the election, because a promise in many parts can take longer than the timeout.
     resetElectionTimer(step);
@@ -74,30 +74,30 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
   const { state } = step;
   const promises = Object.entries(role.promises).filter(([, { isWhole }]) => isWhole);
   if (promises.length < majority(state.voters.length) || state.installing !== null) return;
-  const [[informed, { chosenIndex }] = ['', { chosenIndex: 0 }]] = promises.toSorted(
+  const [[mostAdvanced, { chosenIndex }] = ['', { chosenIndex: 0 }]] = promises.toSorted(
     ([, a], [, b]) => b.chosenIndex - a.chosenIndex,
   );
-  if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, informed);
-  const bound = new Map<Index, Proposal>();
+  if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);
+  const highestProposals = new Map<Index, Proposal>();
   for (const [, { accepted }] of promises) {
     for (const { slot, ballot, value } of accepted)
-      if (ballot > (bound.get(slot)?.ballot ?? 0)) bound.set(slot, { ballot, value });
+      if (ballot > (highestProposals.get(slot)?.ballot ?? 0)) highestProposals.set(slot, { ballot, value });
   }
-  const limboIndex = Math.max(lastIndex(state.log), ...bound.keys());
+  const lastRecoveredSlot = Math.max(lastIndex(state.log), ...highestProposals.keys());
   const leading: LeadingRole = {
     name: 'leading',
     ballot: role.ballot,
     since: step.now,
-    ...createRequests(),
+    ...createLeaderRequests(),
     open: {},
     openBytes: 0,
     nextSlot: lastIndex(state.log) + 1,
-    limboIndex,
+    lastRecoveredSlot,
     lease: createLease(),
-    heard: {},
+    lastResponses: {},
   };
   state.role = leading;
-  state.inVain = 0;
+  state.failedBallots = 0;
   state.leader = state.self;
   recordLeaderSpeed(step, role.ballot);
   step.effects.push({ type: 'cancelTimer', timer: electionTimer });
@@ -105,9 +105,9 @@ export function leadIfPromised(step: Step, role: PreparingRole): void {
   beginLeading(
     step,
     leading,
-    Array.from({ length: limboIndex - lastIndex(state.log) }, (_, i) => {
+    Array.from({ length: lastRecoveredSlot - lastIndex(state.log) }, (_, i) => {
       const slot = lastIndex(state.log) + 1 + i;
-      return bound.get(slot)?.value ?? null;
+      return highestProposals.get(slot)?.value ?? null;
     }),
   );
 }
@@ -122,5 +122,5 @@ export function onRefused(step: Step, { ballot, promised }: Refused): void {
   if (!admitJump(step.state, promised, ballot)) return;
   // A candidate waits for its timer instead, because two candidates that retry immediately would pre-empt
   // each other for ever.
-  if (role.name === 'leading') prepare(step, promised);
+  if (role.name === 'leading') startBallot(step, promised);
 }

@@ -1,12 +1,12 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskImage } from '../../core/index.js';
+import { CounterSchema, type DiskContents } from '../../core/index.js';
 import {
   appendEntry,
   lastIndex,
   recoverLeaderSpeed,
   resetTo,
   restoreEntries,
-  startAt,
+  resetToSnapshot,
 } from '../log/index.js';
 import { entrySize } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';
@@ -22,14 +22,14 @@ const metaSchema = v.strictObject({
  * Restores the promise, the accepted proposals and the chosen log from disk. Accepted proposals for slots
  * already in the log are skipped. Throws if the disk contents are invalid.
  */
-export function recover(state: MultiPaxosState, disk: DiskImage): void {
+export function recover(state: MultiPaxosState, disk: DiskContents): void {
   const { log, options } = state;
   state.promised = v.parse(CounterSchema, disk.values[promisedKey] ?? 0);
   recoverLeaderSpeed(state, disk);
   if (disk.snapshot !== null) {
     const { index } = disk.snapshot;
     const meta = v.parse(metaSchema, disk.snapshot.meta);
-    startAt(state, { index, meta });
+    resetToSnapshot(state, { index, meta });
     resetTo(log, meta.compactedIndex, { ballot: meta.compactedBallot });
   }
   restoreEntries(log, disk, (given) => {
@@ -38,9 +38,9 @@ export function recover(state: MultiPaxosState, disk: DiskImage): void {
   });
   state.durability.durableIndex = lastIndex(log);
   for (let place = 0; place < options.window; place += 1) {
-    const held = disk.values[slotKey(place, options.window)];
-    if (held === undefined) continue;
-    const { slot, ...proposal } = v.parse(slotProposalSchema, held);
+    const stored = disk.values[slotKey(place, options.window)];
+    if (stored === undefined) continue;
+    const { slot, ...proposal } = v.parse(slotProposalSchema, stored);
     if (slot > lastIndex(log)) state.accepted[slot] = proposal;
   }
 }

@@ -1,11 +1,11 @@
-import { type ReportRule, ruleNamed } from '../../core/index.js';
-import { type RuleName, rules } from './rules.js';
+import { type TraceInvariant, getInvariant } from '../../core/index.js';
+import { type InvariantName, invariants } from './rules.js';
 
-const rule = (name: RuleName) => ruleNamed(rules, name);
+const invariant = (name: InvariantName) => getInvariant(invariants, name);
 
 /** The Multi-Paxos invariants that can be checked from the roles and digests in traces. */
-export const reportRules: readonly ReportRule[] = [
-  { ...rule('agreement'), kind: 'applied' },
-  { ...rule('commit-never-back'), kind: 'in-order' },
-  { ...rule('promise-kept'), kind: 'reign-rises' },
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...invariant('agreement'), kind: 'applied' },
+  { ...invariant('commit-monotonic'), kind: 'in-order' },
+  { ...invariant('promise-kept'), kind: 'epoch-monotonic' },
 ];

@@ -1,6 +1,6 @@
-import { rulesOf } from '../../core/index.js';
+import { defineInvariants } from '../../core/index.js';
 
-const sentences = {
+const descriptions = {
   'one-value-a-ballot': 'Each ballot proposes at most one value per slot.',
   'one-value-chosen': 'At most one value is chosen in each slot.',
   'promise-kept':
@@ -10,9 +10,9 @@ const sentences = {
   'chosen-needs-majority': 'A value enters a log only after a majority has durably accepted it in one ballot.',
   agreement: 'No two servers deliver different values for a slot, and no server skips a slot.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
+  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
-export type RuleName = keyof typeof sentences;
+export type InvariantName = keyof typeof descriptions;
 
 /** The invariants of Multi-Paxos: those of Paxos for each slot, and those of a replicated log. */
-export const rules = rulesOf(sentences);
+export const invariants = defineInvariants(descriptions);

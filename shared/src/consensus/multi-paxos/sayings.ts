@@ -1,12 +1,12 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { SayingLater } from '../../core/index.js';
+import type { LazyClaim } from '../../core/index.js';
 import type { MultiPaxosMessage, Value } from './messages.js';
 
 /**
  * Extracts the claims that a correct Multi-Paxos leader never contradicts: one value per slot in its ballot.
  */
-export function sayings(message: MultiPaxosMessage): readonly SayingLater[] {
+export function claims(message: MultiPaxosMessage): readonly LazyClaim[] {
   if (message.type !== 'accept') return [];
   const { ballot, slot, values } = message;
   return values.map((value, i) => ({

@@ -5,13 +5,13 @@ import {
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
+  type Epoch,
   seedRandom,
-  type WritingStepOf,
+  type WritingStepContext,
 } from '../../core/index.js';
 import {
-  type Applying,
-  createApplying,
+  type ApplyState,
+  createApplyState,
   createDurability,
   createLeaseState,
   createLog,
@@ -19,20 +19,20 @@ import {
   type Lease,
   type LeaseState,
   type Log,
-  type Requests,
+  type LeaderRequests,
 } from '../log/index.js';
-import type { MultiPaxosMessage, Promised, Proposal, SlotProposal, Value } from './messages.js';
+import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, Value } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 
 /** The state of a server that is collecting promises (phase 1). */
 export type PreparingRole = {
   readonly name: 'preparing';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   /**
    * The promise of each acceptor: its chosen index, and the proposals that it has reported for later slots.
    */
   readonly promises: {
-    [node: NodeId]: Pick<Promised, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
+    [node: NodeId]: Pick<PromiseMessage, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
   };
 };
 
@@ -46,9 +46,9 @@ export type OpenSlot = {
 };
 
 /** The state of a leader. It has completed phase 1 for all future slots and runs only phase 2 for each. */
-export type LeadingRole = Requests & {
+export type LeadingRole = LeaderRequests & {
   readonly name: 'leading';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly since: number;
   readonly open: { [slot: Index]: OpenSlot };
   openBytes: number;
@@ -57,10 +57,10 @@ export type LeadingRole = Requests & {
    * The last slot recovered in phase 1. Until that slot is chosen, the leader may lack chosen values and must
    * not serve reads.
    */
-  readonly limboIndex: Index;
+  readonly lastRecoveredSlot: Index;
   readonly lease: Lease;
   /** The time of each acceptor's last response, and the highest round that it has acknowledged. */
-  readonly heard: { [node: NodeId]: { at: number; round: number } };
+  readonly lastResponses: { [node: NodeId]: { at: number; round: number } };
 };
 
 export type Role = { readonly name: 'acceptor' } | PreparingRole | LeadingRole;
@@ -70,41 +70,41 @@ export type Role = { readonly name: 'acceptor' } | PreparingRole | LeadingRole;
  * compacted.
  */
 export type SnapshotMeta = {
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly compactedIndex: Index;
-  readonly compactedBallot: Reign;
+  readonly compactedBallot: Epoch;
 };
 
 /** The state of a Multi-Paxos server. It is plain data. */
 export type MultiPaxosState = JumpGuard &
   LeaseState &
-  Applying<SnapshotMeta> & {
+  ApplyState<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: MultiPaxosOptions;
     readonly random: RandomState;
     /** The highest ballot that this acceptor has promised. */
-    promised: Reign;
+    promised: Epoch;
     /** The proposals accepted in slots that this server does not know to be chosen. */
     readonly accepted: { [slot: Index]: Proposal };
     /** The chosen values in slot order, without gaps. */
-    readonly log: Log<{ readonly ballot: Reign }, Proposal>;
+    readonly log: Log<{ readonly ballot: Epoch }, Proposal>;
     role: Role;
     /**
      * Number of ballots that this server has started since it last had a leader. It determines the backoff.
      */
-    inVain: number;
+    failedBallots: number;
     /** The current leader as known to this server, or null. */
     leader: NodeId | null;
     /** Time of the last request for missing values, or null once it has been answered. */
     fetchedAt: number | null;
     /** The learners to which a snapshot is being sent. */
-    readonly transfers: NodeId[];
+    readonly snapshotRecipients: NodeId[];
     readonly durability: Durability;
     nextQuery: number;
   };
 
-export type Step = WritingStepOf<MultiPaxosState, MultiPaxosMessage>;
+export type Step = WritingStepContext<MultiPaxosState, MultiPaxosMessage>;
 
 export const electionTimer = 'election';
 export const heartbeatTimer = 'heartbeat';
@@ -114,7 +114,7 @@ export const promisedKey = 'promised';
  * Maximum total size of a leader's open slots, in bytes. It bounds what each acceptor must report to the next
  * leader.
  */
-export const openBytesMax = 4 * 1024 * 1024;
+export const maxOpenBytes = 4 * 1024 * 1024;
 
 const slotPrefix = 'slot-';
 
@@ -146,13 +146,13 @@ export function createState({
     promised: 0,
     accepted: {},
     log: createLog({ ballot: 0 }),
-    ...createApplying(),
+    ...createApplyState(),
     role: { name: 'acceptor' },
-    inVain: 0,
+    failedBallots: 0,
     leader: null,
     ...createLeaseState(),
     fetchedAt: null,
-    transfers: [],
+    snapshotRecipients: [],
     durability: createDurability(),
     nextQuery: 1,
   };

@@ -1,8 +1,8 @@
 import { admitJump, type NodeId, note } from '../../core/index.js';
-import { ownerOf } from '../log/index.js';
+import { ballotOwner } from '../log/index.js';
 import type { Accept, Prepare } from './messages.js';
 import { type Step, send, write } from './step.js';
-import { valueTold } from './value.js';
+import { summarizeValue } from './value.js';
 
 export const acceptorKey = 'acceptor';
 
@@ -12,12 +12,12 @@ export const acceptorKey = 'acceptor';
  */
 export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
   const { acceptor } = step.state;
-  if (!isForMe(step, from, ballot)) return;
+  if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
   // A repeated Prepare gets the same promise again, without another disk write.
   if (ballot > acceptor.promised) {
     acceptor.promised = ballot;
-    remember(step);
+    persistAcceptor(step);
     note(step, 'promised', { to: from, ballot });
   }
   send(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
@@ -29,18 +29,18 @@ export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
  */
 export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): void {
   const { acceptor, self, peers } = step.state;
-  if (!isForMe(step, from, ballot)) return;
+  if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
-  if (acceptor.accepted?.ballot === ballot) return tellAccepted(step, from);
+  if (acceptor.accepted?.ballot === ballot) return sendAccepted(step, from);
   acceptor.promised = ballot;
   acceptor.accepted = { ballot, value };
-  remember(step);
-  note(step, 'accepted', { ballot, ...valueTold(value) });
-  for (const learner of [self, ...peers]) tellAccepted(step, learner);
+  persistAcceptor(step);
+  note(step, 'accepted', { ballot, ...summarizeValue(value) });
+  for (const learner of [self, ...peers]) sendAccepted(step, learner);
 }
 
 /** Sends the highest-numbered accepted proposal, if there is one, to `to`. */
-export function tellAccepted(step: Step, to: NodeId): void {
+export function sendAccepted(step: Step, to: NodeId): void {
   const { acceptor, acceptorWrite } = step.state;
   if (acceptor.accepted !== null) send(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
 }
@@ -49,11 +49,11 @@ export function tellAccepted(step: Step, to: NodeId): void {
  * Returns whether this node is an acceptor, the sender owns the ballot, and the ballot is not an implausibly
  * large jump.
  */
-function isForMe({ state }: Step, from: NodeId, ballot: number): boolean {
+function isValidBallotRequest({ state }: Step, from: NodeId, ballot: number): boolean {
   const { self, acceptors, acceptor, voters } = state;
   return (
     acceptors.includes(self) &&
-    ownerOf(ballot, voters) === from &&
+    ballotOwner(ballot, voters) === from &&
     admitJump(state, ballot, acceptor.promised)
   );
 }
@@ -65,7 +65,7 @@ function refuse(step: Step, to: NodeId, ballot: number): void {
   send(step, to, { type: 'refused', ballot, promised });
 }
 
-function remember(step: Step): void {
+function persistAcceptor(step: Step): void {
   const { promised, accepted } = step.state.acceptor;
   step.state.acceptorWrite = write(step, acceptorKey, { promised, accepted });
 }

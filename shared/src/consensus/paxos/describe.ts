@@ -5,37 +5,37 @@ import type { PaxosMessage, Proposal } from './messages.js';
 export function describe(message: PaxosMessage): MessageInfo {
   switch (message.type) {
     case 'prepare':
-      return { kind: 'Prepare', reign: message.ballot, entries: 0, summary: { ballot: message.ballot } };
+      return { kind: 'Prepare', epoch: message.ballot, entries: 0, summary: { ballot: message.ballot } };
     case 'promise': {
-      const { ballot: reign, accepted } = message;
+      const { ballot: epoch, accepted } = message;
       const summary = {
-        ballot: reign,
+        ballot: epoch,
         accepted: accepted?.ballot ?? 0,
         ...(accepted === null ? {} : { by: accepted.value.by }),
       };
-      return { kind: 'Promise', reign, entries: accepted === null ? 0 : 1, answer: 'yes', summary };
+      return { kind: 'Promise', epoch, entries: accepted === null ? 0 : 1, answer: 'yes', summary };
     }
     case 'refused':
       return {
         kind: 'Refused',
-        reign: message.ballot,
+        epoch: message.ballot,
         entries: 0,
         answer: 'no',
         summary: { ballot: message.ballot, promised: message.promised },
       };
     case 'accept':
-      return { kind: 'Accept', ...carried(message) };
+      return { kind: 'Accept', ...describeProposal(message) };
     case 'accepted':
-      return { kind: 'Accepted', ...carried(message), answer: 'yes' };
+      return { kind: 'Accepted', ...describeProposal(message), answer: 'yes' };
     case 'chosen':
-      return { kind: 'Chosen', ...carried(message) };
+      return { kind: 'Chosen', ...describeProposal(message) };
     case 'ask':
-      return { kind: 'Ask', reign: 0, entries: 0, summary: {} };
+      return { kind: 'Ask', epoch: 0, entries: 0, summary: {} };
     case 'propose':
-      return { kind: 'Propose', reign: 0, entries: 1, summary: { by: message.value.by } };
+      return { kind: 'Propose', epoch: 0, entries: 1, summary: { by: message.value.by } };
   }
 }
 
-function carried({ ballot: reign, value: { by, payload: bytes } }: Proposal): Omit<MessageInfo, 'kind'> {
-  return { reign, entries: 1, summary: { ballot: reign, by, bytes: bytes.length } };
+function describeProposal({ ballot: epoch, value: { by, payload: bytes } }: Proposal): Omit<MessageInfo, 'kind'> {
+  return { epoch, entries: 1, summary: { ballot: epoch, by, bytes: bytes.length } };
 }

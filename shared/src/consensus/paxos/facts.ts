@@ -1,12 +1,12 @@
-import { majority, type ProtocolFacts, strategiesWhereTrusted } from '../../core/index.js';
+import { majority, type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
 import type { PaxosMessage } from './messages.js';
 import { type PaxosOptions, parseOptions } from './options.js';
-import { reportRules } from './report-rules.js';
-import { rolesOf } from './roles.js';
-import { sayings } from './sayings.js';
+import { traceInvariants } from './report-rules.js';
+import { assignRoles } from './roles.js';
+import { claims } from './sayings.js';
 
 /** The manifest of single-decree Paxos: the metadata that pages need without loading the implementation. */
-export const facts = {
+export const manifest = {
   name: 'paxos',
   kind: 'decision',
   // A non-voter acts as a learner and forwards its user's value to a proposer.
@@ -17,15 +17,15 @@ export const facts = {
     canChange: false,
   },
   parseOptions,
-  forgery: { strategies: strategiesWhereTrusted },
-  bears: { crashes: crashesTolerated },
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: { maxCrashes: crashesTolerated },
   // Paxos trusts its nodes, so no message is signed.
-  rules: { ofReports: () => reportRules, sayings },
-} satisfies ProtocolFacts<PaxosMessage, PaxosOptions>;
+  invariants: { traceInvariants: () => traceInvariants, claims },
+} satisfies ProtocolManifest<PaxosMessage, PaxosOptions>;
 
 /** Returns how many arbitrary crashes still leave one proposer and a majority of the acceptors. */
 function crashesTolerated(voters: number, options: PaxosOptions): number {
   const names = Array.from({ length: voters }, (_, i) => `${i}`);
-  const { proposers, acceptors } = rolesOf(names, options);
+  const { proposers, acceptors } = assignRoles(names, options);
   return Math.min(proposers.length - 1, acceptors.length - majority(acceptors.length));
 }

@@ -1,12 +1,12 @@
 import {
-  type Forgery,
-  type LiarContext,
-  type Lie,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
   nextInt,
   type RandomState,
-  type Word,
+  type MessageClass,
 } from '../../core/index.js';
-import { ownerOf } from '../log/index.js';
+import { ballotOwner } from '../log/index.js';
 import type { PaxosMessage, Value } from './messages.js';
 
 /**
@@ -14,22 +14,22 @@ import type { PaxosMessage, Value } from './messages.js';
  * value or breaks a promise can cause two values to be chosen. Impersonation is impossible because the link
  * identifies the sender.
  */
-export const forgery: Forgery<PaxosMessage> = {
-  wordOf,
-  learn: () => undefined,
-  forge,
-  agree,
+export const mutator: MessageMutator<PaxosMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
   impersonate: () => null,
 };
 
-function wordOf(message: PaxosMessage, voters: readonly string[]): Word {
+function classify(message: PaxosMessage, voters: readonly string[]): MessageClass {
   switch (message.type) {
     case 'accept':
-      return { kind: 'proposal', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'proposal', leader: ballotOwner(message.ballot, voters) };
     case 'accepted':
-      return { kind: 'vote', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'vote', leader: ballotOwner(message.ballot, voters) };
     case 'promise':
-      return { kind: 'view-change', leader: ownerOf(message.ballot, voters) };
+      return { kind: 'view-change', leader: ballotOwner(message.ballot, voters) };
     case 'chosen':
       return { kind: 'reply', leader: null };
     default:
@@ -37,17 +37,17 @@ function wordOf(message: PaxosMessage, voters: readonly string[]): Word {
   }
 }
 
-function forge(message: PaxosMessage, lie: Lie, { random }: LiarContext): PaxosMessage | null {
+function mutate(message: PaxosMessage, mutation: MutationKind, { random }: MutationContext): PaxosMessage | null {
   switch (message.type) {
     case 'accept':
     case 'accepted':
-      return lie === 'other-order' || lie === 'other-digest'
-        ? { ...message, value: otherValue(message.value, lie, random) }
+      return mutation === 'other-order' || mutation === 'other-digest'
+        ? { ...message, value: otherValue(message.value, mutation, random) }
         : null;
     case 'promise':
-      return lie === 'left-out' || lie === 'other-digest' ? { ...message, accepted: null } : null;
+      return mutation === 'left-out' || mutation === 'other-digest' ? { ...message, accepted: null } : null;
     case 'chosen':
-      return lie === 'other-result' ? { ...message, value: otherValue(message.value, lie, random) } : null;
+      return mutation === 'other-result' ? { ...message, value: otherValue(message.value, mutation, random) } : null;
     default:
       return null;
   }
@@ -57,16 +57,16 @@ function forge(message: PaxosMessage, lie: Lie, { random }: LiarContext): PaxosM
  * Returns a different value. Equivocation changes the last byte, so that colluders agree and the text stays
  * readable. Corruption changes a random byte.
  */
-function otherValue({ by, payload }: Value, lie: Lie, random: RandomState): Value {
+function otherValue({ by, payload }: Value, mutation: MutationKind, random: RandomState): Value {
   const other = payload.slice();
   const at =
-    other.length - 1 - (lie === 'other-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
+    other.length - 1 - (mutation === 'other-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
   if (other.length > 0) other[at] = (other[at] ?? 0) ^ 1;
   return { by, payload: other };
 }
 
 /** Promises every ballot and accepts every proposal. */
-function agree(message: PaxosMessage): readonly PaxosMessage[] {
+function voteFor(message: PaxosMessage): readonly PaxosMessage[] {
   switch (message.type) {
     case 'prepare':
       return [{ type: 'promise', ballot: message.ballot, accepted: null }];

@@ -1,15 +1,15 @@
 import { type Delivery, majority, type NodeId, nextInt, note, pick } from '../../core/index.js';
-import { tellAccepted } from './acceptor.js';
+import { sendAccepted } from './acceptor.js';
 import type { Accepted, Chosen, Proposal, Value } from './messages.js';
-import { endBallot, prepare } from './proposer.js';
-import { answerAll } from './requests.js';
+import { endBallot, startBallot } from './proposer.js';
+import { replyToAll } from './requests.js';
 import { type Step, send, write } from './step.js';
-import { valueName, valueTold } from './value.js';
+import { valueId, summarizeValue } from './value.js';
 
 export const chosenKey = 'chosen';
 export const askTimer = 'ask';
 /** Multiplies the polling interval of a learner that has not seen any acceptance. */
-const idleTimes = 10;
+const idleAskFactor = 10;
 
 /**
  * Records an acceptance, and learns the value once a majority of the acceptors has accepted it in the same
@@ -18,11 +18,11 @@ const idleTimes = 10;
 export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted): void {
   const { learner, acceptors } = step.state;
   if (!acceptors.includes(from) || ballot <= (learner.accepted[from]?.ballot ?? 0)) return;
-  const isFirst = !hasHeard(step);
+  const isFirst = !hasSeenAcceptance(step);
   learner.accepted[from] = { ballot, value };
-  if (isFirst && learner.chosen === null) askLater(step);
+  if (isFirst && learner.chosen === null) scheduleAsk(step);
   const holders = Object.entries(learner.accepted)
-    .filter(([, other]) => other.ballot === ballot && valueName(other.value) === valueName(value))
+    .filter(([, other]) => other.ballot === ballot && valueId(other.value) === valueId(value))
     .map(([node]) => node);
   if (holders.length < majority(acceptors.length)) return;
   learn(step, { ballot, value }, { holders: holders.join(' ') });
@@ -40,19 +40,19 @@ function learn(
   learner.chosen = chosen;
   const { ballot, value } = chosen;
   write(step, chosenKey, chosen);
-  note(step, 'chosen', { ballot, ...valueTold(value), ...how });
+  note(step, 'chosen', { ballot, ...summarizeValue(value), ...how });
   effects.push({ type: 'indicate', output: deliveryOf(value) });
   effects.push({ type: 'cancelTimer', timer: askTimer });
   state.proposer.value = null;
   endBallot(step);
-  answerAll(step, value);
+  replyToAll(step, value);
 }
 
 /**
  * Converts the chosen value to a `Delivery`. A run has only one decision, so the proposer's id identifies it.
  */
 export function deliveryOf({ by, payload }: Value): Delivery {
-  return { type: 'delivery', origin: by, incarnation: 1, sequence: 1, payload };
+  return { type: 'delivery', origin: by, originIncarnation: 1, sequence: 1, payload };
 }
 
 /**
@@ -62,23 +62,23 @@ export function deliveryOf({ by, payload }: Value): Delivery {
 export function onAskTimeout(step: Step): void {
   const { learner, proposer, proposers, self, voters, peers, random } = step.state;
   if (learner.chosen !== null) return;
-  const isUnfinished = hasHeard(step);
+  const isUnfinished = hasSeenAcceptance(step);
   const mayFinish = proposers.includes(self) && proposer.ballot.phase === 'idle';
-  if (isUnfinished && learner.wasUnfinished && mayFinish) prepare(step);
-  learner.wasUnfinished = isUnfinished;
+  if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);
+  learner.wasUndecided = isUnfinished;
   const known = voters.filter((voter) => peers.includes(voter));
   if (known.length > 0) send(step, pick(random, known), { type: 'ask' });
-  askLater(step);
+  scheduleAsk(step);
 }
 
-export function askLater(step: Step): void {
+export function scheduleAsk(step: Step): void {
   const { state, effects } = step;
-  const askMs = state.options.askMs * (hasHeard(step) ? 1 : idleTimes);
+  const askMs = state.options.askMs * (hasSeenAcceptance(step) ? 1 : idleAskFactor);
   effects.push({ type: 'setTimer', timer: askTimer, afterMs: nextInt(state.random, askMs, 2 * askMs) });
 }
 
 /** Returns whether this learner has received any Accepted message. */
-function hasHeard({ state }: Step): boolean {
+function hasSeenAcceptance({ state }: Step): boolean {
   return Object.keys(state.learner.accepted).length > 0;
 }
 
@@ -92,11 +92,11 @@ export function onChosen(step: Step, from: NodeId, { ballot, value }: Chosen): v
 
 /** Replies with the chosen value if it is known, and otherwise with this node's accepted proposal. */
 export function onAsk(step: Step, from: NodeId): void {
-  if (step.state.learner.chosen === null) tellAccepted(step, from);
-  else tellChosen(step, from);
+  if (step.state.learner.chosen === null) sendAccepted(step, from);
+  else sendChosen(step, from);
 }
 
-export function tellChosen(step: Step, to: NodeId): void {
+export function sendChosen(step: Step, to: NodeId): void {
   const { chosen } = step.state.learner;
   if (chosen !== null) send(step, to, { type: 'chosen', ...chosen });
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { counterMax, MessageError } from '../../core/index.js';
-import { bytes, spoilt } from '../../testing/index.js';
+import { maxCounter, MessageError } from '../../core/index.js';
+import { bytes, malformedVariants } from '../../testing/index.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { valueBytesLimit } from './options.js';
+import { maxValueBytesLimit } from './options.js';
 
 const value = { by: 'b', payload: bytes('red') };
 const proposal = { ballot: 1, value };
 const messages: readonly PaxosMessage[] = [
-  { type: 'prepare', ballot: counterMax },
+  { type: 'prepare', ballot: maxCounter },
   { type: 'promise', ballot: 1, accepted: null },
   { type: 'promise', ballot: 4, accepted: proposal },
   { type: 'accept', ...proposal },
@@ -27,13 +27,13 @@ test.each(messages)(
   (message) => {
     const fields = Object.keys(message).filter((field) => field !== 'type');
     const changed = [
-      ...spoilt(message),
+      ...malformedVariants(message),
       ...fields
         .filter((field) => field !== 'value' && field !== 'accepted')
         .map((field) => ({ ...message, [field]: 0 })),
       ...('value' in message
         ? [
-            { ...message, value: { by: 'b', payload: new Uint8Array(valueBytesLimit + 1) } },
+            { ...message, value: { by: 'b', payload: new Uint8Array(maxValueBytesLimit + 1) } },
             { ...message, value: {} },
           ]
         : []),
@@ -43,6 +43,6 @@ test.each(messages)(
 );
 
 test('accepts a value of the maximum configurable size', () => {
-  const largest = { by: 'b', payload: new Uint8Array(valueBytesLimit) };
+  const largest = { by: 'b', payload: new Uint8Array(maxValueBytesLimit) };
   expect(parseMessage({ type: 'propose', value: largest }).type).toBe('propose');
 });

@@ -1,18 +1,18 @@
 import * as v from 'valibot';
-import { CounterSchema, messageParser, type NodeId, NodeNameSchema, type Reign } from '../../core/index.js';
-import { valueBytesLimit } from './options.js';
+import { CounterSchema, createMessageParser, type NodeId, NodeNameSchema, type Epoch } from '../../core/index.js';
+import { maxValueBytesLimit } from './options.js';
 
 /** A value that can be chosen: a payload and the node whose user submitted it. */
 export type Value = { readonly by: NodeId; readonly payload: Uint8Array };
 /** A value together with the ballot in which it is proposed. */
-export type Proposal = { readonly ballot: Reign; readonly value: Value };
+export type Proposal = { readonly ballot: Epoch; readonly value: Value };
 
 /** Phase 1a: asks an acceptor to promise to accept no lower ballot, and to report what it has accepted. */
-export type Prepare = { readonly type: 'prepare'; readonly ballot: Reign };
+export type Prepare = { readonly type: 'prepare'; readonly ballot: Epoch };
 /** Phase 1b: an acceptor's promise. `accepted` is its highest-numbered accepted proposal, or null. */
-export type Promised = {
+export type PromiseMessage = {
   readonly type: 'promise';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly accepted: Proposal | null;
 };
 /** Phase 2a: asks an acceptor to accept a proposal. */
@@ -20,7 +20,7 @@ export type Accept = { readonly type: 'accept' } & Proposal;
 /** Phase 2b: notifies every learner that an acceptor has accepted a proposal. */
 export type Accepted = { readonly type: 'accepted' } & Proposal;
 /** Rejects a ballot because the acceptor has promised the higher ballot `promised`. */
-export type Refused = { readonly type: 'refused'; readonly ballot: Reign; readonly promised: Reign };
+export type Refused = { readonly type: 'refused'; readonly ballot: Epoch; readonly promised: Epoch };
 /** A learner's request for the chosen value. */
 export type Ask = { readonly type: 'ask' };
 /** Announces the chosen value, with the ballot in which the sender learned it. */
@@ -28,19 +28,19 @@ export type Chosen = { readonly type: 'chosen' } & Proposal;
 /** Forwards a value to a proposer from a node that is not a proposer. */
 export type Propose = { readonly type: 'propose'; readonly value: Value };
 
-export type PaxosMessage = Prepare | Promised | Accept | Accepted | Refused | Ask | Chosen | Propose;
+export type PaxosMessage = Prepare | PromiseMessage | Accept | Accepted | Refused | Ask | Chosen | Propose;
 
 const ballot = v.pipe(CounterSchema, v.minValue(1));
 const payload = v.pipe(
   v.instance(Uint8Array),
-  v.check((bytes) => bytes.length <= valueBytesLimit, 'a value is too large'),
+  v.check((bytes) => bytes.length <= maxValueBytesLimit, 'a value is too large'),
 );
 const value = v.strictObject({ by: NodeNameSchema, payload });
 
 /** Validates a proposal in a message or on disk. */
 export const proposalSchema = v.strictObject({ ballot, value });
 
-export const parseMessage = messageParser<PaxosMessage>('Paxos', {
+export const parseMessage = createMessageParser<PaxosMessage>('Paxos', {
   prepare: v.strictObject({ type: v.literal('prepare'), ballot }),
   promise: v.strictObject({ type: v.literal('promise'), ballot, accepted: v.nullable(proposalSchema) }),
   accept: v.strictObject({ type: v.literal('accept'), ballot, value }),

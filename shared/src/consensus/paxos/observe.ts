@@ -1,17 +1,17 @@
-import { majority, type NodeId, noLog, type Observation, type Standing } from '../../core/index.js';
+import { majority, type NodeId, emptyLogObservation, type Observation, type LeadershipStatus } from '../../core/index.js';
 import type { Proposal } from './messages.js';
 import type { PaxosState } from './state.js';
-import { valueTold } from './value.js';
+import { summarizeValue } from './value.js';
 
 /**
  * Returns the node's role and ballot. A proposer in phase 2 counts as the leader, even if acceptors have
  * promised a higher ballot.
  */
-export function standing(state: PaxosState): Standing {
+export function leadershipStatus(state: PaxosState): LeadershipStatus {
   const { ballot } = state.proposer;
   return {
     role: roleOf(state),
-    reign: 'ballot' in ballot ? ballot.ballot : highestOf(state),
+    epoch: 'ballot' in ballot ? ballot.ballot : highestBallot(state),
     leader: ballot.phase === 'accepting' ? state.self : null,
   };
 }
@@ -27,42 +27,42 @@ export function observe(state: PaxosState): Observation {
   const length = shown === null ? 0 : 1;
   const commitIndex = learner.chosen === null ? 0 : 1;
   return {
-    ...noLog,
-    ...standing(state),
+    ...emptyLogObservation,
+    ...leadershipStatus(state),
     lastIndex: length,
     commitIndex,
     appliedIndex: commitIndex,
-    logReigns: shown === null ? [] : [[1, (acceptor.accepted ?? shown).ballot]],
+    logEpochs: shown === null ? [] : [[1, (acceptor.accepted ?? shown).ballot]],
     ...(ballot.phase === 'preparing'
-      ? { votes: yesOf(Object.keys(ballot.promises)), votesNeeded: majority(acceptors.length) }
+      ? { votes: yesVotes(Object.keys(ballot.promises)), votesNeeded: majority(acceptors.length) }
       : {}),
-    ...(ballot.phase === 'accepting' ? { votes: yesOf(acceptedAt(state, ballot.ballot)) } : {}),
+    ...(ballot.phase === 'accepting' ? { votes: yesVotes(acceptedAt(state, ballot.ballot)) } : {}),
     detail: {
       // Only acceptors have these fields.
       ...(acceptors.includes(state.self)
         ? { promised: acceptor.promised, accepted: acceptor.accepted?.ballot ?? 0 }
         : {}),
-      ...told('accepted', acceptor.accepted),
-      ...told('chosen', learner.chosen),
+      ...proposalDetail('accepted', acceptor.accepted),
+      ...proposalDetail('chosen', learner.chosen),
       quorum: majority(acceptors.length),
-      ...(proposer.value === null ? {} : { wanted: valueTold(proposer.value).value }),
+      ...(proposer.value === null ? {} : { wanted: summarizeValue(proposer.value).value }),
     },
   };
 }
 
 /** Number of digest characters shown, which is enough to distinguish values. */
-const digestShown = 8;
+const digestPrefixLength = 8;
 
 /** Returns the inspector fields for the accepted or the chosen proposal, or no fields if it is null. */
-function told(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
+function proposalDetail(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
   if (proposal === null) return {};
-  const { value, by, digest } = valueTold(proposal.value);
-  return { [`${what}Value`]: value, [`${what}By`]: by, [`${what}Digest`]: digest.slice(0, digestShown) };
+  const { value, by, digest } = summarizeValue(proposal.value);
+  return { [`${what}Value`]: value, [`${what}By`]: by, [`${what}Digest`]: digest.slice(0, digestPrefixLength) };
 }
 
 /** Returns the highest ballot that the node has promised, started or learned from. It never decreases. */
-function highestOf({ acceptor, proposer, learner }: PaxosState): number {
-  return Math.max(acceptor.promised, proposer.begun, learner.chosen?.ballot ?? 0);
+function highestBallot({ acceptor, proposer, learner }: PaxosState): number {
+  return Math.max(acceptor.promised, proposer.lastBallot, learner.chosen?.ballot ?? 0);
 }
 
 function roleOf({ self, proposer, proposers, acceptors }: PaxosState): string {
@@ -77,6 +77,6 @@ function acceptedAt({ learner }: PaxosState, ballot: number): readonly NodeId[] 
   return Object.keys(learner.accepted).filter((node) => learner.accepted[node]?.ballot === ballot);
 }
 
-function yesOf(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
+function yesVotes(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
   return Object.fromEntries(nodes.map((node) => [node, 'yes']));
 }

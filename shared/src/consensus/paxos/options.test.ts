@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { optionRows } from '../../testing/index.js';
-import { defaultOptions, drawOptions, parseOptions } from './options.js';
-import { rolesOf } from './roles.js';
+import { parseOptionsTable } from '../../testing/index.js';
+import { defaultOptions, sampleOptions, parseOptions } from './options.js';
+import { assignRoles } from './roles.js';
 
 test('the README lists each option with its default and range', () => {
-  const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
+  const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
   expect(Object.fromEntries(rows.map(({ name, byDefault }) => [name, Number(byDefault)]))).toEqual(
     defaultOptions,
   );
@@ -19,7 +19,7 @@ test('the README lists each option with its default and range', () => {
 });
 
 test('keeps at least one acceptor however many proposers are configured', () => {
-  expect(rolesOf(['a', 'b', 'c'], parseOptions({ proposers: 8 }))).toEqual({
+  expect(assignRoles(['a', 'b', 'c'], parseOptions({ proposers: 8 }))).toEqual({
     proposers: ['a', 'b'],
     acceptors: ['c'],
   });
@@ -27,19 +27,19 @@ test('keeps at least one acceptor however many proposers are configured', () => 
 
 test('sampled options cover the whole allowed range', () => {
   const random = seedRandom(1, 'options');
-  const drawn = Array.from({ length: 500 }, () => drawOptions(random));
+  const samples = Array.from({ length: 500 }, () => sampleOptions(random));
   const spread = (name: 'proposers' | 'retryMs' | 'backoffMs' | 'askMs' | 'requestTimeoutMs') => {
-    const values = drawn.map((options) => options[name]);
+    const values = samples.map((options) => options[name]);
     return [Math.min(...values), Math.max(...values)];
   };
   expect(spread('proposers')).toEqual([0, 8]);
   expect(spread('requestTimeoutMs')).toEqual([1_000, 60_000]);
-  for (const [name, most] of [
+  for (const [name, max] of [
     ['retryMs', 5_000],
     ['backoffMs', 1_000],
     ['askMs', 2_000],
   ] as const) {
     const [from = 0, to = 0] = spread(name);
-    expect([from < 40, to > 0.95 * most]).toEqual([true, true]);
+    expect([from < 40, to > 0.95 * max]).toEqual([true, true]);
   }
 });

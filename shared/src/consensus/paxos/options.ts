@@ -1,7 +1,7 @@
-import { nextChance, nextInt, parseNamed, pick, type RandomState } from '../../core/index.js';
+import { nextChance, nextInt, parseNamedOptions, pick, type RandomState } from '../../core/index.js';
 
 /** Upper limit of the `valueBytesMax` option. It is well below the maximum frame size. */
-export const valueBytesLimit = 64 * 1024;
+export const maxValueBytesLimit = 64 * 1024;
 
 /** The options of single-decree Paxos. Durations are in milliseconds of cluster time. */
 export type PaxosOptions = {
@@ -23,18 +23,18 @@ export type PaxosOptions = {
   readonly valueBytesMax: number;
 };
 
-const known = {
+const optionSpecs = {
   proposers: { byDefault: 0, min: 0, max: 8 },
   retryMs: { byDefault: 300, min: 20, max: 5_000 },
   backoffMs: { byDefault: 100, min: 0, max: 1_000 },
   askMs: { byDefault: 400, min: 20, max: 2_000 },
   requestTimeoutMs: { byDefault: 60_000, min: 1_000, max: 600_000 },
-  valueBytesMax: { byDefault: 16 * 1024, min: 1_024, max: valueBytesLimit },
+  valueBytesMax: { byDefault: 16 * 1024, min: 1_024, max: maxValueBytesLimit },
 } as const;
 
 /** Validates user-supplied Paxos options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): PaxosOptions {
-  return parseNamed('paxos', known, given);
+  return parseNamedOptions('paxos', optionSpecs, given);
 }
 
 export const defaultOptions: PaxosOptions = parseOptions({});
@@ -43,7 +43,7 @@ export const defaultOptions: PaxosOptions = parseOptions({});
  * Samples Paxos options for a simulation. The backoff is never 0, because duelling proposers might then never
  * finish.
  */
-export function drawOptions(random: RandomState): PaxosOptions {
+export function sampleOptions(random: RandomState): PaxosOptions {
   return parseOptions({
     proposers: nextChance(random, 0.3) ? nextInt(random, 1, 8) : 0,
     retryMs: nextInt(random, 20, pick(random, [300, 5_000])),

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { counterMax, emptyDisk, jumpMax } from '../../core/index.js';
-import { bytes, delivered, Solo, sent } from '../../testing/index.js';
+import { maxCounter, emptyDisk, maxJump } from '../../core/index.js';
+import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
 import type { PaxosMessage, Proposal, Value } from './messages.js';
-import { standing } from './observe.js';
+import { leadershipStatus } from './observe.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
@@ -13,46 +13,46 @@ const red: Value = { by: 'b', payload: bytes('red') };
 const blue: Value = { by: 'c', payload: bytes('blue') };
 
 /** Creates node `a`. Its ballots are 1, 4, 7 among the default three voters, and 1, 6, 11 among five. */
-function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
-  return new Solo<PaxosState, PaxosMessage>(paxosServer, { options: parseOptions(options), voters });
+function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
+  return new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, { options: parseOptions(options), voters });
 }
 
-function typesTo(effects: ReturnType<typeof sent<PaxosMessage>>, to: string): string[] {
+function typesTo(effects: ReturnType<typeof sentMessages<PaxosMessage>>, to: string): string[] {
   return effects.filter(([node]) => node === to).map(([, { type }]) => type);
 }
 
 describe('an acceptor (phase 1b, 2b)', () => {
   test('persists a promise before sending it, and reports its highest accepted proposal', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     const [promise] = a.deliver('b', { type: 'prepare', ballot: 2 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: 1, message: { type: 'promise', ballot: 2, accepted: null } });
     a.flush();
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.flush();
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'promise', ballot: 3, accepted: { ballot: 2, value: red } }],
     ]);
   });
 
   test('rejects a ballot below its promise and reports the promised ballot', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('c', { type: 'prepare', ballot: 3 });
     const refusal = [['b', { type: 'refused', ballot: 2, promised: 3 }]];
-    expect(sent(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
-    expect(sent(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
+    expect(sentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
+    expect(sentMessages(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
   });
 
   test('ignores a ballot that the sender does not own', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     expect(a.deliver('b', { type: 'prepare', ballot: 3 })).toEqual([]);
     expect(a.deliver('b', { type: 'accept', ballot: 3, value: red })).toEqual([]);
   });
 
   test('answers a repeated Prepare or Accept without another disk write', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     const requests: readonly PaxosMessage[] = [
       { type: 'prepare', ballot: 2 },
@@ -64,31 +64,31 @@ describe('an acceptor (phase 1b, 2b)', () => {
       a.flush();
       const again = a.deliver('b', request);
       expect(again.map(({ type }) => type)).toEqual(['send']);
-      expect(sent(again)).toEqual(sent(first).filter(([to]) => to === 'b'));
+      expect(sentMessages(again)).toEqual(sentMessages(first).filter(([to]) => to === 'b'));
     }
   });
 
   test('accepts a proposal without a prior Prepare and treats that as a promise', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('c', { type: 'accept', ballot: 3, value: blue });
     a.flush();
-    expect(sent(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
+    expect(sentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
       ['b', { type: 'refused', ballot: 2, promised: 3 }],
     ]);
   });
 
   test('remembers its promise and accepted proposal across a restart', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.deliver('c', { type: 'prepare', ballot: 6 });
     a.flush();
     a.restart('b', 'c');
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'refused', ballot: 3, promised: 6 }],
     ]);
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
+    expect(sentMessages(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
       ['c', { type: 'promise', ballot: 9, accepted: { ballot: 2, value: red } }],
     ]);
   });
@@ -102,63 +102,63 @@ describe('a proposer (phase 1a, 2a)', () => {
   });
 
   test('proposes its own value if no promise reports an accepted proposal', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(sent(a.deliver('b', promise(null)))).toEqual([]);
+    expect(sentMessages(a.deliver('b', promise(null)))).toEqual([]);
     a.deliver('c', promise(null));
-    expect(sent(a.deliver('d', promise(null)))).toContainEqual([
+    expect(sentMessages(a.deliver('d', promise(null)))).toContainEqual([
       'b',
       { type: 'accept', ballot: 1, value: { by: 'a', payload: bytes('mine') } },
     ]);
   });
 
   test('proposes the value of the highest reported proposal, regardless of arrival order', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
     a.deliver('b', { type: 'refused', ballot: 1, promised: 4 });
     a.fire('ballot', 1_000);
     a.deliver('b', promise({ ballot: 3, value: blue }, 6));
     a.deliver('c', promise({ ballot: 2, value: red }, 6));
-    const effects = sent(a.deliver('d', promise(null, 6)));
+    const effects = sentMessages(a.deliver('d', promise(null, 6)));
     expect(effects).toContainEqual(['b', { type: 'accept', ballot: 6, value: blue }]);
   });
 
   test('uses a new ballot after a restart, even if the last one got no response', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     a.flush();
     a.restart('b', 'c');
-    expect(sent(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
+    expect(sentMessages(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
   });
 
   test('resends Prepare to a newly connected acceptor, but not to one that has promised', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(typesTo(sent(a.fire('ballot', 300)), 'b')).toEqual([]);
-    expect(typesTo(sent(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
+    expect(typesTo(sentMessages(a.fire('ballot', 300)), 'b')).toEqual([]);
+    expect(typesTo(sentMessages(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
   });
 
   test('proposes a value it has seen accepted if it has none and no promise reports one', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.fire('ask', 1_000);
-    expect(typesTo(sent(a.fire('ask', 1_000)), 'c')).toContain('prepare');
+    expect(typesTo(sentMessages(a.fire('ask', 1_000)), 'c')).toContain('prepare');
     for (const node of ['b', 'c']) a.deliver(node, promise(null, 1));
-    expect(sent(a.deliver('d', promise(null, 1)))).toContainEqual([
+    expect(sentMessages(a.deliver('d', promise(null, 1)))).toContainEqual([
       'c',
       { type: 'accept', ballot: 1, value: red },
     ]);
   });
 
   test('ignores messages whose ballot is implausibly far ahead', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     const far = 3 * 2 ** 40 + 2;
@@ -168,21 +168,21 @@ describe('a proposer (phase 1a, 2a)', () => {
   });
 
   test('promises a ballot that is far ahead once the proposer has repeated it', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
-    const ballot = 3 * jumpMax + 2;
+    const ballot = 3 * maxJump + 2;
     for (let times = 0; times < 4; times++) a.deliver('b', { type: 'prepare', ballot });
     expect(a.state.acceptor.promised).toBe(ballot);
   });
 
   test('records a note and stays idle when it has no ballot numbers left', () => {
-    const a = solo();
-    const values = { proposer: counterMax };
+    const a = createNode();
+    const values = { proposer: maxCounter };
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
     expect(a.propose(1, 'mine')).toContainEqual({
       type: 'note',
       code: 'no-ballot-left',
-      data: { highest: 0 },
+      data: { highestRejection: 0 },
     });
     expect(a.state.proposer.ballot.phase).toBe('idle');
   });
@@ -190,46 +190,46 @@ describe('a proposer (phase 1a, 2a)', () => {
 
 describe('a learner', () => {
   test('learns a value only when a majority accepts it in the same ballot', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 3, value: red });
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
     // A delayed message from an older ballot is ignored.
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(delivered(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual(['b/1 red']);
   });
 
   test('keeps each acceptor’s highest ballot when an older Accepted arrives late', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     for (const ballot of [7, 3]) {
       for (const node of ['b', 'c'])
         a.deliver(node, { type: 'accepted', ballot, value: ballot === 7 ? red : blue });
     }
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual(['b/1 red']);
   });
 
   test('does not count an acceptance of a different value in the same ballot', () => {
-    const a = solo(five);
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual([]);
-    expect(delivered(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual([]);
+    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual(['b/1 red']);
   });
 
   test('delivers the chosen value once and sends it to learners that ask', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
-    expect(delivered(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual(['b/1 red']);
     expect(a.deliver('c', { type: 'chosen', ballot: 2, value: red })).toEqual([]);
-    expect(sent(a.deliver('c', { type: 'ask' }))).toEqual([['c', { type: 'chosen', ballot: 2, value: red }]]);
+    expect(sentMessages(a.deliver('c', { type: 'ask' }))).toEqual([['c', { type: 'chosen', ballot: 2, value: red }]]);
   });
 });
 
 describe('user requests', () => {
-  const answers = (effects: ReturnType<Solo<PaxosState, PaxosMessage>['step']>) =>
+  const answers = (effects: ReturnType<ProcessHarness<PaxosState, PaxosMessage>['step']>) =>
     effects.flatMap((effect) => {
       if (effect.type === 'refuse') return [`${effect.request} ${effect.error}`];
       if (effect.type !== 'reply') return [];
@@ -238,7 +238,7 @@ describe('user requests', () => {
     });
 
   test('replies with the chosen value, even if the user proposed another', () => {
-    const a = solo();
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     a.propose(2, 'other');
@@ -248,7 +248,7 @@ describe('user requests', () => {
   });
 
   test('fails requests that are too large, exceed the queue limit or time out', () => {
-    const a = solo(undefined, { valueBytesMax: 1_024, requestTimeoutMs: 1_000 });
+    const a = createNode(undefined, { valueBytesMax: 1_024, requestTimeoutMs: 1_000 });
     a.start();
     expect(answers(a.propose(1, 'x'.repeat(1_025)))).toEqual(['1 too-large']);
     expect(answers(a.propose(2, 'x'.repeat(1_024)))).toEqual([]);
@@ -259,37 +259,37 @@ describe('user requests', () => {
   });
 
   test('forwards a non-proposer’s value to a proposer repeatedly until a value is chosen', () => {
-    const a = new Solo<PaxosState, PaxosMessage>(paxosServer, {
+    const a = new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, {
       options: parseOptions({ proposers: 1 }),
       voters: ['b', 'a', 'c'],
     });
     a.start('b', 'c');
     const handed = ['b', { type: 'propose', value: { by: 'a', payload: bytes('mine') } }];
-    expect(sent(a.propose(1, 'mine'))).toEqual([handed]);
-    expect(sent(a.fire('forward', 300))).toEqual([handed]);
+    expect(sentMessages(a.propose(1, 'mine'))).toEqual([handed]);
+    expect(sentMessages(a.fire('forward', 300))).toEqual([handed]);
     a.deliver('b', { type: 'chosen', ballot: 1, value: red });
-    expect(sent(a.fire('forward', 300))).toEqual([]);
+    expect(sentMessages(a.fire('forward', 300))).toEqual([]);
   });
 });
 
 test('ignores a forwarded value that names a node other than the sender', () => {
-  const a = solo();
+  const a = createNode();
   a.start('b', 'c');
   expect(a.deliver('b', { type: 'propose', value: blue })).toEqual([]);
-  expect(typesTo(sent(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual(['prepare']);
+  expect(typesTo(sentMessages(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual(['prepare']);
 });
 
 test('never lowers the observed ballot after learning from a ballot above its promise', () => {
-  const a = solo();
+  const a = createNode();
   a.start('b', 'c');
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });
   a.deliver('c', { type: 'prepare', ballot: 3 });
   expect(a.state.acceptor.promised).toBe(3);
-  expect(standing(a.state).reign).toBe(5);
+  expect(leadershipStatus(a.state).epoch).toBe(5);
 });
 
 test('throws on startup if the disk contents are invalid', () => {
-  const a = solo();
+  const a = createNode();
   const values = { acceptor: { promised: 'much', accepted: null } };
   expect(() => a.step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();
 });

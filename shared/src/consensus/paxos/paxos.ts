@@ -1,12 +1,12 @@
 import { type Effect, type NodeId, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
 import { onAccept, onPrepare } from './acceptor.js';
-import { askTimer, onAccepted, onAsk, onAskTimeout, onChosen, tellChosen } from './learner.js';
+import { askTimer, onAccepted, onAsk, onAskTimeout, onChosen, sendChosen } from './learner.js';
 import type { PaxosMessage, Value } from './messages.js';
-import { observe, standing } from './observe.js';
+import { observe, leadershipStatus } from './observe.js';
 import type { PaxosOptions } from './options.js';
-import { askAcceptor, ballotTimer, onBallotTimeout, onPromise, onRefused, proposeValue } from './proposer.js';
+import { sendToAcceptor, ballotTimer, onBallotTimeout, onPromise, onRefused, proposeValue } from './proposer.js';
 import { onStart } from './recovery.js';
-import { forward, forwardTimer, onPropose, onRequestTimeout } from './requests.js';
+import { forwardValue, forwardTimer, onPropose, onRequestTimeout } from './requests.js';
 import { createState, type PaxosState } from './state.js';
 import type { Step } from './step.js';
 
@@ -18,7 +18,7 @@ export const paxosServer: Process<PaxosState, PaxosMessage, PaxosOptions> = {
   create: createState,
   step,
   observe,
-  standing,
+  leadershipStatus,
 };
 
 function step(state: PaxosState, event: ProcessEvent<PaxosMessage>): Effect<PaxosMessage>[] {
@@ -88,13 +88,13 @@ function onForwarded(step: Step, from: NodeId, value: Value): void {
   if (!proposers.includes(self) || value.by !== from) return;
   if (value.payload.length > options.valueBytesMax) return;
   if (learner.chosen === null) proposeValue(step, value);
-  else tellChosen(step, from);
+  else sendChosen(step, from);
 }
 
 function onTimeout(step: Step, timer: string): void {
   if (timer === ballotTimer) return onBallotTimeout(step);
   if (timer === askTimer) return onAskTimeout(step);
-  if (timer === forwardTimer) return forward(step);
+  if (timer === forwardTimer) return forwardValue(step);
   return onRequestTimeout(step);
 }
 
@@ -105,6 +105,6 @@ function onTimeout(step: Step, timer: string): void {
 function onPeerUp(step: Step, peer: NodeId): void {
   const { peers, voters, self } = step.state;
   if (!peers.includes(peer)) peers.push(peer);
-  if (voters.includes(self)) tellChosen(step, peer);
-  askAcceptor(step, peer);
+  if (voters.includes(self)) sendChosen(step, peer);
+  sendToAcceptor(step, peer);
 }

@@ -1,10 +1,10 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { describe } from './describe.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { manifest } from './facts.js';
+import { mutator } from './forge.js';
 import { PaxosChecker } from './invariants.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { drawOptions, type PaxosOptions } from './options.js';
+import { sampleOptions, type PaxosOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 
@@ -21,19 +21,19 @@ const senders: Senders<PaxosMessage> = {
 
 /** The single-decree Paxos protocol definition, as used by the runtime and the simulator. */
 export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
-  ...facts,
-  instances: { server: { ...facts.instances.server, process: paxosServer } },
+  ...manifest,
+  instances: { server: { ...manifest.instances.server, process: paxosServer } },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  forgery: { ...facts.forgery, ...forgery },
+  mutator: { ...manifest.mutator, ...mutator },
   describe,
-  bears: {
-    ...facts.bears,
-    drawOptions,
+  faultModel: {
+    ...manifest.faultModel,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (voters, options) => new PaxosChecker(voters, options),
-    provingNotes: ['accepted', 'chosen'],
+    evidenceNotes: ['accepted', 'chosen'],
   },
 };

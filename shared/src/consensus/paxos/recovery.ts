@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskImage } from '../../core/index.js';
+import { CounterSchema, type DiskContents } from '../../core/index.js';
 import { acceptorKey } from './acceptor.js';
-import { askLater, chosenKey, deliveryOf } from './learner.js';
+import { scheduleAsk, chosenKey, deliveryOf } from './learner.js';
 import { proposalSchema } from './messages.js';
 import { proposerKey } from './proposer.js';
 import type { Step } from './step.js';
@@ -22,19 +22,19 @@ const diskSchema = v.object({
  * Restores the promise, the accepted proposal, the last ballot and the chosen value from disk. Throws if the
  * disk contents are invalid.
  */
-export function onStart(step: Step, disk: DiskImage): void {
+export function onStart(step: Step, disk: DiskContents): void {
   const { state, effects } = step;
   const { self, voters, acceptor, proposer, learner } = state;
-  const held = v.parse(diskSchema, disk.values);
-  acceptor.promised = held.acceptor.promised;
-  acceptor.accepted = held.acceptor.accepted;
-  proposer.begun = held.proposer;
+  const stored = v.parse(diskSchema, disk.values);
+  acceptor.promised = stored.acceptor.promised;
+  acceptor.accepted = stored.acceptor.accepted;
+  proposer.lastBallot = stored.proposer;
   if (acceptor.accepted !== null) learner.accepted[self] = acceptor.accepted;
   for (const peer of voters) if (peer !== self) effects.push({ type: 'connect', peer });
-  learner.chosen = held.chosen;
-  if (held.chosen === null) return askLater(step);
+  learner.chosen = stored.chosen;
+  if (stored.chosen === null) return scheduleAsk(step);
   effects.push({
     type: 'indicate',
-    output: { type: 'recovery', deliveries: [deliveryOf(held.chosen.value)] },
+    output: { type: 'recovery', deliveries: [deliveryOf(stored.chosen.value)] },
   });
 }

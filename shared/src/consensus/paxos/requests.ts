@@ -8,7 +8,7 @@ const requestTimer = 'request';
 export const forwardTimer = 'forward';
 
 /** Maximum number of user requests that may wait for the decision. Further requests are refused as `busy`. */
-const requestsMax = 256;
+const maxPendingRequests = 256;
 
 /** Handles a user's proposal. The reply contains the chosen value, which may be a different one. */
 export function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
@@ -18,11 +18,11 @@ export function onPropose(step: Step, request: RequestId, payload: Uint8Array): 
     effects.push({ type: 'reply', request, result: encodeDecision(learner.chosen.value) });
   } else if (payload.length > options.valueBytesMax) {
     effects.push({ type: 'refuse', request, error: 'too-large' });
-  } else if (requests.length >= requestsMax) {
+  } else if (requests.length >= maxPendingRequests) {
     effects.push({ type: 'refuse', request, error: 'busy' });
   } else {
     requests.push({ request, untilMs: now + options.requestTimeoutMs });
-    if (requests.length === 1) awaitOldest(step);
+    if (requests.length === 1) scheduleRequestTimeout(step);
     proposeOrForward(step, { by: self, payload });
   }
 }
@@ -36,10 +36,10 @@ function proposeOrForward(step: Step, value: Value): void {
   if (proposers.includes(self)) return proposeValue(step, value);
   if (proposer.value !== null) return;
   proposer.value = value;
-  forward(step);
+  forwardValue(step);
 }
 
-export function forward(step: Step): void {
+export function forwardValue(step: Step): void {
   const { state, effects } = step;
   const { proposer, proposers, peers, random, options } = state;
   if (proposer.value === null) return;
@@ -48,7 +48,7 @@ export function forward(step: Step): void {
   effects.push({ type: 'setTimer', timer: forwardTimer, afterMs: options.retryMs });
 }
 
-export function answerAll({ state, effects }: Step, value: Value): void {
+export function replyToAll({ state, effects }: Step, value: Value): void {
   const result = encodeDecision(value);
   for (const { request } of state.requests.splice(0)) effects.push({ type: 'reply', request, result });
   effects.push({ type: 'cancelTimer', timer: requestTimer });
@@ -63,10 +63,10 @@ export function onRequestTimeout(step: Step): void {
     requests.shift();
     effects.push({ type: 'refuse', request: oldest.request, error: 'timeout' });
   }
-  awaitOldest(step);
+  scheduleRequestTimeout(step);
 }
 
-function awaitOldest({ state, effects, now }: Step): void {
+function scheduleRequestTimeout({ state, effects, now }: Step): void {
   const [oldest] = state.requests;
   if (oldest === undefined) return;
   effects.push({ type: 'setTimer', timer: requestTimer, afterMs: Math.max(1, oldest.untilMs - now) });

@@ -2,14 +2,14 @@ import type { NodeId } from '../../core/index.js';
 import type { PaxosOptions } from './options.js';
 
 /** The nodes that act as proposers and as acceptors. Every node is a learner. */
-export type Roles = { readonly proposers: readonly NodeId[]; readonly acceptors: readonly NodeId[] };
+export type PaxosRoles = { readonly proposers: readonly NodeId[]; readonly acceptors: readonly NodeId[] };
 
 /**
  * Assigns Paxos roles to the voters. By default each has both roles. Otherwise the first `proposers` voters
  * propose, and the rest (at least one) accept.
  */
-export function rolesOf(voters: readonly NodeId[], { proposers }: PaxosOptions): Roles {
-  const apart = Math.min(proposers, voters.length - 1);
-  if (apart <= 0) return { proposers: voters, acceptors: voters };
-  return { proposers: voters.slice(0, apart), acceptors: voters.slice(apart) };
+export function assignRoles(voters: readonly NodeId[], { proposers }: PaxosOptions): PaxosRoles {
+  const dedicatedProposers = Math.min(proposers, voters.length - 1);
+  if (dedicatedProposers <= 0) return { proposers: voters, acceptors: voters };
+  return { proposers: voters.slice(0, dedicatedProposers), acceptors: voters.slice(dedicatedProposers) };
 }

@@ -1,6 +1,6 @@
-import { rulesOf } from '../../core/index.js';
+import { defineInvariants } from '../../core/index.js';
 
-const sentences = {
+const descriptions = {
   'new-ballot': 'A proposer never reuses a ballot number.',
   'one-value-a-ballot': 'At most one value is proposed in each ballot.',
   'safe-proposal':
@@ -9,15 +9,15 @@ const sentences = {
   'highest-reported': 'A promise reports the highest-numbered proposal that the acceptor has accepted.',
   'one-value-chosen': 'At most one value is chosen.',
   'learned-is-chosen': 'A node learns a value only if it has been chosen.',
-  'proposed-by-somebody': 'The chosen value was submitted by the node that it names.',
+  'chosen-was-proposed': 'The chosen value was submitted by the node that it names.',
   'all-learn':
     'Once a value is proposed or accepted, every node that stays up eventually learns the chosen value.',
 } as const;
 
-export type RuleName = keyof typeof sentences;
+export type InvariantName = keyof typeof descriptions;
 
 /**
  * The invariants of Paxos: the safety requirements, P1a and P2c from sections 2.1 and 2.2 of "Paxos Made
  * Simple", and eventual learning.
  */
-export const rules = rulesOf(sentences);
+export const invariants = defineInvariants(descriptions);

@@ -1,12 +1,12 @@
-import type { SayingLater } from '../../core/index.js';
+import type { LazyClaim } from '../../core/index.js';
 import type { PaxosMessage } from './messages.js';
-import { valueName } from './value.js';
+import { valueId } from './value.js';
 
 /**
  * Extracts the claim that a correct Paxos node never contradicts: the one value that it proposes or accepts
  * in a ballot.
  */
-export function sayings(message: PaxosMessage): readonly SayingLater[] {
+export function claims(message: PaxosMessage): readonly LazyClaim[] {
   if (message.type !== 'accept' && message.type !== 'accepted') return [];
-  return [{ slot: `${message.type} ${message.ballot}`, what: () => valueName(message.value) }];
+  return [{ slot: `${message.type} ${message.ballot}`, what: () => valueId(message.value) }];
 }

@@ -3,19 +3,19 @@ import {
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
+  type Epoch,
   type RequestId,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
 import type { Proposal, Value } from './messages.js';
 import type { PaxosOptions } from './options.js';
-import { type Roles, rolesOf } from './roles.js';
+import { type PaxosRoles, assignRoles } from './roles.js';
 
 /** An acceptor's persistent state. It is written to disk before any message reveals it. */
 export type Acceptor = {
   /** The highest ballot promised, or 0 before the first promise. Lower ballots are rejected. */
-  promised: Reign;
+  promised: Epoch;
   /** The highest-numbered proposal that the acceptor has accepted. */
   accepted: Proposal | null;
 };
@@ -24,15 +24,15 @@ export type Acceptor = {
  * The state of a proposer's current ballot. `preparing` collects promises (phase 1), `accepting` has proposed
  * a value (phase 2), and `waiting` backs off after pre-emption.
  */
-export type Ballot =
+export type BallotState =
   | { readonly phase: 'idle' }
   | { readonly phase: 'waiting' }
   | {
       readonly phase: 'preparing';
-      readonly ballot: Reign;
+      readonly ballot: Epoch;
       readonly promises: { [acceptor: NodeId]: Proposal | null };
     }
-  | { readonly phase: 'accepting'; readonly ballot: Reign; readonly value: Value };
+  | { readonly phase: 'accepting'; readonly ballot: Epoch; readonly value: Value };
 
 export type Proposer = {
   /**
@@ -40,11 +40,11 @@ export type Proposer = {
    * one, or null if there is none.
    */
   value: Value | null;
-  ballot: Ballot;
+  ballot: BallotState;
   /** The last ballot that this proposer started. It is persisted before use, so that it is never reused. */
-  begun: Reign;
+  lastBallot: Epoch;
   /** The promised ballot reported in the most recent rejection. */
-  highest: Reign;
+  highestRejection: Epoch;
   /** Number of consecutive pre-emptions, which determines the backoff. */
   preempted: number;
 };
@@ -54,14 +54,14 @@ export type Learner = {
   readonly accepted: { [acceptor: NodeId]: Proposal };
   chosen: Proposal | null;
   /** True if, at the last poll, this learner knew of an accepted value but of no chosen one. */
-  wasUnfinished: boolean;
+  wasUndecided: boolean;
 };
 
 /** A user's request that is waiting for the chosen value, with its deadline. */
-export type Request = { readonly request: RequestId; readonly untilMs: number };
+export type PendingProposal = { readonly request: RequestId; readonly untilMs: number };
 
 export type PaxosState = JumpGuard &
-  Roles & {
+  PaxosRoles & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: PaxosOptions;
@@ -70,7 +70,7 @@ export type PaxosState = JumpGuard &
     readonly proposer: Proposer;
     readonly learner: Learner;
     /** The pending user requests, oldest first. */
-    readonly requests: Request[];
+    readonly requests: PendingProposal[];
     /** The nodes to which this node currently has a link. */
     readonly peers: NodeId[];
     lastWrite: WriteId;
@@ -86,12 +86,12 @@ export function createState({ self, voters, options, seed }: ProcessInit<PaxosOp
     self,
     rejectedJumps: 0,
     voters,
-    ...rolesOf(voters, options),
+    ...assignRoles(voters, options),
     options,
     random: seedRandom(seed, 'paxos'),
     acceptor: { promised: 0, accepted: null },
-    proposer: { value: null, ballot: { phase: 'idle' }, begun: 0, highest: 0, preempted: 0 },
-    learner: { accepted: {}, chosen: null, wasUnfinished: false },
+    proposer: { value: null, ballot: { phase: 'idle' }, lastBallot: 0, highestRejection: 0, preempted: 0 },
+    learner: { accepted: {}, chosen: null, wasUndecided: false },
     requests: [],
     peers: [],
     lastWrite: 0,

@@ -1,8 +1,8 @@
-import type { NodeId, StepOf, WriteId } from '../../core/index.js';
+import type { NodeId, StepContext, WriteId } from '../../core/index.js';
 import type { PaxosMessage } from './messages.js';
 import type { PaxosState } from './state.js';
 
-export type Step = StepOf<PaxosState, PaxosMessage>;
+export type Step = StepContext<PaxosState, PaxosMessage>;
 
 /**
  * Sends a message to a connected peer or to this node, once the write `after` is durable. Messages to other

@@ -1,33 +1,33 @@
 import { expect, test } from 'vitest';
 import { type Effect, emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { bytes, Solo, told } from '../../testing/index.js';
+import { bytes, ProcessHarness, formatEffects } from '../../testing/index.js';
 import type { PaxosMessage, Value } from './messages.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
-import { doublingsMax } from './proposer.js';
+import { maxBackoffDoublings } from './proposer.js';
 import type { PaxosState } from './state.js';
 import { encodeDecision } from './value.js';
 
-type Server = Solo<PaxosState, PaxosMessage>;
+type Server = ProcessHarness<PaxosState, PaxosMessage>;
 /** An action on a server, and all the effects that it is expected to produce. */
-type Case = readonly [what: (a: Server) => readonly Effect<PaxosMessage>[], does: readonly string[]];
+type Case = readonly [action: (a: Server) => readonly Effect<PaxosMessage>[], expectedEffects: readonly string[]];
 
 const red: Value = { by: 'b', payload: bytes('red') };
 const own: Value = { by: 'a', payload: bytes('own') };
 /** Value summaries as they appear in notes: the submitter, a hexadecimal preview and a digest. */
-const redTold = 'by b, value 726564, digest b1f51a511f1da0cd';
-const ownTold = 'by a, value 6f776e, digest 5b3975651c3cab92';
+const redSummary = 'by b, value 726564, digest b1f51a511f1da0cd';
+const ownSummary = 'by a, value 6f776e, digest 5b3975651c3cab92';
 const ownAnswer = JSON.stringify(String.fromCharCode(...encodeDecision(own)));
 const redShown = 'value {by b, payload "red"}';
 const ownShown = 'value {by a, payload "own"}';
 
 /** Creates node `a` of three voters. Its ballots are 1, 4, 7. */
-function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
-  return new Solo(paxosServer, { options: parseOptions(options), voters });
+function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
+  return new ProcessHarness(paxosServer, { options: parseOptions(options), voters });
 }
 
-function play(a: Server, cases: readonly Case[]): void {
-  for (const [what, does] of cases) expect(told(what(a))).toEqual(does);
+function runCases(a: Server, cases: readonly Case[]): void {
+  for (const [action, expectedEffects] of cases) expect(formatEffects(action(a))).toEqual(expectedEffects);
 }
 
 const start = (a: Server) => a.step({ type: 'start', disk: emptyDisk });
@@ -39,14 +39,14 @@ const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, af
 const propose = (request: number, text: string) => (a: Server) => a.propose(request, text);
 
 /** Reproduces the server's random numbers in order, one for each inclusive range. */
-function draws(...ranges: readonly (readonly [number, number])[]): readonly number[] {
+function expectedSamples(...ranges: readonly (readonly [number, number])[]): readonly number[] {
   const random = seedRandom(1, 'paxos');
   return ranges.map(([from, to]) => nextInt(random, from, to));
 }
 
 test('a proposer retries unanswered requests until a value is chosen, then announces it', () => {
-  const [idle, soon] = draws([4_000, 8_000], [400, 800]);
-  play(solo(), [
+  const [idle, soon] = expectedSamples([4_000, 8_000], [400, 800]);
+  runCases(createNode(), [
     [start, ['connect, peer b', 'connect, peer c', `ask in ${idle} ms`]],
     [up('b'), []],
     [up('b'), []],
@@ -71,7 +71,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
     [
       deliver('b', { type: 'promise', ballot: 1, accepted: null }),
       [
-        `value-free, ballot 1, ${ownTold}`,
+        `value-free, ballot 1, ${ownSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accept, ballot 1, ${ownShown}`),
         'ballot in 300 ms',
       ],
@@ -83,7 +83,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
       deliver('a', { type: 'accept', ballot: 1, value: own }),
       [
         `write 2: acceptor = {promised 1, accepted {ballot 1, ${ownShown}}}`,
-        `accepted, ballot 1, ${ownTold}`,
+        `accepted, ballot 1, ${ownSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accepted, ballot 1, ${ownShown} (write 2)`),
       ],
     ],
@@ -99,7 +99,7 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
       deliver('c', { type: 'accepted', ballot: 1, value: own }),
       [
         `write 3: chosen = {ballot 1, ${ownShown}}`,
-        `chosen, ballot 1, ${ownTold}, holders a c`,
+        `chosen, ballot 1, ${ownSummary}, holders a c`,
         'indicate, output {type delivery, origin a, incarnation 1, sequence 1, payload "own"}',
         'no ask',
         'no ballot',
@@ -129,8 +129,8 @@ test('a proposer retries unanswered requests until a value is chosen, then annou
 });
 
 test('an acceptor persists its promises and votes, and starts a ballot to finish an undecided value', () => {
-  const [soonAgain, alone] = draws([400, 800], [400, 800]);
-  const [idle, soon, first, again, second, later, third, last] = draws(
+  const [soonAgain, alone] = expectedSamples([400, 800], [400, 800]);
+  const [idle, soon, first, again, second, later, third, last] = expectedSamples(
     [4_000, 8_000],
     [400, 800],
     [0, 1],
@@ -141,7 +141,7 @@ test('an acceptor persists its promises and votes, and starts a ballot to finish
     [400, 800],
   );
   const asked = ['b', 'c'];
-  play(solo(), [
+  runCases(createNode(), [
     [(a) => a.start('b', 'c'), ['connect, peer b', 'connect, peer c', `ask in ${idle} ms`]],
     [deliver('b', { type: 'ask' }), []],
     [
@@ -159,7 +159,7 @@ test('an acceptor persists its promises and votes, and starts a ballot to finish
       deliver('b', { type: 'accept', ballot: 2, value: red }),
       [
         `write 2: acceptor = {promised 2, accepted {ballot 2, ${redShown}}}`,
-        `accepted, ballot 2, ${redTold}`,
+        `accepted, ballot 2, ${redSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accepted, ballot 2, ${redShown} (write 2)`),
       ],
     ],
@@ -197,7 +197,7 @@ test('an acceptor persists its promises and votes, and starts a ballot to finish
     [
       deliver('c', { type: 'promise', ballot: 4, accepted: { ballot: 2, value: red } }),
       [
-        `value-bound, ballot 4, ${redTold}, earlier 2`,
+        `value-bound, ballot 4, ${redSummary}, earlier 2`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accept, ballot 4, ${redShown} (write 4)`),
         'ballot in 300 ms',
       ],
@@ -210,16 +210,16 @@ test('an acceptor persists its promises and votes, and starts a ballot to finish
 });
 
 test('a pre-empted proposer backs off exponentially up to a limit and retries above the promised ballot', () => {
-  const a = solo(['a', 'b', 'c'], { backoffMs: 100 });
+  const a = createNode(['a', 'b', 'c'], { backoffMs: 100 });
   a.start('b', 'c');
   a.propose(1, 'own');
   a.flush();
-  const mostMs = [100, 200, 400, 800, 1_600, 1_600];
-  const [, ...waits] = draws([4_000, 8_000], ...mostMs.map((ms) => [1, ms] as const));
-  expect(mostMs).toHaveLength(doublingsMax + 2);
+  const maxWaitsMs = [100, 200, 400, 800, 1_600, 1_600];
+  const [, ...waits] = expectedSamples([4_000, 8_000], ...maxWaitsMs.map((ms) => [1, ms] as const));
+  expect(maxWaitsMs).toHaveLength(maxBackoffDoublings + 2);
   waits.forEach((ms, i) => {
     const [ballot, promised] = [3 * i + 1, 3 * i + 3];
-    play(a, [
+    runCases(a, [
       // Rejections are ignored if they name another ballot, come from a non-acceptor or jump too far.
       [deliver('c', { type: 'refused', ballot: ballot + 3, promised: ballot + 5 }), []],
       [deliver('d', { type: 'refused', ballot, promised }), []],
@@ -250,10 +250,10 @@ test('a pre-empted proposer backs off exponentially up to a limit and retries ab
 });
 
 test('a pre-empted proposer with no backoff immediately retries above the promised ballot', () => {
-  const a = solo(['a', 'b', 'c'], { backoffMs: 0 });
+  const a = createNode(['a', 'b', 'c'], { backoffMs: 0 });
   a.start('b');
   a.propose(1, 'own');
-  const lines = told(a.deliver('c', { type: 'refused', ballot: 1, promised: 12 }));
+  const lines = formatEffects(a.deliver('c', { type: 'refused', ballot: 1, promised: 12 }));
   expect(lines.slice(0, 3)).toEqual([
     'pre-empted, ballot 1, promised 12, from c',
     'write 2: proposer = 13',
@@ -262,10 +262,10 @@ test('a pre-empted proposer with no backoff immediately retries above the promis
 });
 
 test('a learner counts only an acceptor’s first vote in a ballot, and learns only once', () => {
-  const a = solo(['a', 'b', 'c', 'd', 'e']);
+  const a = createNode(['a', 'b', 'c', 'd', 'e']);
   a.start('b');
-  const [, soon] = draws([4_000, 8_000], [400, 800]);
-  play(a, [
+  const [, soon] = expectedSamples([4_000, 8_000], [400, 800]);
+  runCases(a, [
     [deliver('b', { type: 'accepted', ballot: 2, value: red }), [`ask in ${soon} ms`]],
     [deliver('c', { type: 'accepted', ballot: 2, value: own }), []],
     [deliver('c', { type: 'accepted', ballot: 2, value: red }), []],
@@ -273,30 +273,30 @@ test('a learner counts only an acceptor’s first vote in a ballot, and learns o
     // The node is not proposing, so it sends nothing to a peer that reconnects.
     [up('b'), []],
   ]);
-  const late = solo();
+  const late = createNode();
   late.start('b');
-  expect(told(late.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toContain(
-    `chosen, ballot 2, ${redTold}, from b`,
+  expect(formatEffects(late.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toContain(
+    `chosen, ballot 2, ${redSummary}, from b`,
   );
-  play(late, [[deliver('c', { type: 'accepted', ballot: 2, value: red }), []]]);
+  runCases(late, [[deliver('c', { type: 'accepted', ballot: 2, value: red }), []]]);
 });
 
 test('learning the chosen value resets the backoff and stops further ballots', () => {
-  const a = solo();
+  const a = createNode();
   a.start('b', 'c');
   a.propose(1, 'own');
   a.deliver('c', { type: 'refused', ballot: 1, promised: 3 });
   a.deliver('c', { type: 'chosen', ballot: 3, value: red });
   expect(a.state.proposer).toMatchObject({ value: null, ballot: { phase: 'idle' }, preempted: 0 });
-  play(a, [[fire('ballot', 100), []]]);
+  runCases(a, [[fire('ballot', 100), []]]);
 });
 
 test('with separate roles, proposers do not accept and acceptors do not propose', () => {
   const roles = { proposers: 1, valueBytesMax: 1_024 };
-  const proposer = solo(['a', 'b', 'c'], roles);
+  const proposer = createNode(['a', 'b', 'c'], roles);
   proposer.start('b', 'c');
   const large: Value = { by: 'c', payload: new Uint8Array(1_025) };
-  play(proposer, [
+  runCases(proposer, [
     [deliver('a', { type: 'prepare', ballot: 1 }), []],
     [deliver('a', { type: 'accept', ballot: 1, value: own }), []],
     [deliver('c', { type: 'propose', value: large }), []],
@@ -316,18 +316,18 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
     [
       deliver('c', { type: 'promise', ballot: 1, accepted: null }),
       [
-        `value-free, ballot 1, ${redTold}`,
+        `value-free, ballot 1, ${redSummary}`,
         ...['b', 'c'].map((to) => `${to} <- accept, ballot 1, ${redShown}`),
         'ballot in 300 ms',
       ],
     ],
     [deliver('a', { type: 'accepted', ballot: 1, value: red }), []],
   ]);
-  const acceptor = solo(['b', 'a', 'c'], roles);
-  const [, first, second] = draws([4_000, 8_000], [0, 0], [0, 0]);
+  const acceptor = createNode(['b', 'a', 'c'], roles);
+  const [, first, second] = expectedSamples([4_000, 8_000], [0, 0], [0, 0]);
   expect([first, second]).toEqual([0, 0]);
   acceptor.start('b', 'c');
-  play(acceptor, [
+  runCases(acceptor, [
     [deliver('c', { type: 'propose', value: { by: 'c', payload: bytes('x') } }), []],
     [propose(1, 'own'), ['request in 60000 ms', `b <- propose, ${ownShown}`, 'forward in 300 ms']],
     [propose(2, 'other'), []],
@@ -339,21 +339,21 @@ test('with separate roles, proposers do not accept and acceptors do not propose'
   // A pure acceptor never starts a ballot to finish an undecided value.
   acceptor.deliver('c', { type: 'accepted', ballot: 1, value: red });
   acceptor.fire('ask', 800);
-  expect(told(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
+  expect(formatEffects(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
 });
 
 test('a non-voter forwards its user’s value, and voters ignore its protocol messages', () => {
-  const tab = solo(['b', 'c', 'd']);
+  const tab = createNode(['b', 'c', 'd']);
   tab.start('b', 'e');
-  play(tab, [
+  runCases(tab, [
     [deliver('b', { type: 'prepare', ballot: 1 }), []],
     [deliver('b', { type: 'accept', ballot: 1, value: red }), []],
     [propose(1, 'own'), ['request in 60000 ms', `b <- propose, ${ownShown}`, 'forward in 300 ms']],
   ]);
-  const voter = solo();
+  const voter = createNode();
   voter.start('b', 'c', 'tab');
   voter.propose(1, 'own');
-  play(voter, [
+  runCases(voter, [
     [deliver('tab', { type: 'chosen', ballot: 9, value: red }), []],
     [deliver('tab', { type: 'accepted', ballot: 9, value: red }), []],
     [deliver('tab', { type: 'prepare', ballot: 9 }), []],
@@ -363,16 +363,16 @@ test('a non-voter forwards its user’s value, and voters ignore its protocol me
   ]);
   // Only voters announce the chosen value to new peers.
   tab.deliver('b', { type: 'chosen', ballot: 1, value: red });
-  play(tab, [[up('f'), []]]);
+  runCases(tab, [[up('f'), []]]);
   voter.deliver('b', { type: 'chosen', ballot: 2, value: red });
   const late = { by: 'tab', payload: bytes('late') };
-  play(voter, [[deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]]]);
+  runCases(voter, [[deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]]]);
 });
 
 test('times out each request at its own deadline, and refuses reads and control requests', () => {
-  const a = solo(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
+  const a = createNode(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
   a.start();
-  play(a, [
+  runCases(a, [
     [propose(1, 'own'), ['request in 1000 ms', 'forward in 300 ms']],
     [fire('forward', 300), ['forward in 300 ms']],
     [propose(2, 'other'), []],
@@ -392,8 +392,8 @@ test('times out each request at its own deadline, and refuses reads and control 
 });
 
 test('a proposer accepts a forwarded value of exactly the maximum size', () => {
-  const a = solo(['a', 'b', 'c'], { valueBytesMax: 1_024 });
+  const a = createNode(['a', 'b', 'c'], { valueBytesMax: 1_024 });
   a.start('b');
   const value = { by: 'b', payload: new Uint8Array(1_024) };
-  expect(told(a.deliver('b', { type: 'propose', value }))).toContain('ballot-begun, ballot 1');
+  expect(formatEffects(a.deliver('b', { type: 'propose', value }))).toContain('ballot-begun, ballot 1');
 });

@@ -2,15 +2,15 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
 import { NodeNameSchema } from '../../core/index.js';
-import { previewMax } from '../../trace/index.js';
-import { decodeValue, encodeValue, previewOf } from '../../wire/index.js';
+import { maxPreviewLength } from '../../trace/index.js';
+import { decodeValue, encodeValue, previewPayload } from '../../wire/index.js';
 import type { Value } from './messages.js';
 
 /** Length of a value's digest in bytes. It matches the digests of deliveries in the trace. */
 const digestBytes = 8;
 
 /** Returns a string that identifies a value by its submitter and the digest of its payload. */
-export function valueName({ by, payload }: Value): string {
+export function valueId({ by, payload }: Value): string {
   return `${by}/${digestOf(payload)}`;
 }
 
@@ -19,20 +19,20 @@ function digestOf(payload: Uint8Array): string {
 }
 
 /** A summary of a value for trace notes: its submitter, a preview of its payload and its digest. */
-export type ValueTold = { readonly by: string; readonly value: string; readonly digest: string };
+export type ValueSummary = { readonly by: string; readonly value: string; readonly digest: string };
 
 /**
  * Caches summaries by payload, which is immutable. `observe` needs one at every step, and hashing 64 kB is
  * slow.
  */
-const told = new WeakMap<Uint8Array, ValueTold>();
+const summaryCache = new WeakMap<Uint8Array, ValueSummary>();
 
-export function valueTold({ by, payload }: Value): ValueTold {
-  const known = told.get(payload);
+export function summarizeValue({ by, payload }: Value): ValueSummary {
+  const known = summaryCache.get(payload);
   if (known?.by === by) return known;
-  const now = { by, value: previewOf(payload, previewMax), digest: digestOf(payload) };
-  told.set(payload, now);
-  return now;
+  const summary = { by, value: previewPayload(payload, maxPreviewLength), digest: digestOf(payload) };
+  summaryCache.set(payload, summary);
+  return summary;
 }
 
 const decisionSchema = v.strictObject({ by: NodeNameSchema, payload: v.instance(Uint8Array) });

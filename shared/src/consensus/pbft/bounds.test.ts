@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { batchDigest } from './digests.js';
 import type { Batch, PbftMessage } from './messages.js';
-import { statusOf } from './status.js';
+import { createStatusMessage } from './status.js';
 import {
-  certificate,
+  makeCertificate,
   newView,
   prePrepare,
-  prepare,
-  proposal,
-  request,
+  makePrepare,
+  makeProposal,
+  makeRequest,
   TestGroup,
   viewChange,
 } from './testing/index.js';
 
-const [a, b] = [request('a', 1), request('b', 1)];
+const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
 
 /**
  * Creates a group in which only r1 is correct. The test sends all messages in the names of the other
@@ -21,7 +21,7 @@ const [a, b] = [request('a', 1), request('b', 1)];
  */
 function backup(given: ConstructorParameters<typeof TestGroup>[1] = {}): TestGroup {
   const group = new TestGroup(4, given);
-  for (const id of ['r0', 'r2', 'r3']) group.lie(id);
+  for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
   return group;
 }
 
@@ -31,13 +31,13 @@ function backup(given: ConstructorParameters<typeof TestGroup>[1] = {}): TestGro
  */
 const entered = (sequences: readonly number[]): TestGroup => {
   const group = new TestGroup(4, { checkpointInterval: 16, window: 64 });
-  group.lie('r1');
+  group.markByzantine('r1');
   const certificates = sequences.map((sequence) =>
-    certificate('r0', ['r2', 'r3'], proposal(0, sequence, [a])),
+    makeCertificate('r0', ['r2', 'r3'], makeProposal(0, sequence, [a])),
   );
   const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, certificates)];
-  for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
-  group.say('r1', newView('r1', 1, viewChanges), 'r2');
+  for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+  group.sendFrom('r1', newView('r1', 1, viewChanges), 'r2');
   return group;
 };
 
@@ -45,8 +45,8 @@ it('replaces a silent primary in time even if an impatient client keeps filling 
   const group = new TestGroup(4, { viewTimeoutMs: 10_000 });
   group.crash('r0');
   for (let second = 0; second < 11; second++) {
-    group.ask('client', 'r1', 'r2', 'r3');
-    group.pass(1_000);
+    group.sendRequest('client', 'r1', 'r2', 'r3');
+    group.advanceTime(1_000);
   }
   expect(['r1', 'r2', 'r3'].map((id) => [group.state(id).view, group.state(id).waiting.length])).toEqual([
     [1, 0],
@@ -60,7 +60,7 @@ describe('batching', () => {
     const group = new TestGroup(4, { requestsPerBatchMax: 64, bytesPerBatchMax: 1_024, pipelineMax: 1 });
     const sizes = [1, 1_024, 1, 1_023, 1, 2_000, 1];
     sizes.forEach((size, i) => {
-      group.say(`c${i}`, { type: 'request', request: request(`c${i}`, 1, 'x'.repeat(size)) }, 'r0');
+      group.sendFrom(`c${i}`, { type: 'request', request: makeRequest(`c${i}`, 1, 'x'.repeat(size)) }, 'r0');
     });
     const sent: number[] = [];
     group.onStep = (_id, _event, effects) => {
@@ -68,7 +68,7 @@ describe('batching', () => {
         if (effect.type === 'send' && effect.to === 'r1' && effect.message.type === 'prePrepare')
           sent.push(effect.message.batch.length);
     };
-    group.pass(1_000);
+    group.advanceTime(1_000);
     // The first request was proposed alone, before the others arrived.
     expect(sent).toEqual([1, 2, 1, 1, 1]);
   });
@@ -76,9 +76,9 @@ describe('batching', () => {
   it('ignores a batch that does not match an accepted digest', () => {
     const group = backup();
     const lacking = { ...prePrepare('r0', 0, 1, [a]), batch: [b] };
-    group.say('r0', lacking, 'r1');
-    expect(group.noted('wrong-digest')).toEqual(['r1']);
-    group.say('r3', { type: 'batch', batch: [a] }, 'r1');
+    group.sendFrom('r0', lacking, 'r1');
+    expect(group.nodesThatNoted('wrong-digest')).toEqual(['r1']);
+    group.sendFrom('r3', { type: 'batch', batch: [a] }, 'r1');
     expect(group.state('r1').slots[1]).toBeUndefined();
   });
 });
@@ -86,33 +86,33 @@ describe('batching', () => {
 describe('a missing batch referenced by a NEW-VIEW', () => {
   it('is requested immediately, and accepted from a retransmitted pre-prepare only if the digest matches', () => {
     const group = new TestGroup();
-    group.lie('r1');
-    const prepared = certificate('r0', ['r2', 'r3'], proposal(0, 1, [a]));
+    group.markByzantine('r1');
+    const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [a]));
     const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    group.sendFrom('r1', newView('r1', 1, viewChanges), 'r2');
     expect(group.notes.filter(({ code }) => code === 'batch-missing')).toEqual([
       { node: 'r2', code: 'batch-missing', data: { view: 1, sequence: 1 } },
     ]);
     // The view may time out before the next status tick.
-    const asked = group.underWay('status').filter(({ from }) => from === 'r2');
+    const asked = group.inFlightOfType('status').filter(({ from }) => from === 'r2');
     const missing = [batchDigest([a])];
     expect(asked.map(({ to, message }) => [to, message])).toMatchObject(
       ['r0', 'r1', 'r3'].map((to) => [to, { missing, phases: [0] }]),
     );
     const again = prePrepare('r1', 1, 1, [a]);
-    group.say('r3', { ...again, batch: [b] }, 'r2');
+    group.sendFrom('r3', { ...again, batch: [b] }, 'r2');
     expect(group.state('r2').slots[1]?.batch).toBeNull();
-    group.say('r3', again, 'r2');
+    group.sendFrom('r3', again, 'r2');
     expect(group.state('r2').slots[1]?.batch).toEqual([a]);
   });
 
   it('is no longer requested after the replica leaves the view', () => {
     const group = entered([1, 2]);
-    expect(statusOf(group.state('r2'))).toMatchObject({ missing: [batchDigest([a]), batchDigest([a])] });
+    expect(createStatusMessage(group.state('r2'))).toMatchObject({ missing: [batchDigest([a]), batchDigest([a])] });
     for (const signer of ['r0', 'r1'])
-      group.say('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
-    expect(statusOf(group.state('r2'))).toMatchObject({ view: 3, isActive: false, missing: [] });
+      group.sendFrom('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
+    expect(createStatusMessage(group.state('r2'))).toMatchObject({ view: 3, isActive: false, missing: [] });
   });
 });
 
@@ -122,7 +122,7 @@ describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
     const filled = (): number =>
       Object.values(group.state('r2').slots).filter(({ batch }) => batch !== null).length;
     const counts = [0, 1, 2].map(() => {
-      group.say('r3', { type: 'batch', batch: [a] }, 'r2');
+      group.sendFrom('r3', { type: 'batch', batch: [a] }, 'r2');
       return filled();
     });
     expect(counts).toEqual([16, 20, 20]);
@@ -130,12 +130,12 @@ describe('a batch that a NEW-VIEW assigns to many sequence numbers', () => {
 });
 
 describe('messages from other views', () => {
-  const body = proposal(0, 1, [a]);
+  const body = makeProposal(0, 1, [a]);
   it('does not replace a stored PREPARE or COMMIT with one from an older view', () => {
     const group = backup();
     for (const view of [2, 1, 0]) {
-      group.say('r3', { type: 'prepare', prepare: prepare('r3', { ...body, view }) }, 'r1');
-      group.say('r3', { type: 'commit', ...body, view }, 'r1');
+      group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', { ...body, view }) }, 'r1');
+      group.sendFrom('r3', { type: 'commit', ...body, view }, 'r1');
     }
     const slot = group.state('r1').slots[1];
     expect([slot?.prepares['r3']?.body.view, slot?.commits['r3']?.view]).toEqual([2, 2]);
@@ -144,41 +144,41 @@ describe('messages from other views', () => {
   it.each<[string, string, PbftMessage]>([
     ['a commit from a non-replica', 'x', { type: 'commit', ...body }],
     ['a commit in the receiver’s own name', 'r1', { type: 'commit', ...body }],
-    ['a prepare in the receiver’s own name', 'r3', { type: 'prepare', prepare: prepare('r1', body) }],
-    ['a prepare from a non-replica', 'r3', { type: 'prepare', prepare: prepare('x', body) }],
-    ['a prepare from the primary', 'r3', { type: 'prepare', prepare: prepare('r0', body) }],
+    ['a prepare in the receiver’s own name', 'r3', { type: 'prepare', prepare: makePrepare('r1', body) }],
+    ['a prepare from a non-replica', 'r3', { type: 'prepare', prepare: makePrepare('x', body) }],
+    ['a prepare from the primary', 'r3', { type: 'prepare', prepare: makePrepare('r0', body) }],
     ['a commit above the high watermark', 'r3', { type: 'commit', ...body, sequence: 9 }],
     [
       'a prepare above the high watermark',
       'r3',
-      { type: 'prepare', prepare: prepare('r3', { ...body, sequence: 9 }) },
+      { type: 'prepare', prepare: makePrepare('r3', { ...body, sequence: 9 }) },
     ],
   ])('ignores %s', (_what, from, message) => {
     const group = backup();
-    group.say(from, message, 'r1');
+    group.sendFrom(from, message, 'r1');
     expect(group.state('r1').slots).toEqual({});
   });
 
   it('ignores a PREPARE or COMMIT from an earlier view', () => {
     const group = new TestGroup();
-    group.ask('client', ...group.ids);
+    group.sendRequest('client', ...group.ids);
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
-    group.say('r3', { type: 'prepare', prepare: prepare('r3', { ...body, sequence: 2 }) }, 'r2');
-    group.say('r3', { type: 'commit', ...body, sequence: 2 }, 'r2');
+    group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', { ...body, sequence: 2 }) }, 'r2');
+    group.sendFrom('r3', { type: 'commit', ...body, sequence: 2 }, 'r2');
     expect(Object.keys(group.state('r2').slots)).toEqual(['1']);
   });
 
   it('replaces a replica’s PREPARE with its later one for another batch, and ignores a duplicate', () => {
     const group = backup();
-    const say = (batch: Batch): unknown => {
-      group.say('r3', { type: 'prepare', prepare: prepare('r3', proposal(0, 1, batch)) }, 'r1');
+    const sendPrepare = (batch: Batch): unknown => {
+      group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', makeProposal(0, 1, batch)) }, 'r1');
       return group.state('r1').slots[1]?.prepares['r3'];
     };
-    const first = say([a]);
-    expect(say([a])).toBe(first);
-    expect(say([b])).toEqual(prepare('r3', proposal(0, 1, [b])));
+    const first = sendPrepare([a]);
+    expect(sendPrepare([a])).toBe(first);
+    expect(sendPrepare([b])).toEqual(makePrepare('r3', makeProposal(0, 1, [b])));
   });
 
   it('buffers the latest eight pre-prepares for the next view, one per sequence number', () => {
@@ -192,14 +192,14 @@ describe('messages from other views', () => {
         }) => `${view}/${sequence}`,
       );
     // r1 is itself the primary of view 1, and later views may never start.
-    group.say('r3', prePrepare('r2', 2, 1, [a]), 'r1');
-    group.say('r3', prePrepare('r1', 1, 1, [a]), 'r1');
+    group.sendFrom('r3', prePrepare('r2', 2, 1, [a]), 'r1');
+    group.sendFrom('r3', prePrepare('r1', 1, 1, [a]), 'r1');
     expect(early()).toEqual([]);
     const other = new TestGroup(4, { checkpointInterval: 16, window: 64 });
-    other.lie('r1');
+    other.markByzantine('r1');
     for (let sequence = 1; sequence <= 10; sequence++)
-      other.say('r1', prePrepare('r1', 1, sequence, [a]), 'r2');
-    other.say('r1', prePrepare('r1', 1, 5, [b]), 'r2');
+      other.sendFrom('r1', prePrepare('r1', 1, sequence, [a]), 'r2');
+    other.sendFrom('r1', prePrepare('r1', 1, 5, [b]), 'r2');
     expect(
       other.state('r2').early.map(
         ({
@@ -211,9 +211,9 @@ describe('messages from other views', () => {
     ).toEqual([3, 4, 6, 7, 8, 9, 10, 5]);
     // The replica leaves view 1 before it has started.
     for (const signer of ['r0', 'r1'])
-      other.say('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
+      other.sendFrom('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
     expect(other.state('r2')).toMatchObject({ view: 3, isActive: false });
-    other.say('r3', prePrepare('r3', 3, 1, [a]), 'r2');
+    other.sendFrom('r3', prePrepare('r3', 3, 1, [a]), 'r2');
     expect(other.state('r2').early).toHaveLength(1);
   });
 });
@@ -221,29 +221,29 @@ describe('messages from other views', () => {
 describe('a slot', () => {
   it('stores at most five accepted batches and never evicts the one that prepared', () => {
     const group = new TestGroup(4);
-    for (const id of ['r0', 'r1', 'r3']) group.lie(id);
+    for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
     const state = group.state('r2');
-    const batches = Array.from({ length: 9 }, (_, i) => [request('c', i + 1)]);
+    const batches = Array.from({ length: 9 }, (_, i) => [makeRequest('c', i + 1)]);
     const digests = batches.map(batchDigest);
-    group.say('r0', prePrepare('r0', 0, 1, batches[0] ?? []), 'r2');
+    group.sendFrom('r0', prePrepare('r0', 0, 1, batches[0] ?? []), 'r2');
     group.flush('r2');
     for (const from of ['r1', 'r3'])
-      group.say(from, { type: 'prepare', prepare: prepare(from, proposal(0, 1, batches[0] ?? [])) }, 'r2');
+      group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, makeProposal(0, 1, batches[0] ?? [])) }, 'r2');
     expect(state.slots[1]?.prepared).not.toBeNull();
     // Later views accept other batches in this slot, and none of them prepares. r2 is the primary of some of
     // those views.
     const accepts = (view: number, batch: Batch): void => {
       state.view = view;
       const primary = group.ids[view % 4] ?? '';
-      if (primary !== 'r2') group.say(primary, prePrepare(primary, view, 1, batch), 'r2');
+      if (primary !== 'r2') group.sendFrom(primary, prePrepare(primary, view, 1, batch), 'r2');
     };
     const kept = (): readonly number[] =>
-      (state.slots[1]?.kept ?? []).map(({ digest }) => digests.indexOf(digest));
+      (state.slots[1]?.storedBatches ?? []).map(({ digest }) => digests.indexOf(digest));
     batches.slice(0, 8).forEach((batch, view) => {
       if (view > 0) accepts(view, batch);
     });
     expect(kept()).toEqual([0, 3, 4, 5, 7]);
-    expect(new Set(state.slots[1]?.kept.map(({ place }) => place))).toEqual(new Set([0, 1, 2, 3, 4]));
+    expect(new Set(state.slots[1]?.storedBatches.map(({ place }) => place))).toEqual(new Set([0, 1, 2, 3, 4]));
     // A batch that is accepted again becomes the newest, and the null request is not stored.
     accepts(8, batches[3] ?? []);
     accepts(9, batches[8] ?? []);

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { checkpointFault, groupOf, preparedFault, provenAmong, viewChangeFault } from './certificates.js';
+import { validateCheckpointProof, createReplicaGroup, validatePreparedCertificate, findCheckpointProof, validateViewChange } from './certificates.js';
 import type { SignedCheckpoint } from './messages.js';
-import { certificate, prepare, proposal, request, signed, viewChange } from './testing/index.js';
+import { makeCertificate, makePrepare, makeProposal, makeRequest, makeStatement, viewChange } from './testing/index.js';
 
-const group = groupOf(['r0', 'r1', 'r2', 'r3']);
+const group = createReplicaGroup(['r0', 'r1', 'r2', 'r3']);
 const bounds = { interval: 4, window: 8 };
-const body = proposal(2, 5, [request('a', 1)]);
+const body = makeProposal(2, 5, [makeRequest('a', 1)]);
 const digest = 'd'.repeat(64);
 const other = 'e'.repeat(64);
-const states = (signer: string, sequence = 4, what = digest): SignedCheckpoint =>
-  signed(signer, 'checkpoint', { sequence, digest: what });
+const checkpointFrom = (signer: string, sequence = 4, what = digest): SignedCheckpoint =>
+  makeStatement(signer, 'checkpoint', { sequence, digest: what });
 
 describe('validatePreparedCertificate (section 4.4)', () => {
   it('requires a pre-prepare and enough prepares to form a quorum', () => {
-    expect(preparedFault(group, certificate('r2', ['r0', 'r1'], body), 3)).toBeNull();
-    expect(preparedFault(group, certificate('r2', ['r0', 'r1', 'r3'], body), 3)).toBeNull();
-    expect(preparedFault(group, certificate('r2', ['r0'], body), 3)).toBe('too few prepares');
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 3)).toBeNull();
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1', 'r3'], body), 3)).toBeNull();
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0'], body), 3)).toBe('too few prepares');
   });
 
   it('rejects a certificate that is not from an earlier view', () => {
-    expect(preparedFault(group, certificate('r2', ['r0', 'r1'], body), 2)).toBe('certificate is not from an earlier view');
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 2)).toBe('certificate is not from an earlier view');
   });
 
   it.each([
@@ -28,30 +28,30 @@ describe('validatePreparedCertificate (section 4.4)', () => {
     ['batch', { ...body, digest: other }],
   ])('rejects a certificate with a prepare for a different %s', (_what, else_) => {
     const made = {
-      ...certificate('r2', ['r0'], body),
-      prepares: [prepare('r0', body), prepare('r1', else_)],
+      ...makeCertificate('r2', ['r0'], body),
+      prepares: [makePrepare('r0', body), makePrepare('r1', else_)],
     };
-    expect(preparedFault(group, made, 3)).toBe('prepare does not match the pre-prepare');
+    expect(validatePreparedCertificate(group, made, 3)).toBe('prepare does not match the pre-prepare');
   });
 });
 
 describe('checkpoint proofs (section 4.3)', () => {
   const fault = (sequence: number, what: string, proof: readonly SignedCheckpoint[]): string | null =>
-    checkpointFault(group, { sequence, digest: what, proof }, 4, 3);
+    validateCheckpointProof(group, { sequence, digest: what, proof }, 4, 3);
 
   it('requires matching statements from the given number of replicas', () => {
     expect(
       fault(
         4,
         digest,
-        ['r0', 'r1', 'r2'].map((id) => states(id)),
+        ['r0', 'r1', 'r2'].map((id) => checkpointFrom(id)),
       ),
     ).toBeNull();
-    expect(fault(4, digest, [states('r0'), states('r1')])).toBe('too few checkpoints');
-    expect(fault(4, digest, [states('r0'), states('r1'), states('r2', 8)])).toBe(
+    expect(fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1')])).toBe('too few checkpoints');
+    expect(fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1'), checkpointFrom('r2', 8)])).toBe(
       'proof is for a different checkpoint',
     );
-    expect(fault(4, digest, [states('r0'), states('r1'), states('r2', 4, other)])).toBe(
+    expect(fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1'), checkpointFrom('r2', 4, other)])).toBe(
       'proof is for a different checkpoint',
     );
   });
@@ -59,30 +59,30 @@ describe('checkpoint proofs (section 4.3)', () => {
   it('accepts the initial checkpoint only with an empty digest and proof', () => {
     expect(fault(0, '', [])).toBeNull();
     expect(fault(0, digest, [])).toBe('initial checkpoint must have no digest or proof');
-    expect(fault(0, '', [states('r0', 0, '')])).toBe('initial checkpoint must have no digest or proof');
+    expect(fault(0, '', [checkpointFrom('r0', 0, '')])).toBe('initial checkpoint must have no digest or proof');
   });
 
   it('builds a proof only from matching statements of distinct replicas', () => {
-    const made = [states('r0'), states('r0'), states('r1', 8), states('r2', 4, other), states('r3')];
-    expect(provenAmong(2, made, 4)).toEqual({ sequence: 4, digest, proof: [states('r0'), states('r3')] });
-    expect(provenAmong(3, made, 4)).toBeNull();
+    const made = [checkpointFrom('r0'), checkpointFrom('r0'), checkpointFrom('r1', 8), checkpointFrom('r2', 4, other), checkpointFrom('r3')];
+    expect(findCheckpointProof(2, made, 4)).toEqual({ sequence: 4, digest, proof: [checkpointFrom('r0'), checkpointFrom('r3')] });
+    expect(findCheckpointProof(3, made, 4)).toBeNull();
   });
 });
 
 describe('validateViewChange (section 4.4)', () => {
   const at = (...sequences: readonly number[]) =>
-    sequences.map((sequence) => certificate('r2', ['r0', 'r1'], { ...body, sequence }));
-  const stable = { sequence: 4, digest, proof: ['r0', 'r1', 'r2'].map((id) => states(id)) };
+    sequences.map((sequence) => makeCertificate('r2', ['r0', 'r1'], { ...body, sequence }));
+  const stable = { sequence: 4, digest, proof: ['r0', 'r1', 'r2'].map((id) => checkpointFrom(id)) };
 
   it('requires certificates to be between the watermarks, in order and without duplicates', () => {
-    expect(viewChangeFault(group, viewChange('r1', 3, at(5, 7, 12), stable), bounds)).toBeNull();
+    expect(validateViewChange(group, viewChange('r1', 3, at(5, 7, 12), stable), bounds)).toBeNull();
     for (const sequences of [[4], [13], [5, 5], [6, 5]])
-      expect(viewChangeFault(group, viewChange('r1', 3, at(...sequences), stable), bounds)).toBe(
+      expect(validateViewChange(group, viewChange('r1', 3, at(...sequences), stable), bounds)).toBe(
         'certificates are out of order or outside the window',
       );
   });
 
   it('rejects a VIEW-CHANGE signed by a non-replica', () => {
-    expect(viewChangeFault(group, viewChange('x', 3), bounds)).toBe('signer is not a replica');
+    expect(validateViewChange(group, viewChange('x', 3), bounds)).toBe('signer is not a replica');
   });
 });

@@ -1,4 +1,4 @@
-import { byzantineQuorum, liarsTolerated, type NodeId, type Reign } from '../../core/index.js';
+import { byzantineQuorum, byzantineFaultsTolerated, type NodeId, type Epoch } from '../../core/index.js';
 import type {
   PreparedCertificate,
   SignedCheckpoint,
@@ -7,21 +7,21 @@ import type {
 } from './messages.js';
 
 /** The replicas of a run, with the fault threshold and quorum size that follow from their number. */
-export type Group = {
+export type ReplicaGroup = {
   readonly replicas: readonly NodeId[];
   /** The paper's f: the maximum number of Byzantine replicas tolerated. */
-  readonly faults: number;
+  readonly maxFaulty: number;
   /** Quorum size: 2f + 1 of 3f + 1 replicas. Any two quorums share at least one correct replica. */
   readonly quorum: number;
 };
 
-export function groupOf(replicas: readonly NodeId[]): Group {
+export function createReplicaGroup(replicas: readonly NodeId[]): ReplicaGroup {
   const { length } = replicas;
-  return { replicas, faults: liarsTolerated(length), quorum: byzantineQuorum(length) };
+  return { replicas, maxFaulty: byzantineFaultsTolerated(length), quorum: byzantineQuorum(length) };
 }
 
 /** Returns the primary of a view, which is replica `view mod n` (section 4). */
-export function primaryOf({ replicas }: Group, view: Reign): NodeId {
+export function primaryOf({ replicas }: ReplicaGroup, view: Epoch): NodeId {
   return replicas[view % replicas.length] ?? '';
 }
 
@@ -30,10 +30,10 @@ export function primaryOf({ replicas }: Group, view: Reign): NodeId {
  * reason if it is invalid, or null. The runtime has already verified the signatures, so this function checks
  * only the signers and the contents.
  */
-export function preparedFault(
-  group: Group,
+export function validatePreparedCertificate(
+  group: ReplicaGroup,
   { prePrepare, prepares }: PreparedCertificate,
-  before: Reign,
+  before: Epoch,
 ): string | null {
   const { view, sequence, digest } = prePrepare.body;
   if (view >= before) return 'certificate is not from an earlier view';
@@ -54,8 +54,8 @@ export function preparedFault(
  * proof is invalid, or null. A quorum proves that the checkpoint is stable, and f + 1 replicas prove that a
  * correct replica has reached it (a weak certificate, section 4.6.2). Sequence number 0 needs no proof.
  */
-export function checkpointFault(
-  group: Group,
+export function validateCheckpointProof(
+  group: ReplicaGroup,
   { sequence, digest, proof }: StableCheckpoint,
   interval: number,
   needed: number,
@@ -75,22 +75,22 @@ export function checkpointFault(
  * Checks that a VIEW-CHANGE could have come from a correct replica. Returns the reason if it is invalid, or
  * null.
  */
-export function viewChangeFault(
-  group: Group,
+export function validateViewChange(
+  group: ReplicaGroup,
   { signer, body }: SignedViewChange,
   { interval, window }: { readonly interval: number; readonly window: number },
 ): string | null {
   const { view, stable, prepared } = body;
   if (!group.replicas.includes(signer)) return 'signer is not a replica';
-  const fault = checkpointFault(group, stable, interval, group.quorum);
+  const fault = validateCheckpointProof(group, stable, interval, group.quorum);
   if (fault !== null) return fault;
   let last = stable.sequence;
   for (const certificate of prepared) {
     const { sequence } = certificate.prePrepare.body;
     if (sequence <= last || sequence > stable.sequence + window) return 'certificates are out of order or outside the window';
     last = sequence;
-    const why = preparedFault(group, certificate, view);
-    if (why !== null) return why;
+    const problem = validatePreparedCertificate(group, certificate, view);
+    if (problem !== null) return problem;
   }
   return null;
 }
@@ -99,7 +99,7 @@ export function viewChangeFault(
  * Looks for `needed` CHECKPOINT statements from distinct replicas that agree on the digest at `sequence`.
  * Returns them as a proof, or null if there are too few.
  */
-export function provenAmong(
+export function findCheckpointProof(
   needed: number,
   statements: readonly SignedCheckpoint[],
   sequence: number,

@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import type { SignedCheckpoint } from './messages.js';
-import { type Flight, newView, prePrepare, request, signed, TestGroup, viewChange } from './testing/index.js';
+import { type InFlightMessage, newView, prePrepare, makeRequest, makeStatement, TestGroup, viewChange } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const lows = (group: TestGroup): readonly number[] => all.map((id) => group.state(id).stable.sequence);
+const lowWatermarks = (group: TestGroup): readonly number[] => all.map((id) => group.state(id).stable.sequence);
 const without =
   (id: string) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     from !== id && to !== id;
 
 describe('checkpoints (section 4.3)', () => {
   it('makes a checkpoint stable with a quorum of statements and discards the slots below it', () => {
     const group = new TestGroup();
-    group.order(4, 'r0');
-    expect(lows(group)).toEqual([4, 4, 4, 4]);
+    group.orderRequests(4, 'r0');
+    expect(lowWatermarks(group)).toEqual([4, 4, 4, 4]);
     expect(Object.keys(group.state('r2').slots)).toEqual([]);
     expect(group.state('r2').stable.proof).toHaveLength(3);
   });
 
   it('broadcasts CHECKPOINT only after the snapshot is durable', () => {
     const group = new TestGroup();
-    group.order(3, 'r0');
-    group.ask('client', 'r0');
+    group.orderRequests(3, 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
     for (const id of all)
       for (const other of all)
         if (id !== other)
-          group.say(
+          group.sendFrom(
             other,
             {
               type: 'commit',
@@ -35,39 +35,39 @@ describe('checkpoints (section 4.3)', () => {
             id,
           );
     expect(group.state('r1').executed).toBe(4);
-    expect(group.underWay('checkpoint')).toEqual([]);
+    expect(group.inFlightOfType('checkpoint')).toEqual([]);
     group.flush('r1');
-    expect(group.underWay('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
+    expect(group.inFlightOfType('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
   });
 
   it('stops the primary at the high watermark until a checkpoint becomes stable', () => {
     const group = new TestGroup();
-    const noCheckpoint = ({ message }: Flight): boolean => message.type !== 'checkpoint';
-    group.order(12, 'r0', noCheckpoint);
+    const noCheckpoint = ({ message }: InFlightMessage): boolean => message.type !== 'checkpoint';
+    group.orderRequests(12, 'r0', noCheckpoint);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
     expect(group.state('r0').waiting).toHaveLength(4);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([12, 12, 12, 12]);
-    expect(lows(group)).toEqual([12, 12, 12, 12]);
+    expect(lowWatermarks(group)).toEqual([12, 12, 12, 12]);
   });
 
   it('does not count a CHECKPOINT with a different digest towards stability', () => {
     const group = new TestGroup();
-    group.lie('r3');
-    group.order(4, 'r0', without('r2'));
-    const lie = signed('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    for (let i = 0; i < 3; i++) group.say('r3', { type: 'checkpoint', checkpoints: [lie] }, 'r0', 'r1');
+    group.markByzantine('r3');
+    group.orderRequests(4, 'r0', without('r2'));
+    const wrongCheckpoint = makeStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    for (let i = 0; i < 3; i++) group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');
     expect(group.state('r0').stable.sequence).toBe(0);
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
   });
 
   it('stores only two of a Byzantine replica’s far-future checkpoints and does not advance the watermark', () => {
     const group = new TestGroup();
-    group.lie('r3');
+    group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
       const body = { sequence: 4 * i, digest: 'f'.repeat(64) };
-      group.say('r3', { type: 'checkpoint', checkpoints: [signed('r3', 'checkpoint', body)] }, 'r1');
+      group.sendFrom('r3', { type: 'checkpoint', checkpoints: [makeStatement('r3', 'checkpoint', body)] }, 'r1');
     }
     expect(group.state('r1').checkpoints['r3']).toHaveLength(2);
     expect(group.state('r1').stable.sequence).toBe(0);
@@ -75,11 +75,11 @@ describe('checkpoints (section 4.3)', () => {
 
   it('resumes a restarted replica from its checkpoint and the batches it prepared since', () => {
     const group = new TestGroup();
-    group.order(6, 'r0');
+    group.orderRequests(6, 'r0');
     group.crash('r2');
     group.restart('r2');
     expect([group.state('r2').executed, group.state('r2').stable.sequence]).toEqual([4, 4]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([6, 6, 6, 6]);
     expect(group.store('r2').digest()).toBe(group.store('r1').digest());
   });
@@ -87,8 +87,8 @@ describe('checkpoints (section 4.3)', () => {
 
 it('does not broadcast CHECKPOINT if a NEW-VIEW made the checkpoint stable before the local snapshot was written', () => {
   const group = new TestGroup();
-  group.order(3, 'r0');
-  group.ask('client', 'r0');
+  group.orderRequests(3, 'r0');
+  group.sendRequest('client', 'r0');
   // Only r3 has a slow disk.
   for (let i = 0; i < 20; i++) {
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
@@ -98,66 +98,66 @@ it('does not broadcast CHECKPOINT if a NEW-VIEW made the checkpoint stable befor
   expect(group.state('r3')).toMatchObject({ executed: 4, snapshot: null, stable: { sequence: 0 } });
   const { stable } = group.state('r0');
   const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
-  for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
-  group.say('r1', newView('r1', 1, viewChanges), 'r3');
+  for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
+  group.sendFrom('r1', newView('r1', 1, viewChanges), 'r3');
   expect(group.state('r3')).toMatchObject({ view: 1, stable: { sequence: 4 }, fetch: null });
   group.flush('r3');
   expect(group.state('r3').snapshot?.meta.sequence).toBe(4);
-  expect(group.underWay('checkpoint')).toEqual([]);
+  expect(group.inFlightOfType('checkpoint')).toEqual([]);
 });
 
 describe('CHECKPOINT statements from other replicas', () => {
   const digest = 'd'.repeat(64);
-  const states = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
-    signed(signer, 'checkpoint', { sequence, digest: what });
-  const tell = (group: TestGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
-    group.say('r3', { type: 'checkpoint', checkpoints }, 'r1');
+  const checkpointFrom = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
+    makeStatement(signer, 'checkpoint', { sequence, digest: what });
+  const sendCheckpoints = (group: TestGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints }, 'r1');
   const known = (group: TestGroup, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
   it('keeps the first statement per sequence number, and only the newest that fit in the window', () => {
     const group = new TestGroup(4, { checkpointInterval: 4, window: 12 });
-    for (const sequence of [12, 4, 8]) tell(group, states('r3', sequence));
+    for (const sequence of [12, 4, 8]) sendCheckpoints(group, checkpointFrom('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
-    tell(group, states('r3', 8, 'e'.repeat(64)));
+    sendCheckpoints(group, checkpointFrom('r3', 8, 'e'.repeat(64)));
     expect(group.state('r1').checkpoints['r3']?.[1]?.body.digest).toBe(digest);
-    tell(group, states('r3', 16));
+    sendCheckpoints(group, checkpointFrom('r3', 16));
     expect(known(group)).toEqual([8, 12, 16]);
-    tell(group, states('r3', 4));
+    sendCheckpoints(group, checkpointFrom('r3', 4));
     expect(known(group)).toEqual([8, 12, 16]);
   });
 
   it('ignores statements from non-replicas and for sequence numbers that are not checkpoints', () => {
     const group = new TestGroup();
-    tell(group, states('r3', 3), states('x', 4), states('r1', 4), states('r2', 8));
-    expect(group.state('r1').checkpoints).toEqual({ r2: [states('r2', 8)] });
+    sendCheckpoints(group, checkpointFrom('r3', 3), checkpointFrom('x', 4), checkpointFrom('r1', 4), checkpointFrom('r2', 8));
+    expect(group.state('r1').checkpoints).toEqual({ r2: [checkpointFrom('r2', 8)] });
   });
 
   it('discards statements at or below the stable checkpoint', () => {
     const group = new TestGroup();
-    tell(group, states('r3', 8));
-    group.order(4, 'r0');
+    sendCheckpoints(group, checkpointFrom('r3', 8));
+    group.orderRequests(4, 'r0');
     expect([known(group), known(group, 'r2'), known(group, 'r1')]).toEqual([[8], [], []]);
-    tell(group, states('r2', 4));
+    sendCheckpoints(group, checkpointFrom('r2', 4));
     expect(known(group, 'r2')).toEqual([]);
   });
 
   it('remembers the highest proven checkpoint that this replica has not reached', () => {
     const group = new TestGroup();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
-      ['r0', 'r2', 'r3'].map((signer) => states(signer, sequence));
-    tell(group, ...proofOf(8));
-    tell(group, ...proofOf(4));
+      ['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, sequence));
+    sendCheckpoints(group, ...proofOf(8));
+    sendCheckpoints(group, ...proofOf(4));
     expect(group.state('r1')).toMatchObject({ ahead: { sequence: 8 }, stable: { sequence: 0 } });
-    tell(group, ...proofOf(12));
+    sendCheckpoints(group, ...proofOf(12));
     expect(group.state('r1').ahead?.sequence).toBe(12);
   });
 
   it('rejects a proof with a mismatched digest or a duplicate signer', () => {
     const group = new TestGroup();
-    tell(group, states('r0', 4), states('r2', 4), states('r3', 4, 'e'.repeat(64)));
+    sendCheckpoints(group, checkpointFrom('r0', 4), checkpointFrom('r2', 4), checkpointFrom('r3', 4, 'e'.repeat(64)));
     expect(group.state('r1').ahead).toBeNull();
-    tell(group, states('r0', 8), states('r2', 8), states('r2', 8));
+    sendCheckpoints(group, checkpointFrom('r0', 8), checkpointFrom('r2', 8), checkpointFrom('r2', 8));
     expect(group.state('r1').ahead).toBeNull();
   });
 
@@ -165,8 +165,8 @@ describe('CHECKPOINT statements from other replicas', () => {
     'reports divergence when a quorum’s digest differs from the local state (after %i requests)',
     (ordered) => {
       const group = new TestGroup();
-      group.order(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
-      tell(group, ...['r0', 'r2', 'r3'].map((signer) => states(signer, 4)));
+      group.orderRequests(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
+      sendCheckpoints(group, ...['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, 4)));
       expect(group.notes).toContainEqual({ node: 'r1', code: 'state-diverged', data: { sequence: 4 } });
       expect(group.state('r1').stable.sequence).toBe(0);
     },
@@ -174,27 +174,27 @@ describe('CHECKPOINT statements from other replicas', () => {
 });
 
 describe('a replica that lags behind a stable checkpoint', () => {
-  const isNoCommit = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'commit';
+  const isNoCommit = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'commit';
 
   it('waits three status ticks for messages in flight before it requests a state transfer', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', isNoCommit);
+    group.orderRequests(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });
-    const lows = [1, 2, 3].map(() => {
+    const lowWatermarks = [1, 2, 3].map(() => {
       group.fire('r3', 'status');
       return group.state('r3').stable.sequence;
     });
-    expect(lows).toEqual([0, 0, 4]);
-    expect(group.noted('state-asked')).toEqual(['r3']);
+    expect(lowWatermarks).toEqual([0, 0, 4]);
+    expect(group.nodesThatNoted('state-asked')).toEqual(['r3']);
     expect(group.state('r3')).toMatchObject({ ahead: null, slots: {}, nextSequence: 5 });
   });
 
   it('continues its state transfer when a later checkpoint becomes stable', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', isNoCommit);
+    group.orderRequests(4, 'r0', isNoCommit);
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
-    group.order(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
-    group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
+    group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 4; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({
       stable: { sequence: 4 },
@@ -205,16 +205,16 @@ describe('a replica that lags behind a stable checkpoint', () => {
 
   it('discards its pending votes for slots below the new low watermark', () => {
     const group = new TestGroup();
-    group.order(3, 'r0', isNoCommit);
-    group.ask('client', 'r0');
+    group.orderRequests(3, 'r0', isNoCommit);
+    group.sendRequest('client', 'r0');
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
-    const toR3: Flight[] = [];
+    const toR3: InFlightMessage[] = [];
     for (const flight of group.flights.splice(0)) (flight.to === 'r3' ? toR3 : group.flights).push(flight);
     for (const flight of toR3) group.deliver(flight);
     const proof = ['r0', 'r1', 'r2'].map((signer) =>
-      signed(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
+      makeStatement(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
     );
-    group.say('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, slots: {} });
     expect(group.state('r3').durability.marks).toMatchObject([{ sequence: 4, what: 'accepted' }]);
@@ -224,8 +224,8 @@ describe('a replica that lags behind a stable checkpoint', () => {
 
   it('requests no state transfer if it reaches the checkpoint by itself, and resets its tick count', () => {
     const group = new TestGroup();
-    const late: Flight[] = [];
-    group.order(4, 'r0', (flight) => {
+    const late: InFlightMessage[] = [];
+    group.orderRequests(4, 'r0', (flight) => {
       if (!isNoCommit(flight)) late.push(flight);
       return isNoCommit(flight);
     });
@@ -237,17 +237,17 @@ describe('a replica that lags behind a stable checkpoint', () => {
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, aheadTicks: 0, fetch: null });
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null });
-    expect(group.noted('state-asked')).toEqual([]);
+    expect(group.nodesThatNoted('state-asked')).toEqual([]);
   });
 });
 
 describe('watermarks', () => {
   it('allocates no slots for a Byzantine primary’s messages above the high watermark', () => {
     const group = new TestGroup();
-    group.lie('r0');
+    group.markByzantine('r0');
     for (let sequence = 9; sequence <= 400; sequence++) {
-      group.say('r0', prePrepare('r0', 0, sequence, [request('a', sequence)]), 'r1');
-      group.say('r0', { type: 'commit', view: 0, sequence, digest: 'f'.repeat(64) }, 'r1');
+      group.sendFrom('r0', prePrepare('r0', 0, sequence, [makeRequest('a', sequence)]), 'r1');
+      group.sendFrom('r0', { type: 'commit', view: 0, sequence, digest: 'f'.repeat(64) }, 'r1');
     }
     expect(Object.keys(group.state('r1').slots)).toEqual([]);
   });

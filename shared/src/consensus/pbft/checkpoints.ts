@@ -1,39 +1,39 @@
 import { assert, note } from '../../core/index.js';
-import { checkpointFault, provenAmong } from './certificates.js';
+import { validateCheckpointProof, findCheckpointProof } from './certificates.js';
 import { stateDigest } from './digests.js';
 import type { CheckpointBody, CheckpointMessage, SignedCheckpoint, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
-import { broadcast, isReplica, recordValue, type Step, stableKey, statementOf } from './step.js';
+import { broadcast, isReplica, persistValue, type Step, stableKey, createStatement } from './step.js';
 import { serveFetchers, startFetch } from './transfer.js';
 
 /**
  * Number of status timer ticks for which a lagging replica tries to reach a stable checkpoint by itself
  * before it starts a state transfer.
  */
-const aheadTicksMax = 3;
+const maxTicksBehind = 3;
 
 /** Broadcasts this replica's CHECKPOINT now that its snapshot is durable (section 4.3). */
 export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
   const { state } = step;
-  const { taking: meta } = state;
+  const { pendingSnapshot: meta } = state;
   assert(meta !== null, 'a snapshot was taken without being requested');
-  state.taking = null;
+  state.pendingSnapshot = null;
   const digest = stateDigest(snapshotDigest, meta);
   state.snapshot = { meta, digest };
-  const statement = ownCheckpoint(state, { sequence: meta.sequence, digest });
+  const statement = recordOwnCheckpoint(state, { sequence: meta.sequence, digest });
   if (statement === null) return;
   broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  tally(step, meta.sequence);
+  tallyCheckpoints(step, meta.sequence);
 }
 
 /**
  * Creates this replica's CHECKPOINT statement and stores it with those of the other replicas. Returns null if
  * it is not above the stable checkpoint.
  */
-export function ownCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
+export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
   if (body.sequence <= state.stable.sequence) return null;
-  const statement = statementOf(state, 'checkpoint', body);
-  keepCheckpoint(state, statement);
+  const statement = createStatement(state, 'checkpoint', body);
+  storeCheckpoint(state, statement);
   return statement;
 }
 
@@ -48,11 +48,11 @@ export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): vo
     const { signer, body } = statement;
     const isDue = body.sequence % state.options.checkpointInterval === 0;
     if (!isReplica(state, signer) || signer === state.self || !isDue) continue;
-    if (body.sequence > state.stable.sequence && keepCheckpoint(state, statement))
+    if (body.sequence > state.stable.sequence && storeCheckpoint(state, statement))
       sequences.add(body.sequence);
   }
-  for (const sequence of sequences) tally(step, sequence);
-  noteProof(step, checkpoints);
+  for (const sequence of sequences) tallyCheckpoints(step, sequence);
+  acceptForwardedProof(step, checkpoints);
 }
 
 /**
@@ -60,20 +60,20 @@ export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): vo
  * enough, because a Byzantine signer may have sent this replica a different digest earlier, and only the
  * first is stored.
  */
-function noteProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
+function acceptForwardedProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
   const { group, options } = step.state;
   const [first] = checkpoints;
   if (first === undefined || checkpoints.length < group.quorum) return;
   const stable = { ...first.body, proof: checkpoints };
-  if (checkpointFault(group, stable, options.checkpointInterval, group.quorum) === null)
-    noteStable(step, stable);
+  if (validateCheckpointProof(group, stable, options.checkpointInterval, group.quorum) === null)
+    onCheckpointProven(step, stable);
 }
 
 /**
  * Stores a CHECKPOINT statement, keeping for each replica only as many of the newest as fit between the
  * watermarks. Returns false if the statement is a duplicate or too old to keep.
  */
-function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
+function storeCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
   const { signer, body } = statement;
   const own = checkpoints[signer] ?? [];
   checkpoints[signer] = own;
@@ -88,10 +88,10 @@ function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCh
  * Counts the matching CHECKPOINT statements for `sequence`. A quorum makes the checkpoint stable, and f + 1
  * allow pending state transfer requests to be served.
  */
-export function tally(step: Step, sequence: number): void {
+export function tallyCheckpoints(step: Step, sequence: number): void {
   const { state } = step;
-  const stable = provenAmong(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
-  if (stable !== null) noteStable(step, stable);
+  const stable = findCheckpointProof(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
+  if (stable !== null) onCheckpointProven(step, stable);
   serveFetchers(step);
 }
 
@@ -99,7 +99,7 @@ export function tally(step: Step, sequence: number): void {
  * Handles a checkpoint that a quorum has signed. It becomes stable locally once this replica has reached it
  * too.
  */
-export function noteStable(step: Step, stable: StableCheckpoint): void {
+export function onCheckpointProven(step: Step, stable: StableCheckpoint): void {
   const { state } = step;
   if (stable.sequence <= state.stable.sequence) return;
   const own = state.checkpoints[state.self]?.find(({ body }) => body.sequence === stable.sequence);
@@ -123,8 +123,8 @@ export function makeStable(step: Step, stable: StableCheckpoint): void {
   const { state } = step;
   // Trim the proof to exactly one quorum of distinct replicas, because VIEW-CHANGE messages carry it and have
   // a limit on signatures.
-  state.stable = provenAmong(state.group.quorum, stable.proof, stable.sequence) ?? stable;
-  recordValue(step, stableKey, state.stable);
+  state.stable = findCheckpointProof(state.group.quorum, stable.proof, stable.sequence) ?? stable;
+  persistValue(step, stableKey, state.stable);
   for (const sequence of Object.keys(state.slots)) {
     if (Number(sequence) <= stable.sequence) delete state.slots[Number(sequence)];
   }
@@ -136,14 +136,14 @@ export function makeStable(step: Step, stable: StableCheckpoint): void {
   if ((state.ahead?.sequence ?? 0) <= stable.sequence) state.ahead = null;
   state.nextSequence = Math.max(state.nextSequence, stable.sequence + 1);
   note(step, 'checkpoint-stable', { sequence: stable.sequence });
-  if (state.handed < stable.sequence) startFetch(step);
+  if (state.lastSubmitted < stable.sequence) startFetch(step);
 }
 
 /**
  * Counts the status ticks for which this replica lags behind a stable checkpoint, and eventually starts a
  * state transfer. The other replicas may have discarded the messages that it would need to catch up.
  */
-export function onAheadTick(step: Step): void {
+export function catchUpIfBehind(step: Step): void {
   const { state } = step;
   const { ahead } = state;
   if (ahead === null || state.executed >= ahead.sequence || state.fetch !== null) {
@@ -151,7 +151,7 @@ export function onAheadTick(step: Step): void {
     return;
   }
   state.aheadTicks += 1;
-  if (state.aheadTicks < aheadTicksMax || state.installing !== null) return;
+  if (state.aheadTicks < maxTicksBehind || state.installing !== null) return;
   state.aheadTicks = 0;
   makeStable(step, ahead);
 }

@@ -1,6 +1,6 @@
-import type { Effect, NodeId, Reign, RequestId, WriteId } from '../../core/index.js';
-import { type Ownership, ownsNothing } from '../client/index.js';
-import { type Group, groupOf } from './certificates.js';
+import type { Effect, NodeId, Epoch, RequestId, WriteId } from '../../core/index.js';
+import { type SessionResources, emptySessionResources } from '../client/index.js';
+import { type ReplicaGroup, createReplicaGroup } from './certificates.js';
 import type { PbftMessage, Request } from './messages.js';
 import type { PbftOptions } from './options.js';
 
@@ -8,7 +8,7 @@ import type { PbftOptions } from './options.js';
  * An operation that awaits its result. It comes from the local user, or from the client itself when it opens
  * or renews a session.
  */
-export type Asked = {
+export type PendingOperation = {
   /** Increases with each operation. */
   readonly id: number;
   readonly request: RequestId | null;
@@ -26,13 +26,13 @@ export type Asked = {
  * One replica's reply to an operation. `tentativeIn` is the view in which the replica executed it tentatively
  * (prepared but not committed), or null if the result is final.
  */
-export type Vote = { readonly result: Uint8Array; readonly tentativeIn: Reign | null };
+export type ReplyVote = { readonly result: Uint8Array; readonly tentativeIn: Epoch | null };
 
 /**
  * A request that has been sent, with the replies received for each of its operations. It is retransmitted
  * unchanged until all operations have a result.
  */
-export type Sent = {
+export type InFlightRequest = {
   readonly number: number;
   /** The signed request, or null for a read-only request, which is not ordered. */
   readonly request: Request | null;
@@ -41,20 +41,20 @@ export type Sent = {
    * The operations, by position in the request. An element becomes null once it has a result or has timed
    * out.
    */
-  readonly asked: (Asked | null)[];
+  readonly operations: (PendingOperation | null)[];
   /** For each operation, the latest reply from each replica. */
-  readonly votes: { [replica: NodeId]: Vote }[];
+  readonly votes: { [replica: NodeId]: ReplyVote }[];
   resendAt: number;
   attempts: number;
   /** Number of attempts after which the request may be reissued under a new request number. */
-  renewableFrom: number;
+  reissueAfterAttempts: number;
 };
 
 /** The state of a PBFT client, as plain serializable data. */
 export type ClientState = {
   readonly self: NodeId;
   readonly options: PbftOptions;
-  readonly group: Group;
+  readonly group: ReplicaGroup;
   /**
    * Persisted counter that increases on every restart, so that requests and sessions from before a restart
    * are never mistaken for current ones.
@@ -66,17 +66,17 @@ export type ClientState = {
   session: number | null;
   isOpening: boolean;
   nextSequence: number;
-  ownership: Ownership;
+  ownership: SessionResources;
   /**
    * The highest view that each replica has reported in a reply. The client uses these views to find the
    * primary.
    */
-  readonly views: { [replica: NodeId]: Reign };
+  readonly views: { [replica: NodeId]: Epoch };
   /** The peers that this node is currently connected to. */
-  readonly linked: NodeId[];
+  readonly connectedPeers: NodeId[];
   /** Operations that have not been sent yet, in order of increasing id. */
-  readonly waiting: Asked[];
-  readonly sent: Sent[];
+  readonly waiting: PendingOperation[];
+  readonly inFlight: InFlightRequest[];
   /** The time at which the retry timer fires, or null if it is not set. */
   wakeAt: number | null;
 };
@@ -93,7 +93,7 @@ export function createClient(self: NodeId, voters: readonly NodeId[], options: P
   return {
     self,
     options,
-    group: groupOf(voters),
+    group: createReplicaGroup(voters),
     incarnation: 0,
     nextNumber: 1,
     nextRead: 1,
@@ -101,11 +101,11 @@ export function createClient(self: NodeId, voters: readonly NodeId[], options: P
     session: null,
     isOpening: false,
     nextSequence: 1,
-    ownership: ownsNothing(),
+    ownership: emptySessionResources(),
     views: {},
-    linked: [],
+    connectedPeers: [],
     waiting: [],
-    sent: [],
+    inFlight: [],
     wakeAt: null,
   };
 }

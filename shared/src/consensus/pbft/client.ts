@@ -12,33 +12,33 @@ import {
 import {
   encodeEnvelope,
   encodeOpenSession,
-  isClaim,
+  isExpiryClaim,
   isWatch,
-  readAnswer,
-  renewal,
+  tryDecodeAnswer,
+  sessionRenewal,
 } from '../../store/index.js';
-import { endRenewal, loseAll, noteProposed, renewalsMax, renewLater, takeNews } from '../client/index.js';
+import { completeRenewal, dropSessionResources, recordProposal, maxRenewalsInFlight, scheduleRenewal, applySessionUpdate } from '../client/index.js';
 import { primaryOf } from './certificates.js';
 import {
-  type Asked,
+  type PendingOperation,
   type ClientState,
   type ClientStep,
   createClient,
   incarnationWrite,
-  type Sent,
-  type Vote,
+  type InFlightRequest,
+  type ReplyVote,
 } from './client-state.js';
 import {
-  operationsPerRequestMax,
+  maxOperationsPerRequest,
   type PbftMessage,
   type ReadReplyMessage,
   type ReplyMessage,
   type Request,
-  readsPerClientMax,
-  requestBytesMax,
+  maxReadsPerClient,
+  requestBytesTarget,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
-import { agreedOn, viewOf } from './votes.js';
+import { agreedResult, highestConfirmedView } from './votes.js';
 
 const retryTimer = 'retry';
 const incarnationKey = 'incarnation';
@@ -46,12 +46,12 @@ const incarnationKey = 'incarnation';
  * Size of the range of request numbers reserved for each incarnation. It is small enough that all request
  * numbers are safe integers.
  */
-const requestsPerLife = 2 ** 32;
+const requestsPerIncarnation = 2 ** 32;
 /**
  * Attempts before a request may be reissued. By then the request has been sent to all replicas twice, and
  * they have had time to reply.
  */
-const attemptsBeforeRenewal = 3;
+const attemptsBeforeReissue = 3;
 
 /**
  * The PBFT client, which runs on every node of the run. It signs each request and sends it to the primary,
@@ -67,13 +67,13 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
   const step: ClientStep = { state, now: event.now, effects: [] };
   switch (event.type) {
     case 'start':
-      beginLife(step, event.disk.values[incarnationKey]);
+      startIncarnation(step, event.disk.values[incarnationKey]);
       break;
     case 'propose':
-      add(step, event.request, 'write', event.operation);
+      submitOperation(step, event.request, 'write', event.operation);
       break;
     case 'read':
-      add(step, event.request, 'read', event.operation);
+      submitOperation(step, event.request, 'read', event.operation);
       break;
     // PBFT supports neither membership changes nor leadership transfer.
     case 'control':
@@ -86,7 +86,7 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
       onRetryTimeout(step);
       break;
     case 'peerUp':
-      if (!state.linked.includes(event.peer)) state.linked.push(event.peer);
+      if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
       break;
     case 'peerDown':
       onPeerDown(step, event.peer);
@@ -99,22 +99,22 @@ function step(state: ClientState, event: ProcessEvent<PbftMessage>): Effect<Pbft
   return step.effects;
 }
 
-function beginLife(step: ClientStep, held: unknown): void {
+function startIncarnation(step: ClientStep, stored: unknown): void {
   const { state } = step;
-  state.incarnation = (typeof held === 'number' ? held : 0) + 1;
-  state.nextNumber = state.incarnation * requestsPerLife + 1;
+  state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
+  state.nextNumber = state.incarnation * requestsPerIncarnation + 1;
   state.nextRead = state.nextNumber;
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });
 }
 
-function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', operation: Uint8Array): void {
+function submitOperation(step: ClientStep, request: RequestId, mode: 'write' | 'read', operation: Uint8Array): void {
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
   // The client's own requests are not counted. Expiry claims are counted separately, so that a backlog of commands cannot block them.
-  const open = unanswered(state).filter(
-    (asked) => asked.request !== null && isClaim(asked.operation) === isClaim(operation),
+  const open = pendingOperations(state).filter(
+    (asked) => asked.request !== null && isExpiryClaim(asked.operation) === isExpiryClaim(operation),
   );
   if (open.length >= options.clientRequestsMax) return refuse(step, request, 'busy');
   // An empty operation only asks the client to open a session.
@@ -123,7 +123,7 @@ function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', opera
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  noteProposed(step, operation);
+  recordProposal(step, operation);
   // A read-only request carries no watch events, so a client with ephemeral entries or watches has its reads
   // ordered.
   const isOrdered = mode === 'read' && state.ownership.sessionMs > 0;
@@ -134,14 +134,14 @@ function add(step: ClientStep, request: RequestId, mode: 'write' | 'read', opera
 }
 
 /** Returns the operations that are waiting to be sent or answered. */
-function unanswered({ waiting, sent }: ClientState): readonly Asked[] {
-  return [...waiting, ...sent.flatMap(({ asked }) => asked)].filter((asked) => asked !== null);
+function pendingOperations({ waiting, inFlight }: ClientState): readonly PendingOperation[] {
+  return [...waiting, ...inFlight.flatMap(({ operations }) => operations)].filter((asked) => asked !== null);
 }
 
 function enqueue(
   step: ClientStep,
   request: RequestId | null,
-  mode: Asked['mode'],
+  mode: PendingOperation['mode'],
   operation: Uint8Array,
   sequence = 0,
 ): void {
@@ -149,7 +149,7 @@ function enqueue(
   const deadlineAt = now + state.options.requestTimeoutMs;
   state.waiting.push({ id: state.nextId, request, mode, operation, deadlineAt, sequence });
   state.nextId += 1;
-  wake(step, deadlineAt);
+  scheduleRetry(step, deadlineAt);
 }
 
 /**
@@ -161,18 +161,18 @@ function renewIfDue(step: ClientStep): void {
   if (ownership.sessionMs === 0 || session === null) return;
   // Rate-limit early renewals, so that a Byzantine replica cannot cause endless writes by repeatedly
   // announcing watch events.
-  const nudgedAt = ownership.isNudged ? ownership.askedAt + options.retryMinMs : Number.POSITIVE_INFINITY;
+  const nudgedAt = ownership.hasPendingEvents ? ownership.polledAt + options.retryMinMs : Number.POSITIVE_INFINITY;
   const dueAt = Math.min(ownership.renewAt, nudgedAt);
-  if (dueAt > step.now) return wake(step, dueAt);
-  const underWay = unanswered(step.state).filter(isRenewal).length;
-  if (underWay >= (ownership.renewAt <= step.now ? renewalsMax : 1)) return;
-  ownership.isNudged = false;
-  ownership.askedAt = step.now;
-  renewLater(ownership, step.now);
-  enqueue(step, null, 'write', renewal);
+  if (dueAt > step.now) return scheduleRetry(step, dueAt);
+  const pendingRenewals = pendingOperations(step.state).filter(isRenewal).length;
+  if (pendingRenewals >= (ownership.renewAt <= step.now ? maxRenewalsInFlight : 1)) return;
+  ownership.hasPendingEvents = false;
+  ownership.polledAt = step.now;
+  scheduleRenewal(ownership, step.now);
+  enqueue(step, null, 'write', sessionRenewal);
 }
 
-function isRenewal({ request, mode }: Asked): boolean {
+function isRenewal({ request, mode }: PendingOperation): boolean {
   return request === null && mode === 'write';
 }
 
@@ -197,8 +197,8 @@ function sendWaiting(step: ClientStep): void {
   if (state.options.readOnlyOptimisation) sendReads(step);
   // Section 4.1: a client has one outstanding request at a time. Operations that arrive meanwhile are
   // combined into the next request.
-  if (state.sent.some(({ request }) => request !== null)) return;
-  const asked = takeNext(state);
+  if (state.inFlight.some(({ request }) => request !== null)) return;
+  const asked = takeNextOperations(state);
   if (asked.length > 0) sendRequest(step, asked);
 }
 
@@ -206,11 +206,11 @@ function sendWaiting(step: ClientStep): void {
  * Removes and returns as many queued operations as fit into one request. Operations that need a session stay
  * queued until one is open.
  */
-function takeNext(state: ClientState): Asked[] {
+function takeNextOperations(state: ClientState): PendingOperation[] {
   const { waiting, session, options } = state;
-  const taken: Asked[] = [];
+  const taken: PendingOperation[] = [];
   let bytes = 0;
-  for (let at = 0; at < waiting.length && taken.length < operationsPerRequestMax; ) {
+  for (let at = 0; at < waiting.length && taken.length < maxOperationsPerRequest; ) {
     const next = waiting[at];
     const isRead = next?.mode === 'read' && options.readOnlyOptimisation && next.sequence === 0;
     if (next === undefined || isRead || (next.mode !== 'openSession' && session === null)) {
@@ -218,30 +218,30 @@ function takeNext(state: ClientState): Asked[] {
       continue;
     }
     bytes += next.operation.length;
-    if (bytes > requestBytesMax && taken.length > 0) break;
+    if (bytes > requestBytesTarget && taken.length > 0) break;
     taken.push(next);
     waiting.splice(at, 1);
   }
   return taken;
 }
 
-function sendRequest(step: ClientStep, asked: readonly Asked[]): void {
+function sendRequest(step: ClientStep, asked: readonly PendingOperation[]): void {
   const { state } = step;
   for (const each of asked) {
     if (each.mode === 'openSession') continue;
     each.sequence = state.nextSequence;
     state.nextSequence += 1;
   }
-  const sent = requested(state, asked);
-  const primary = primaryOf(state.group, viewOf(state.group, state.views));
-  const isReachable = primary === state.self || state.linked.includes(primary);
+  const sent = createRequest(state, asked);
+  const primary = primaryOf(state.group, highestConfirmedView(state.group, state.views));
+  const isReachable = primary === state.self || state.connectedPeers.includes(primary);
   transmit(step, sent, isReachable ? [primary] : state.group.replicas);
 }
 
 /** Builds a request from these operations and records it as in flight. The caller transmits it. */
-function requested(state: ClientState, asked: readonly Asked[]): Sent {
+function createRequest(state: ClientState, asked: readonly PendingOperation[]): InFlightRequest {
   const first = firstUnanswered(state, asked);
-  const operations = asked.map((each) => bodyOf(state, each, first));
+  const operations = asked.map((each) => encodeOperation(state, each, first));
   const number = state.nextNumber++;
   const request: Request = {
     signer: state.self,
@@ -250,38 +250,38 @@ function requested(state: ClientState, asked: readonly Asked[]): Sent {
     body: { number, operations },
     signature: null,
   };
-  const sent = begun(number, asked, { request, read: null });
-  state.sent.push(sent);
+  const sent = createInFlight(number, asked, { request, read: null });
+  state.inFlight.push(sent);
   return sent;
 }
 
-function begun(number: number, asked: readonly Asked[], what: Pick<Sent, 'request' | 'read'>): Sent {
+function createInFlight(number: number, asked: readonly PendingOperation[], what: Pick<InFlightRequest, 'request' | 'read'>): InFlightRequest {
   return {
     number,
     ...what,
-    asked: [...asked],
+    operations: [...asked],
     votes: asked.map(() => ({})),
     resendAt: 0,
     attempts: 0,
-    renewableFrom: attemptsBeforeRenewal,
+    reissueAfterAttempts: attemptsBeforeReissue,
   };
 }
 
-function bodyOf(
-  { self: client, session, ownership: { heard } }: ClientState,
-  { mode, sequence, operation }: Asked,
+function encodeOperation(
+  { self: client, session, ownership: { lastEventSeen: received } }: ClientState,
+  { mode, sequence, operation }: PendingOperation,
   first: number,
 ): Uint8Array {
   if (mode === 'openSession' || session === null) return operation;
-  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, heard, operation });
+  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, lastEventSeen: received, operation });
 }
 
 /**
  * Returns the lowest session sequence number that still awaits a result. The store may discard the cached
  * results below it.
  */
-function firstUnanswered({ sent, nextSequence }: ClientState, asked: readonly Asked[]): number {
-  const open = sent.flatMap((each) => each.asked).filter((each) => each !== null);
+function firstUnanswered({ inFlight, nextSequence }: ClientState, asked: readonly PendingOperation[]): number {
+  const open = inFlight.flatMap((each) => each.operations).filter((each) => each !== null);
   const sequences = [...open, ...asked].map(({ sequence }) => sequence).filter((sequence) => sequence > 0);
   return Math.min(nextSequence, ...sequences);
 }
@@ -289,22 +289,22 @@ function firstUnanswered({ sent, nextSequence }: ClientState, asked: readonly As
 /** Sends queued read-only requests to all replicas at once (section 5.1.3). */
 function sendReads(step: ClientStep): void {
   const { state } = step;
-  let onTheirWay = state.sent.filter(({ read }) => read !== null).length;
-  for (let at = 0; at < state.waiting.length && onTheirWay < readsPerClientMax; ) {
+  let readsInFlight = state.inFlight.filter(({ read }) => read !== null).length;
+  for (let at = 0; at < state.waiting.length && readsInFlight < maxReadsPerClient; ) {
     const next = state.waiting[at];
     if (next?.mode !== 'read' || next.sequence !== 0) {
       at += 1;
       continue;
     }
     state.waiting.splice(at, 1);
-    const sent = begun(state.nextRead++, [next], { request: null, read: next.operation });
-    state.sent.push(sent);
-    onTheirWay += 1;
+    const sent = createInFlight(state.nextRead++, [next], { request: null, read: next.operation });
+    state.inFlight.push(sent);
+    readsInFlight += 1;
     transmit(step, sent, state.group.replicas);
   }
 }
 
-function transmit(step: ClientStep, sent: Sent, to: readonly NodeId[]): void {
+function transmit(step: ClientStep, sent: InFlightRequest, to: readonly NodeId[]): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
   const { request, read, number } = sent;
   const message: PbftMessage | null =
@@ -325,7 +325,7 @@ function transmit(step: ClientStep, sent: Sent, to: readonly NodeId[]): void {
   }
   sent.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** Math.min(sent.attempts, 16));
   sent.attempts += 1;
-  wake(step, sent.resendAt);
+  scheduleRetry(step, sent.resendAt);
 }
 
 function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
@@ -334,18 +334,18 @@ function onDeliver(step: ClientStep, from: NodeId, message: PbftMessage): void {
   state.views[from] = Math.max(state.views[from] ?? 0, message.view);
   const isOrdered = message.type === 'reply';
   // An empty reply announces pending watch events. A false announcement only causes an early session renewal.
-  if (isOrdered && message.results.length === 0) state.ownership.isNudged = true;
-  const sent = state.sent.find(
+  if (isOrdered && message.results.length === 0) state.ownership.hasPendingEvents = true;
+  const sent = state.inFlight.find(
     (each) => each.number === message.number && (each.request !== null) === isOrdered,
   );
   if (sent === undefined) return;
-  for (const { place, vote } of votesIn(message)) take(step, sent, from, place, vote);
+  for (const { place, vote } of votesIn(message)) countReply(step, sent, from, place, vote);
   removeDone(state);
 }
 
 function votesIn(
   message: ReplyMessage | ReadReplyMessage,
-): readonly { readonly place: number; readonly vote: Vote }[] {
+): readonly { readonly place: number; readonly vote: ReplyVote }[] {
   // Replies to a read-only request count together, whichever views they come from.
   if (message.type === 'readReply')
     return [{ place: 0, vote: { result: message.result, tentativeIn: readView } }];
@@ -362,42 +362,42 @@ const toBeOrdered = -1;
 /** Placeholder view for replies to read-only requests, which belong to no view. */
 const readView = -1;
 
-function take(step: ClientStep, sent: Sent, from: NodeId, place: number, given: Vote): void {
+function countReply(step: ClientStep, sent: InFlightRequest, from: NodeId, place: number, given: ReplyVote): void {
   const { state } = step;
-  const asked = sent.asked[place];
+  const asked = sent.operations[place];
   const votes = sent.votes[place];
   if (asked === undefined || asked === null || votes === undefined) return;
   votes[from] = given;
   // Read-only requests cannot observe sessions, so opening a session does not need a full quorum of replies.
   const needsQuorum = state.options.readOnlyOptimisation && asked.mode !== 'openSession';
-  const result = agreedOn(state.group, votes, needsQuorum);
+  const result = agreedResult(state.group, votes, needsQuorum);
   if (result === null) return;
   // The result could reveal a change before its watch event is delivered, so the read must be ordered.
   if (sent.request === null && state.ownership.sessionMs > 0) return orderRead(step, sent);
-  sent.asked[place] = null;
+  sent.operations[place] = null;
   if (asked.mode === 'openSession') onOpened(step, result);
   else if (sent.request === null) reply(step, asked, result);
   else onResult(step, asked, result);
 }
 
-function reply(step: ClientStep, { request }: Asked, result: Uint8Array): void {
+function reply(step: ClientStep, { request }: PendingOperation, result: Uint8Array): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
 function onOpened(step: ClientStep, result: Uint8Array): void {
   const { state } = step;
-  const answer = readAnswer(result);
+  const answer = tryDecodeAnswer(result);
   state.isOpening = false;
   if (answer?.kind !== 'opened') return openSession(step);
   state.session = answer.session;
   state.nextSequence = 1;
 }
 
-function onResult(step: ClientStep, asked: Asked, result: Uint8Array): void {
-  const answer = readAnswer(result);
+function onResult(step: ClientStep, asked: PendingOperation, result: Uint8Array): void {
+  const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
-    takeNews(step, answer.news, asked.sequence);
-    if (isRenewal(asked)) endRenewal(step, answer.news, isWatching(step.state), asked.sequence);
+    applySessionUpdate(step, answer.update, asked.sequence);
+    if (isRenewal(asked)) completeRenewal(step, answer.update, isWatching(step.state), asked.sequence);
     return reply(step, asked, answer.result);
   }
   // A renewal is always well formed, so a rejected renewal means that the session is unusable. Retrying would
@@ -408,7 +408,7 @@ function onResult(step: ClientStep, asked: Asked, result: Uint8Array): void {
 }
 
 function isWatching(state: ClientState): boolean {
-  return unanswered(state).some(({ operation }) => isWatch(operation));
+  return pendingOperations(state).some(({ operation }) => isWatch(operation));
 }
 
 /**
@@ -419,17 +419,17 @@ function expireSession(step: ClientStep): void {
   const { state } = step;
   if (state.session === null) return;
   state.session = null;
-  loseAll(step);
-  for (const sent of state.sent) {
+  dropSessionResources(step);
+  for (const sent of state.inFlight) {
     if (sent.request === null) continue;
-    sent.asked.forEach((asked, place) => {
+    sent.operations.forEach((asked, place) => {
       if (asked === null || asked.mode === 'openSession') return;
       if (asked.request !== null) refuse(step, asked.request, 'session-expired');
-      sent.asked[place] = null;
+      sent.operations[place] = null;
     });
   }
   removeDone(state);
-  for (const { operation } of state.waiting) noteProposed(step, operation);
+  for (const { operation } of state.waiting) recordProposal(step, operation);
   if (!state.isOpening && state.waiting.length > 0) openSession(step);
 }
 
@@ -440,16 +440,16 @@ function expireSession(step: ClientStep): void {
 function onRetryTimeout(step: ClientStep): void {
   const { state, now } = step;
   state.wakeAt = null;
-  giveUp(step);
-  for (const sent of [...state.sent]) {
+  expireOperations(step);
+  for (const sent of [...state.inFlight]) {
     if (sent.resendAt > now) continue;
     if (sent.request === null) orderRead(step, sent);
-    else transmit(step, isWorthRenewing(state, sent) ? renewed(state, sent) : sent, state.group.replicas);
+    else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);
   }
-  for (const { deadlineAt } of state.waiting) wake(step, deadlineAt);
-  for (const { resendAt, asked } of state.sent) {
-    wake(step, resendAt);
-    for (const each of asked) if (each !== null) wake(step, each.deadlineAt);
+  for (const { deadlineAt } of state.waiting) scheduleRetry(step, deadlineAt);
+  for (const { resendAt, operations } of state.inFlight) {
+    scheduleRetry(step, resendAt);
+    for (const each of operations) if (each !== null) scheduleRetry(step, each.deadlineAt);
   }
 }
 
@@ -457,10 +457,10 @@ function onRetryTimeout(step: ClientStep): void {
  * Requeues a read-only request so that it is ordered like a write. This is the fallback when replies differ
  * because of a concurrent write, or too few arrive.
  */
-function orderRead(step: ClientStep, sent: Sent): void {
+function orderRead(step: ClientStep, sent: InFlightRequest): void {
   const { state } = step;
-  state.sent.splice(state.sent.indexOf(sent), 1);
-  for (const asked of sent.asked) {
+  state.inFlight.splice(state.inFlight.indexOf(sent), 1);
+  for (const asked of sent.operations) {
     if (asked !== null) state.waiting.push({ ...asked, sequence: toBeOrdered });
   }
   if (state.session === null && !state.isOpening) openSession(step);
@@ -470,9 +470,9 @@ function orderRead(step: ClientStep, sent: Sent): void {
  * Returns whether a request should be reissued: f + 1 replicas have executed all its remaining operations and
  * no longer wait for it, but the others have not replied despite retransmissions.
  */
-function isWorthRenewing({ group }: ClientState, it: Sent): boolean {
-  if (it.attempts < it.renewableFrom) return false;
-  return it.votes.every((each, place) => it.asked[place] === null || agreedOn(group, each, false) !== null);
+function shouldReissue({ group }: ClientState, it: InFlightRequest): boolean {
+  if (it.attempts < it.reissueAfterAttempts) return false;
+  return it.votes.every((each, place) => it.operations[place] === null || agreedResult(group, each, false) !== null);
 }
 
 /**
@@ -480,36 +480,36 @@ function isWorthRenewing({ group }: ClientState, it: Sent): boolean {
  * quorum of replies and a missing replica may have left the view alone. A new request starts every replica's
  * timer, so all change view together if it cannot be ordered. The store deduplicates the commands.
  */
-function renewed(state: ClientState, sent: Sent): Sent {
-  const open = sent.asked.flatMap((asked, place) => (asked === null ? [] : [{ asked, place }]));
-  state.sent.splice(state.sent.indexOf(sent), 1);
-  const next = requested(
+function reissue(state: ClientState, sent: InFlightRequest): InFlightRequest {
+  const open = sent.operations.flatMap((asked, place) => (asked === null ? [] : [{ asked, place }]));
+  state.inFlight.splice(state.inFlight.indexOf(sent), 1);
+  const next = createRequest(
     state,
     open.map(({ asked }) => asked),
   );
   open.forEach(({ place }, at) => {
-    const firm = Object.entries(sent.votes[place] ?? {}).filter(
+    const finalVotes = Object.entries(sent.votes[place] ?? {}).filter(
       ([, { tentativeIn }]) => tentativeIn === null,
     );
-    next.votes[at] = Object.fromEntries(firm);
+    next.votes[at] = Object.fromEntries(finalVotes);
   });
   next.attempts = sent.attempts;
-  next.renewableFrom = sent.attempts + attemptsBeforeRenewal;
+  next.reissueAfterAttempts = sent.attempts + attemptsBeforeReissue;
   return next;
 }
 
-function giveUp(step: ClientStep): void {
+function expireOperations(step: ClientStep): void {
   const { state, now } = step;
   for (let at = state.waiting.length - 1; at >= 0; at--) {
     const asked = state.waiting[at];
-    if (asked === undefined || asked.deadlineAt > now || isStillWanted(step, asked)) continue;
+    if (asked === undefined || asked.deadlineAt > now || extendSessionDeadline(step, asked)) continue;
     state.waiting.splice(at, 1);
     timeOut(step, asked);
   }
-  for (const sent of state.sent) {
-    sent.asked.forEach((asked, place) => {
-      if (asked === null || asked.deadlineAt > now || isStillWanted(step, asked)) return;
-      sent.asked[place] = null;
+  for (const sent of state.inFlight) {
+    sent.operations.forEach((asked, place) => {
+      if (asked === null || asked.deadlineAt > now || extendSessionDeadline(step, asked)) return;
+      sent.operations[place] = null;
       timeOut(step, asked);
     });
   }
@@ -520,20 +520,20 @@ function giveUp(step: ClientStep): void {
  * Extends the deadline of an `openSession` operation while user commands still wait for the session. Returns
  * whether the deadline was extended.
  */
-function isStillWanted({ state, now }: ClientStep, asked: Asked): boolean {
+function extendSessionDeadline({ state, now }: ClientStep, asked: PendingOperation): boolean {
   const isWanted = asked.mode === 'openSession' && state.waiting.some(({ request }) => request !== null);
   if (isWanted) asked.deadlineAt = now + state.options.requestTimeoutMs;
   return isWanted;
 }
 
-function timeOut(step: ClientStep, { request, mode }: Asked): void {
+function timeOut(step: ClientStep, { request, mode }: PendingOperation): void {
   if (request !== null) refuse(step, request, 'timeout');
   else if (mode === 'openSession') step.state.isOpening = false;
 }
 
 function removeDone(state: ClientState): void {
-  const open = state.sent.filter(({ asked }) => asked.some((each) => each !== null));
-  state.sent.splice(0, state.sent.length, ...open);
+  const open = state.inFlight.filter(({ operations }) => operations.some((each) => each !== null));
+  state.inFlight.splice(0, state.inFlight.length, ...open);
 }
 
 /**
@@ -542,16 +542,16 @@ function removeDone(state: ClientState): void {
  */
 function onPeerDown(step: ClientStep, peer: NodeId): void {
   const { state } = step;
-  const at = state.linked.indexOf(peer);
-  if (at >= 0) state.linked.splice(at, 1);
-  if (primaryOf(state.group, viewOf(state.group, state.views)) !== peer) return;
-  for (const sent of state.sent) {
+  const at = state.connectedPeers.indexOf(peer);
+  if (at >= 0) state.connectedPeers.splice(at, 1);
+  if (primaryOf(state.group, highestConfirmedView(state.group, state.views)) !== peer) return;
+  for (const sent of state.inFlight) {
     if (sent.request !== null && sent.attempts === 1) transmit(step, sent, state.group.replicas);
   }
 }
 
 /** Ensures that the retry timer fires no later than `at`. The timer's handler checks all deadlines. */
-function wake(step: ClientStep, at: number): void {
+function scheduleRetry(step: ClientStep, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;
   state.wakeAt = at;
@@ -559,16 +559,16 @@ function wake(step: ClientStep, at: number): void {
 }
 
 function observe(state: ClientState): Observation {
-  const view = viewOf(state.group, state.views);
+  const view = highestConfirmedView(state.group, state.views);
   return {
     role: 'client',
-    reign: view,
+    epoch: view,
     leader: primaryOf(state.group, view),
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [],
-    detail: { session: state.session, waiting: state.waiting.length, messages: state.sent.length },
+    logEpochs: [],
+    detail: { session: state.session, waiting: state.waiting.length, messages: state.inFlight.length },
   };
 }

@@ -2,13 +2,13 @@ import type { MessageInfo } from '../../core/index.js';
 import type { PbftMessage, ProposalBody } from './messages.js';
 
 /** Number of hex digits of a digest that the UI displays. */
-const shownDigits = 8;
+const shortDigestLength = 8;
 
 /** Summarises a PBFT message for display in the UI. */
 export function describe(message: PbftMessage): MessageInfo {
   const { type } = message;
   const kind = type.charAt(0).toUpperCase() + type.slice(1);
-  const base = { kind, reign: 0, entries: 0 };
+  const base = { kind, epoch: 0, entries: 0 };
   switch (message.type) {
     case 'request': {
       const { signer, body } = message.request;
@@ -16,42 +16,42 @@ export function describe(message: PbftMessage): MessageInfo {
       return { ...base, entries: operations.length, summary: { client: signer, number } };
     }
     case 'prePrepare':
-      return { ...base, ...proposed(message.prePrepare.body), entries: message.batch.length };
+      return { ...base, ...describeProposal(message.prePrepare.body), entries: message.batch.length };
     case 'prepare':
-      return { ...base, ...proposed(message.prepare.body) };
+      return { ...base, ...describeProposal(message.prepare.body) };
     case 'commit':
-      return { ...base, ...proposed(message) };
+      return { ...base, ...describeProposal(message) };
     case 'reply': {
       const { view, number, tentative } = message;
-      return { ...base, reign: view, answer: 'yes', summary: { number, tentative } };
+      return { ...base, epoch: view, answer: 'yes', summary: { number, tentative } };
     }
     case 'read':
       return { ...base, summary: { number: message.number } };
     case 'readReply':
-      return { ...base, reign: message.view, answer: 'yes', summary: { number: message.number } };
+      return { ...base, epoch: message.view, answer: 'yes', summary: { number: message.number } };
     case 'checkpoint': {
       const [first] = message.checkpoints;
       const { sequence, digest } = first?.body ?? { sequence: 0, digest: '' };
       return {
         ...base,
-        summary: { sequence, digest: shown(digest), statements: message.checkpoints.length },
+        summary: { sequence, digest: shortDigest(digest), statements: message.checkpoints.length },
       };
     }
     case 'viewChange': {
       const { view, stable, prepared } = message.viewChange.body;
       const summary = { of: message.viewChange.signer, stable: stable.sequence, prepared: prepared.length };
-      return { ...base, reign: view, entries: prepared.length, summary };
+      return { ...base, epoch: view, entries: prepared.length, summary };
     }
     case 'newView': {
       const { view, viewChanges, prePrepares } = message.newView.body;
       const summary = { viewChanges: viewChanges.length, prePrepares: prePrepares.length };
-      return { ...base, reign: view, entries: prePrepares.length, summary };
+      return { ...base, epoch: view, entries: prePrepares.length, summary };
     }
     case 'batch':
       return { ...base, entries: message.batch.length, summary: { requests: message.batch.length } };
     case 'status': {
       const { view, isActive, stable, executed, missing } = message;
-      return { ...base, reign: view, summary: { isActive, stable, executed, missing: missing.length } };
+      return { ...base, epoch: view, summary: { isActive, stable, executed, missing: missing.length } };
     }
     case 'fetch':
       return { ...base, summary: { sequence: message.sequence } };
@@ -60,10 +60,10 @@ export function describe(message: PbftMessage): MessageInfo {
   }
 }
 
-function proposed({ view, sequence, digest }: ProposalBody): Pick<MessageInfo, 'reign' | 'summary'> {
-  return { reign: view, summary: { sequence, digest: shown(digest) } };
+function describeProposal({ view, sequence, digest }: ProposalBody): Pick<MessageInfo, 'epoch' | 'summary'> {
+  return { epoch: view, summary: { sequence, digest: shortDigest(digest) } };
 }
 
-function shown(digest: string): string {
-  return digest.slice(0, shownDigits);
+function shortDigest(digest: string): string {
+  return digest.slice(0, shortDigestLength);
 }

@@ -7,8 +7,8 @@ import type { Batch, CheckpointBody, Digest, NewViewBody, SignedViewChange, Stat
  * Returns the SHA-256 digest of a labelled value. Callers leave signatures out, because the runtime adds them
  * on sending and a replica's copy of its own statement has none.
  */
-function digestOf(what: string, value: unknown): Digest {
-  return bytesToHex(sha256(encodeCanonical([what, value])));
+function digestOf(label: string, value: unknown): Digest {
+  return bytesToHex(sha256(encodeCanonical([label, value])));
 }
 
 /** Returns the digest of a batch of requests, in order. The empty batch represents the null request. */

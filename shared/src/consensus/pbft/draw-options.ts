@@ -1,6 +1,6 @@
 import { nextChance, nextInt, pick, type RandomState } from '../../core/index.js';
-import { drawClientOptions } from '../client/index.js';
-import { windowMax } from './messages.js';
+import { sampleClientOptions } from '../client/index.js';
+import { maxWindow } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 
 /**
@@ -8,7 +8,7 @@ import { type PbftOptions, parseOptions } from './options.js';
  * favoured, so that every run includes checkpoints, full windows and view changes. Timeouts are sampled
  * relative to each other, because scaling them all would only slow the same run down.
  */
-export function drawOptions(random: RandomState): PbftOptions {
+export function sampleOptions(random: RandomState): PbftOptions {
   const checkpointInterval = pick(random, [1, 2, 4, 8, 16, 128, 256]);
   const viewTimeoutMs = nextInt(random, 60, 600);
   const viewTimeoutMaxMs = viewTimeoutMs * pick(random, [2, 4, 8, 16]);
@@ -17,7 +17,7 @@ export function drawOptions(random: RandomState): PbftOptions {
     bytesPerBatchMax: pick(random, [1_024, 512 * 1024]),
     pipelineMax: pick(random, [1, 2, 8, 32, 512]),
     checkpointInterval,
-    window: Math.min(windowMax, checkpointInterval * pick(random, [2, 2, 3, 4])),
+    window: Math.min(maxWindow, checkpointInterval * pick(random, [2, 2, 3, 4])),
     viewTimeoutMs,
     viewTimeoutMaxMs,
     statusMs: nextInt(random, 20, Math.floor(viewTimeoutMaxMs / 4)),
@@ -25,6 +25,6 @@ export function drawOptions(random: RandomState): PbftOptions {
     pendingRequestsMax: pick(random, [128, 1_024]),
     readOnlyOptimisation: nextChance(random, 0.3),
     tentativeExecution: nextChance(random, 0.4),
-    ...drawClientOptions(random),
+    ...sampleClientOptions(random),
   });
 }

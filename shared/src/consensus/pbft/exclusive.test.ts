@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { exclusive } from './exclusive.js';
-import { signed } from './testing/lies.js';
+import { exclusiveClaimOf } from './exclusive.js';
+import { makeStatement } from './testing/lies.js';
 
 const voters = ['a', 'b', 'c', 'd'];
 const digest = '0'.repeat(64);
@@ -9,32 +9,32 @@ const body = { view: 5, sequence: 7, digest };
 
 describe('exclusive claims for equivocation detection', () => {
   it('maps a PRE-PREPARE to one digest per view and sequence number', () => {
-    expect(exclusive(signed('b', 'pre-prepare', body), voters)).toEqual({
+    expect(exclusiveClaimOf(makeStatement('b', 'pre-prepare', body), voters)).toEqual({
       slot: 'pre-prepare 5/7',
       what: digest,
     });
   });
 
   it('maps a PREPARE to one digest per view and sequence number, implying the primary’s PRE-PREPARE', () => {
-    expect(exclusive(signed('c', 'prepare', body), voters)).toEqual({
+    expect(exclusiveClaimOf(makeStatement('c', 'prepare', body), voters)).toEqual({
       slot: 'prepare 5/7',
       what: digest,
-      rests: { signer: 'b', slot: 'pre-prepare 5/7', what: digest },
+      basis: { signer: 'b', slot: 'pre-prepare 5/7', what: digest },
     });
   });
 
   it('maps a CHECKPOINT to one digest per sequence number', () => {
-    const checkpoint = signed('a', 'checkpoint', { sequence: 8, digest });
-    expect(exclusive(checkpoint, voters)).toEqual({ slot: 'checkpoint 8', what: digest });
+    const checkpoint = makeStatement('a', 'checkpoint', { sequence: 8, digest });
+    expect(exclusiveClaimOf(checkpoint, voters)).toEqual({ slot: 'checkpoint 8', what: digest });
   });
 
   it('identifies a NEW-VIEW by its contents and ignores the signatures inside it', () => {
     const newView = (prePrepared: string, signature: Uint8Array | null) =>
-      exclusive(
-        signed('b', 'new-view', {
+      exclusiveClaimOf(
+        makeStatement('b', 'new-view', {
           view: 5,
           viewChanges: [['a', digest]],
-          prePrepares: [{ ...signed('b', 'pre-prepare', { ...body, digest: prePrepared }), signature }],
+          prePrepares: [{ ...makeStatement('b', 'pre-prepare', { ...body, digest: prePrepared }), signature }],
         }),
         voters,
       );
@@ -46,14 +46,14 @@ describe('exclusive claims for equivocation detection', () => {
 
 describe('statements without an exclusive claim', () => {
   it.each([
-    ['a view change, which may differ after a restart', signed('a', 'view-change', { view: 1 })],
-    ['a request', { ...signed('a', 'request', { number: 1 }), instance: 'client' }],
-    ['a statement signed by a client', { ...signed('a', 'prepare', body), instance: 'client' }],
-    ['a statement from a non-replica', signed('z', 'prepare', body)],
-    ['a malformed statement', signed('a', 'prepare', { ...body, view: -1 })],
-    ['a checkpoint with an invalid digest', signed('a', 'checkpoint', { sequence: 8, digest: 'x' })],
-    ['a statement with a null body', signed('a', 'pre-prepare', null)],
+    ['a view change, which may differ after a restart', makeStatement('a', 'view-change', { view: 1 })],
+    ['a request', { ...makeStatement('a', 'request', { number: 1 }), instance: 'client' }],
+    ['a statement signed by a client', { ...makeStatement('a', 'prepare', body), instance: 'client' }],
+    ['a statement from a non-replica', makeStatement('z', 'prepare', body)],
+    ['a malformed statement', makeStatement('a', 'prepare', { ...body, view: -1 })],
+    ['a checkpoint with an invalid digest', makeStatement('a', 'checkpoint', { sequence: 8, digest: 'x' })],
+    ['a statement with a null body', makeStatement('a', 'pre-prepare', null)],
   ])('returns null for %s', (_what, statement) => {
-    expect(exclusive(statement, voters)).toBeNull();
+    expect(exclusiveClaimOf(statement, voters)).toBeNull();
   });
 });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type Exclusive, type NodeId, type Signed, serverInstance } from '../../core/index.js';
-import { groupOf, primaryOf } from './certificates.js';
+import { type ExclusiveClaim, type NodeId, type Signed, serverInstance } from '../../core/index.js';
+import { createReplicaGroup, primaryOf } from './certificates.js';
 import { newViewDigest } from './digests.js';
 import type { CheckpointBody, NewViewBody, ProposalBody } from './messages.js';
 import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './schemas.js';
@@ -13,39 +13,39 @@ import { checkpointBodySchema, newViewBodySchema, proposalBodySchema } from './s
  *
  * Returns null for a VIEW-CHANGE, which may legitimately differ after a restart, and for a client request.
  */
-export function exclusive(
+export function exclusiveClaimOf(
   { signer, instance, statement, body }: Signed<unknown>,
   voters: readonly NodeId[],
-): Exclusive | null {
+): ExclusiveClaim | null {
   if (instance !== serverInstance || !voters.includes(signer)) return null;
   switch (statement) {
     case 'pre-prepare':
-      return v.is(proposalBodySchema, body) ? prePrepared(body) : null;
+      return v.is(proposalBodySchema, body) ? prePrepareClaim(body) : null;
     case 'prepare':
-      return v.is(proposalBodySchema, body) ? prepared(body, voters) : null;
+      return v.is(proposalBodySchema, body) ? prepareClaim(body, voters) : null;
     case 'checkpoint':
-      return v.is(checkpointBodySchema, body) ? stated(body) : null;
+      return v.is(checkpointBodySchema, body) ? checkpointClaim(body) : null;
     case 'new-view':
-      return v.is(newViewBodySchema, body) ? begun(body) : null;
+      return v.is(newViewBodySchema, body) ? newViewClaim(body) : null;
     default:
       return null;
   }
 }
 
-function prePrepared({ view, sequence, digest }: ProposalBody): Exclusive {
+function prePrepareClaim({ view, sequence, digest }: ProposalBody): ExclusiveClaim {
   return { slot: `pre-prepare ${view}/${sequence}`, what: digest };
 }
 
-function prepared(body: ProposalBody, voters: readonly NodeId[]): Exclusive {
+function prepareClaim(body: ProposalBody, voters: readonly NodeId[]): ExclusiveClaim {
   const { view, sequence, digest } = body;
-  const rests = { signer: primaryOf(groupOf(voters), view), ...prePrepared(body) };
-  return { slot: `prepare ${view}/${sequence}`, what: digest, rests };
+  const basis = { signer: primaryOf(createReplicaGroup(voters), view), ...prePrepareClaim(body) };
+  return { slot: `prepare ${view}/${sequence}`, what: digest, basis };
 }
 
-function stated({ sequence, digest }: CheckpointBody): Exclusive {
+function checkpointClaim({ sequence, digest }: CheckpointBody): ExclusiveClaim {
   return { slot: `checkpoint ${sequence}`, what: digest };
 }
 
-function begun(body: NewViewBody): Exclusive {
+function newViewClaim(body: NewViewBody): ExclusiveClaim {
   return { slot: `new-view ${body.view}`, what: newViewDigest(body) };
 }

@@ -1,15 +1,15 @@
-import { assert, type Outcome } from '../../core/index.js';
+import { assert, type ApplyResult } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
 import type { Batch, StateMeta } from './messages.js';
-import { isNotPast } from './newest-requests.js';
-import { answer, answerTentatively } from './requests.js';
+import { recordIfNotStale } from './newest-requests.js';
+import { completeRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
 import type { PbftState } from './state.js';
 import { isPrimary, type Step, sendToClient } from './step.js';
 
-type Entry = { readonly index: number; readonly reign: number; readonly command: Uint8Array | null };
+type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
 /** Maximum number of view boundaries in the log that are kept for display. */
-const reignsMax = 64;
+const maxDisplayedEpochs = 64;
 
 /**
  * Passes committed batches to the store in sequence number order (section 4.2). Each operation becomes one
@@ -19,9 +19,9 @@ export function executeCommitted(step: Step): void {
   const { state } = step;
   const entries: Entry[] = [];
   while (state.installing === null && !isAtCheckpoint(state)) {
-    const slot = state.slots[state.handed + 1];
+    const slot = state.slots[state.lastSubmitted + 1];
     if (slot === undefined || !isCommitted(state, slot) || slot.preparedBatch === null) break;
-    handToStore(state, slot.sequence, slot.preparedBatch, entries);
+    submitToStore(state, slot.sequence, slot.preparedBatch, entries);
   }
   if (entries.length > 0) step.effects.push({ type: 'commit', entries });
 }
@@ -30,21 +30,21 @@ export function executeCommitted(step: Step): void {
  * Returns whether execution has reached a checkpoint whose snapshot has not been started. No further batch
  * may be executed until then.
  */
-function isAtCheckpoint({ handed, options, snapshot, taking }: PbftState): boolean {
-  const taken = Math.max(snapshot?.meta.sequence ?? 0, taking?.sequence ?? 0);
-  return handed % options.checkpointInterval === 0 && handed > taken;
+function isAtCheckpoint({ lastSubmitted, options, snapshot, pendingSnapshot }: PbftState): boolean {
+  const taken = Math.max(snapshot?.meta.sequence ?? 0, pendingSnapshot?.sequence ?? 0);
+  return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;
 }
 
-function handToStore(state: PbftState, sequence: number, batch: Batch, entries: Entry[]): void {
+function submitToStore(state: PbftState, sequence: number, batch: Batch, entries: Entry[]): void {
   const { isAnswered } = state.tentative ?? { isAnswered: false };
   state.tentative = null;
-  const made = entriesOf(state, batch, state.handedIndex + 1);
+  const made = entriesOf(state, batch, state.submittedIndex + 1);
   entries.push(...made);
-  state.handed = sequence;
-  state.handedIndex += made.length;
-  if (state.reigns.at(-1)?.[1] !== state.view) {
-    state.reigns.push([state.handedIndex - made.length + 1, state.view]);
-    if (state.reigns.length > reignsMax) state.reigns.shift();
+  state.lastSubmitted = sequence;
+  state.submittedIndex += made.length;
+  if (state.epochs.at(-1)?.[1] !== state.view) {
+    state.epochs.push([state.submittedIndex - made.length + 1, state.view]);
+    if (state.epochs.length > maxDisplayedEpochs) state.epochs.shift();
   }
   state.executing.push({ sequence, requests: batch, results: [], entries: made.length, isAnswered });
 }
@@ -61,14 +61,14 @@ function entriesOf(
 ): readonly Entry[] {
   const entries: Entry[] = [];
   for (const request of batch) {
-    const isPast = !isNotPast(newest, request);
+    const isPast = !recordIfNotStale(newest, request);
     for (const operation of request.body.operations) {
       const mayClaim = group.replicas.includes(request.signer);
       const command = isPast || !isOwnCommand(request.signer, operation, mayClaim) ? null : operation;
-      entries.push({ index: first + entries.length, reign: view, command });
+      entries.push({ index: first + entries.length, epoch: view, command });
     }
   }
-  if (batch.length === 0) entries.push({ index: first, reign: view, command: null });
+  if (batch.length === 0) entries.push({ index: first, epoch: view, command: null });
   return entries;
 }
 
@@ -81,12 +81,12 @@ export function executeTentatively(step: Step): void {
   const { state } = step;
   const isFree = state.tentative === null && state.installing === null && !isAtCheckpoint(state);
   if (!state.options.tentativeExecution || !isFree) return;
-  const slot = state.slots[state.handed + 1];
+  const slot = state.slots[state.lastSubmitted + 1];
   if (slot === undefined || !isPrepared(state, slot) || !slot.isPreparedDurable) return;
   if (slot.prepared === null || slot.preparedBatch === null) return;
   const { view, sequence, digest } = slot.prepared.prePrepare.body;
-  const forNow = { view: state.view, newest: [...state.newest], group: state.group };
-  const entries = entriesOf(forNow, slot.preparedBatch, state.handedIndex + 1);
+  const scratch = { view: state.view, newest: [...state.newest], group: state.group };
+  const entries = entriesOf(scratch, slot.preparedBatch, state.submittedIndex + 1);
   state.tentative = {
     sequence,
     view,
@@ -112,13 +112,13 @@ export function rollBack(step: Step): void {
   step.effects.push({ type: 'rollback' });
 }
 
-function onExecutedTentatively(step: Step, outcomes: readonly Outcome[]): void {
+function onExecutedTentatively(step: Step, outcomes: readonly ApplyResult[]): void {
   const { tentative } = step.state;
-  const isStill = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
+  const isCurrent = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
   // The batch was rolled back or committed before the store returned its results.
-  if (!isStill || outcomes[0]?.index !== step.state.handedIndex + 1) return;
+  if (!isCurrent || outcomes[0]?.index !== step.state.submittedIndex + 1) return;
   tentative.isAnswered = true;
-  answerTentatively(
+  sendTentativeReplies(
     step,
     tentative.requests,
     outcomes.map(({ result }) => result),
@@ -126,10 +126,10 @@ function onExecutedTentatively(step: Step, outcomes: readonly Outcome[]): void {
 }
 
 /** Handles results from the store and replies to the clients of each completed batch. */
-export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative: boolean): void {
+export function onExecuted(step: Step, outcomes: readonly ApplyResult[], isTentative: boolean): void {
   if (isTentative) return onExecutedTentatively(step, outcomes);
   const { state } = step;
-  if (isPrimary(state)) tellOfNews(step, outcomes);
+  if (isPrimary(state)) notifyWatchers(step, outcomes);
   for (const { index, result } of outcomes) {
     const executing = state.executing[0];
     assert(
@@ -141,7 +141,7 @@ export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative
     if (executing.results.length < executing.entries) continue;
     state.executing.shift();
     state.executed = executing.sequence;
-    answer(step, executing.requests, executing.results, executing.isAnswered);
+    completeRequests(step, executing.requests, executing.results, executing.isAnswered);
     state.failedViews = 0;
   }
   takeCheckpointIfDue(step);
@@ -152,23 +152,23 @@ export function onExecuted(step: Step, outcomes: readonly Outcome[], isTentative
  * session renewal, which needs f + 1 matching replies. A client that misses the notification gets the events
  * at its next regular renewal.
  */
-function tellOfNews(step: Step, outcomes: readonly Outcome[]): void {
+function notifyWatchers(step: Step, outcomes: readonly ApplyResult[]): void {
   const { view } = step.state;
-  for (const { untold = [] } of outcomes)
-    for (const client of untold)
+  for (const { clientsToNotify = [] } of outcomes)
+    for (const client of clientsToNotify)
       sendToClient(step, client, { type: 'reply', view, number: 0, tentative: false, results: [] });
 }
 
 /** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
 export function takeCheckpointIfDue(step: Step): void {
   const { state } = step;
-  const isBusy = state.taking !== null || state.executed !== state.handed || state.installing !== null;
+  const isBusy = state.pendingSnapshot !== null || state.executed !== state.lastSubmitted || state.installing !== null;
   if (isBusy || !isAtCheckpoint(state)) return;
   const meta: StateMeta = {
     sequence: state.executed,
     index: state.appliedIndex,
     newest: [...state.newest],
   };
-  state.taking = meta;
+  state.pendingSnapshot = meta;
   step.effects.push({ type: 'takeSnapshot', index: meta.index, meta, ops: [] });
 }

@@ -1,30 +1,30 @@
-import { byzantineQuorum, liarsTolerated, type ProtocolFacts } from '../../core/index.js';
-import { exclusive } from './exclusive.js';
-import { type PbftMessage, votersMax } from './messages.js';
+import { byzantineQuorum, byzantineFaultsTolerated, type ProtocolManifest } from '../../core/index.js';
+import { exclusiveClaimOf } from './exclusive.js';
+import { type PbftMessage, maxReplicas } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
-import { reportRules } from './report-rules.js';
+import { traceInvariants } from './report-rules.js';
 
 /** PBFT's manifest: the metadata that the UI needs without loading the protocol's implementation. */
-export const facts = {
+export const manifest = {
   name: 'pbft',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: {
     // Three replicas tolerate no Byzantine node, which is also worth demonstrating.
     min: 3,
-    max: votersMax,
+    max: maxReplicas,
     canChange: false,
   },
   parseOptions,
   // Every Byzantine strategy applies to PBFT.
-  forgery: {},
-  signed: { exclusive },
-  bears: {
+  mutator: {},
+  signed: { claimOf: exclusiveClaimOf },
+  faultModel: {
     // The remaining replicas must still form a quorum.
-    crashes: (voters) => voters - byzantineQuorum(voters),
+    maxCrashes: (voters) => voters - byzantineQuorum(voters),
     // With the read-only optimisation every result needs a quorum of replies, which Byzantine replicas can
     // prevent by sending wrong results.
-    liars: (voters, { readOnlyOptimisation }) => (readOnlyOptimisation ? 0 : liarsTolerated(voters)),
+    maxByzantineNodes: (voters, { readOnlyOptimisation }) => (readOnlyOptimisation ? 0 : byzantineFaultsTolerated(voters)),
   },
-  rules: { ofReports: () => reportRules },
-} satisfies ProtocolFacts<PbftMessage, PbftOptions>;
+  invariants: { traceInvariants: () => traceInvariants },
+} satisfies ProtocolManifest<PbftMessage, PbftOptions>;

@@ -1,19 +1,19 @@
 import {
-  type Forgery,
-  forgetOldest,
-  type LiarContext,
-  type Lie,
+  type MessageMutator,
+  evictOldest,
+  type MutationContext,
+  type MutationKind,
   type NodeId,
   nextInt,
-  otherBytes,
+  corruptBytes,
   type RandomState,
-  type Reign,
-  type Word,
+  type Epoch,
+  type MessageClass,
 } from '../../core/index.js';
-import { writtenIn } from '../../store/index.js';
+import { describeEntry } from '../../store/index.js';
 import { batchDigest } from './digests.js';
-import { forgeNewView, forgeViewChange, learnForViews } from './forge-views.js';
-import { anyDigest, own, unsigned } from './made-up.js';
+import { mutateNewView, mutateViewChange, rememberForViewChange } from './forge-views.js';
+import { randomDigest, ownStatement, forgedStatement } from './made-up.js';
 import {
   type Batch,
   type Digest,
@@ -25,10 +25,10 @@ import {
 } from './messages.js';
 
 /** The message mutator that Byzantine nodes use to corrupt PBFT messages. */
-export const forgery: Forgery<PbftMessage> = { wordOf, learn, forge, agree, impersonate };
+export const pbftMutator: MessageMutator<PbftMessage> = { classify, recordProposal, mutate, voteFor, impersonate };
 
-function wordOf(message: PbftMessage, voters: readonly NodeId[]): Word {
-  const leaderOf = (view: Reign): NodeId | null => voters[view % voters.length] ?? null;
+function classify(message: PbftMessage, voters: readonly NodeId[]): MessageClass {
+  const leaderOf = (view: Epoch): NodeId | null => voters[view % voters.length] ?? null;
   switch (message.type) {
     case 'prePrepare':
       return { kind: 'proposal', leader: leaderOf(message.prePrepare.body.view) };
@@ -50,18 +50,18 @@ function wordOf(message: PbftMessage, voters: readonly NodeId[]): Word {
   }
 }
 
-function learn(message: PbftMessage, context: LiarContext<PbftMessage>): void {
-  learnForViews(message, context);
-  const { otherOrders } = context;
+function recordProposal(message: PbftMessage, context: MutationContext<PbftMessage>): void {
+  rememberForViewChange(message, context);
+  const { reorderedDigests } = context;
   const note = (body: ProposalBody, other: Digest): void => {
     const key = orderKey(body);
-    if (otherOrders.has(key)) return;
-    otherOrders.set(key, other);
-    forgetOldest(otherOrders, ordersMax);
+    if (reorderedDigests.has(key)) return;
+    reorderedDigests.set(key, other);
+    evictOldest(reorderedDigests, maxRememberedProposals);
   };
   if (message.type === 'prePrepare') {
-    if (isHeldBack(message)) context.kept.set(heldKey(message.prePrepare.body), message);
-    note(message.prePrepare.body, batchDigest(inOtherOrder(message, context)));
+    if (isHeldBack(message)) context.savedMessages.set(heldKey(message.prePrepare.body), message);
+    note(message.prePrepare.body, batchDigest(conflictingBatch(message, context)));
   }
   // Every replica recomputes a NEW-VIEW's pre-prepares, so they cannot be equivocated. Voting for another
   // digest would only stall some replicas.
@@ -75,14 +75,14 @@ function orderKey({ view, sequence, digest }: ProposalBody): string {
 }
 
 /** Maximum number of proposals for which a Byzantine replica remembers a conflicting digest. */
-const ordersMax = 1_024;
+const maxRememberedProposals = 1_024;
 
 /**
  * Builds the conflicting batch that an equivocating primary sends, using only real requests signed by their
  * clients. A batch of several requests is reversed. Of two consecutive single requests, the first is
  * postponed until after the second. A single request that follows a larger batch is duplicated.
  */
-function inOtherOrder(message: PrePrepareMessage, { kept, isColluding }: LiarContext<PbftMessage>): Batch {
+function conflictingBatch(message: PrePrepareMessage, { savedMessages, isColluding }: MutationContext<PbftMessage>): Batch {
   const { batch, prePrepare } = message;
   // Colluders may have joined or restarted at different times, so they cannot rely on earlier proposals. They
   // replace a batch with the null request, and skip session maintenance so that the first conflict is about a
@@ -91,12 +91,12 @@ function inOtherOrder(message: PrePrepareMessage, { kept, isColluding }: LiarCon
   if (batch.length > 1) return [...batch].reverse();
   if (isHeldBack(message)) return nullBatch;
   const { view, sequence } = prePrepare.body;
-  const before = kept.get(heldKey({ view, sequence: sequence - 1 }));
+  const before = savedMessages.get(heldKey({ view, sequence: sequence - 1 }));
   return [...batch, ...(before?.type === 'prePrepare' ? before.batch : batch)];
 }
 
 function hasWrite(batch: Batch): boolean {
-  return batch.some(({ body }) => body.operations.some((operation) => writtenIn(operation) !== null));
+  return batch.some(({ body }) => body.operations.some((operation) => describeEntry(operation) !== null));
 }
 
 /** Returns whether an equivocating primary postpones this request: a single request at an odd sequence number. */
@@ -108,74 +108,74 @@ function heldKey({ view, sequence }: Pick<ProposalBody, 'view' | 'sequence'>): s
   return `held back ${view}/${sequence}`;
 }
 
-function forge(message: PbftMessage, lie: Lie, context: LiarContext<PbftMessage>): PbftMessage | null {
+function mutate(message: PbftMessage, mutation: MutationKind, context: MutationContext<PbftMessage>): PbftMessage | null {
   switch (message.type) {
     case 'prePrepare':
-      return forgeProposal(message, lie, context);
+      return mutatePrePrepare(message, mutation, context);
     case 'prepare': {
       const { signer, body } = message.prepare;
-      const changed = signer === context.self ? changedProposal(body, lie, context) : null;
-      return changed === null ? null : { type: 'prepare', prepare: own(context, 'prepare', changed) };
+      const changed = signer === context.self ? mutateProposalBody(body, mutation, context) : null;
+      return changed === null ? null : { type: 'prepare', prepare: ownStatement(context, 'prepare', changed) };
     }
     case 'commit': {
       const { view, sequence, digest } = message;
-      const changed = changedProposal({ view, sequence, digest }, lie, context);
+      const changed = mutateProposalBody({ view, sequence, digest }, mutation, context);
       return changed === null ? null : { type: 'commit', ...changed };
     }
     case 'viewChange':
-      return lie === 'left-out' ? forgeViewChange(message, context) : null;
+      return mutation === 'left-out' ? mutateViewChange(message, context) : null;
     case 'newView':
-      return lie === 'left-out' ? forgeNewView(message, context) : null;
+      return mutation === 'left-out' ? mutateNewView(message, context) : null;
     case 'checkpoint': {
-      if (lie !== 'other-state') return null;
-      const lies = message.checkpoints.map(({ signer, body, ...rest }) =>
+      if (mutation !== 'other-state') return null;
+      const mutated = message.checkpoints.map(({ signer, body, ...rest }) =>
         signer === context.self
-          ? own(context, 'checkpoint', { ...body, digest: anyDigest(context.random) })
+          ? ownStatement(context, 'checkpoint', { ...body, digest: randomDigest(context.random) })
           : { signer, body, ...rest },
       );
-      return { type: 'checkpoint', checkpoints: lies };
+      return { type: 'checkpoint', checkpoints: mutated };
     }
     case 'reply':
-      return lie === 'other-result' ? forgeReply(message, context.random) : null;
+      return mutation === 'other-result' ? mutateReply(message, context.random) : null;
     case 'readReply':
-      return lie === 'other-result'
-        ? { ...message, result: otherBytes(message.result, context.random) }
+      return mutation === 'other-result'
+        ? { ...message, result: corruptBytes(message.result, context.random) }
         : null;
     default:
       return null;
   }
 }
 
-function forgeProposal(
+function mutatePrePrepare(
   message: PrePrepareMessage,
-  lie: Lie,
-  context: LiarContext<PbftMessage>,
+  mutation: MutationKind,
+  context: MutationContext<PbftMessage>,
 ): PbftMessage | null {
   const { prePrepare } = message;
   if (prePrepare.signer !== context.self) return null;
-  if (lie !== 'other-order') {
-    const changed = changedProposal(prePrepare.body, lie, context);
-    return changed === null ? null : { ...message, prePrepare: own(context, 'pre-prepare', changed) };
+  if (mutation !== 'other-order') {
+    const changed = mutateProposalBody(prePrepare.body, mutation, context);
+    return changed === null ? null : { ...message, prePrepare: ownStatement(context, 'pre-prepare', changed) };
   }
-  const batch = inOtherOrder(message, context);
+  const batch = conflictingBatch(message, context);
   const body = { ...prePrepare.body, digest: batchDigest(batch) };
-  if (context.otherOrders.get(orderKey(prePrepare.body)) === prePrepare.body.digest) return null;
-  return { type: 'prePrepare', prePrepare: own(context, 'pre-prepare', body), batch };
+  if (context.reorderedDigests.get(orderKey(prePrepare.body)) === prePrepare.body.digest) return null;
+  return { type: 'prePrepare', prePrepare: ownStatement(context, 'pre-prepare', body), batch };
 }
 
-function changedProposal(
+function mutateProposalBody(
   body: ProposalBody,
-  lie: Lie,
-  context: LiarContext<PbftMessage>,
+  mutation: MutationKind,
+  context: MutationContext<PbftMessage>,
 ): ProposalBody | null {
-  const { random, otherOrders } = context;
-  switch (lie) {
+  const { random, reorderedDigests } = context;
+  switch (mutation) {
     case 'other-order': {
-      const digest = otherOrders.get(orderKey(body));
+      const digest = reorderedDigests.get(orderKey(body));
       return digest === undefined || digest === body.digest ? null : { ...body, digest };
     }
     case 'other-digest':
-      return { ...body, digest: anyDigest(random) };
+      return { ...body, digest: randomDigest(random) };
     case 'other-sequence':
       return { ...body, sequence: Math.max(1, body.sequence + nextInt(random, -3, 3)) };
     default:
@@ -183,15 +183,15 @@ function changedProposal(
   }
 }
 
-function forgeReply(message: ReplyMessage, random: RandomState): PbftMessage {
-  const results = message.results.map(({ at, result }) => ({ at, result: otherBytes(result, random) }));
+function mutateReply(message: ReplyMessage, random: RandomState): PbftMessage {
+  const results = message.results.map(({ at, result }) => ({ at, result: corruptBytes(result, random) }));
   return { ...message, results };
 }
 
 /**
  * Returns a PREPARE and a COMMIT for any proposal seen in a PRE-PREPARE or PREPARE, without validating it.
  */
-function agree(message: PbftMessage, context: LiarContext<PbftMessage>): readonly PbftMessage[] {
+function voteFor(message: PbftMessage, context: MutationContext<PbftMessage>): readonly PbftMessage[] {
   const body =
     message.type === 'prePrepare'
       ? message.prePrepare.body
@@ -200,7 +200,7 @@ function agree(message: PbftMessage, context: LiarContext<PbftMessage>): readonl
         : null;
   if (body === null) return [];
   return [
-    { type: 'prepare', prepare: own(context, 'prepare', body) },
+    { type: 'prepare', prepare: ownStatement(context, 'prepare', body) },
     { type: 'commit', ...body },
   ];
 }
@@ -208,15 +208,15 @@ function agree(message: PbftMessage, context: LiarContext<PbftMessage>): readonl
 function impersonate(message: PbftMessage, as: NodeId): PbftMessage | null {
   switch (message.type) {
     case 'prePrepare':
-      return { ...message, prePrepare: unsigned(as, 'pre-prepare', message.prePrepare.body) };
+      return { ...message, prePrepare: forgedStatement(as, 'pre-prepare', message.prePrepare.body) };
     case 'prepare':
-      return { ...message, prepare: unsigned(as, 'prepare', message.prepare.body) };
+      return { ...message, prepare: forgedStatement(as, 'prepare', message.prepare.body) };
     case 'viewChange':
-      return { ...message, viewChange: unsigned(as, 'view-change', message.viewChange.body) };
+      return { ...message, viewChange: forgedStatement(as, 'view-change', message.viewChange.body) };
     case 'checkpoint':
       return {
         ...message,
-        checkpoints: message.checkpoints.map(({ body }) => unsigned(as, 'checkpoint', body)),
+        checkpoints: message.checkpoints.map(({ body }) => forgedStatement(as, 'checkpoint', body)),
       };
     default:
       return null;

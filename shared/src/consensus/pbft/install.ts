@@ -1,6 +1,6 @@
 import { assert, type NodeId, note } from '../../core/index.js';
-import { checkpointFault } from './certificates.js';
-import { noteStable, ownCheckpoint, tally } from './checkpoints.js';
+import { validateCheckpointProof } from './certificates.js';
+import { onCheckpointProven, recordOwnCheckpoint, tallyCheckpoints } from './checkpoints.js';
 import { stateDigest } from './digests.js';
 import { rollBack } from './execution.js';
 import type { StateMessage } from './messages.js';
@@ -18,16 +18,16 @@ export function onState(
   snapshotDigest: string,
 ): void {
   const { state } = step;
-  const isBusy = state.installing !== null || state.taking !== null || state.executing.length > 0;
+  const isBusy = state.installing !== null || state.pendingSnapshot !== null || state.executing.length > 0;
   const { sequence } = checkpoint;
   const isWanted = sequence > state.executed && sequence >= state.stable.sequence;
-  const why =
-    checkpointFault(state.group, checkpoint, state.options.checkpointInterval, state.group.faults + 1) ??
+  const problem =
+    validateCheckpointProof(state.group, checkpoint, state.options.checkpointInterval, state.group.maxFaulty + 1) ??
     (meta.sequence === sequence && stateDigest(snapshotDigest, meta) === checkpoint.digest
       ? null
       : 'state does not match the checkpoint digest');
-  if (isBusy || !isWanted || why !== null) {
-    if (why !== null) note(step, 'state-refused', { from, sequence, why });
+  if (isBusy || !isWanted || problem !== null) {
+    if (problem !== null) note(step, 'state-refused', { from, sequence, why: problem });
     return;
   }
   rollBack(step);
@@ -46,18 +46,18 @@ export function onSnapshotInstalled(step: Step): void {
   const { checkpoint, meta } = installing;
   state.installing = null;
   state.executed = meta.sequence;
-  state.handed = meta.sequence;
-  state.handedIndex = meta.index;
+  state.lastSubmitted = meta.sequence;
+  state.submittedIndex = meta.index;
   state.appliedIndex = meta.index;
-  state.reigns.splice(0);
+  state.epochs.splice(0);
   state.newest = [...meta.newest];
   state.waiting.splice(0);
   state.snapshot = { meta, digest: checkpoint.digest };
   const { sequence, digest, proof } = checkpoint;
-  const statement = ownCheckpoint(state, { sequence, digest });
+  const statement = recordOwnCheckpoint(state, { sequence, digest });
   if (statement !== null) broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  if (proof.length >= state.group.quorum) noteStable(step, checkpoint);
-  tally(step, sequence);
+  if (proof.length >= state.group.quorum) onCheckpointProven(step, checkpoint);
+  tallyCheckpoints(step, sequence);
   if (state.executed >= state.stable.sequence) endFetch(step);
   else startFetch(step);
 }

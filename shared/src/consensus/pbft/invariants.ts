@@ -3,33 +3,33 @@ import {
   byzantineQuorum,
   completeWrites,
   type Effect,
-  forgetOldest,
+  evictOldest,
   type InvariantChecker,
-  liarsTolerated,
+  byzantineFaultsTolerated,
   type NodeId,
   type ProcessEvent,
-  type Reign,
-  type Rule,
+  type Epoch,
+  type Invariant,
   type Violation,
-  valueHeldBy,
+  durableValueAfter,
   type WriteId,
 } from '../../core/index.js';
-import { certificateError, type JudgedGroup, newViewError, proofError } from './judged-certificates.js';
+import { checkCertificate, type CheckerGroup, checkNewView, checkCheckpointProof } from './judged-certificates.js';
 import {
-  beginLife,
-  checkEntries,
+  resetAfterRestart,
+  checkEntriesConsecutive,
   checkViewChangeSent,
-  checkWord,
-  checkWords,
-  createMemory,
-  type Found,
-  type NodeMemory,
-  placesMax,
-  remember,
-  short,
-  standAtSnapshot,
-  stateOf,
-  wordKey,
+  checkNoConflictingAccept,
+  checkNewViewProposals,
+  createReplicaHistory,
+  type InvariantFinding,
+  type ReplicaHistory,
+  maxTrackedSlots,
+  recordProgress,
+  abbreviateDigest,
+  resetToSnapshot,
+  snapshotMetaOf,
+  acceptedDigestKey,
 } from './judged-node.js';
 import type {
   Digest,
@@ -42,19 +42,19 @@ import type {
   StateMeta,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
-import { rules } from './rules.js';
-import type { BegunView, PbftState } from './state.js';
+import { pbftInvariants } from './rules.js';
+import type { NewViewRecord, PbftState } from './state.js';
 
 type Send = Extract<Effect<PbftMessage>, { type: 'send' }>;
 
 /** What the checker has observed at one sequence number, across all correct replicas. */
-type Place = {
+type SequenceRecord = {
   /** For each view, the digest that prepared and the replicas that have persisted its certificate. */
-  readonly prepared: Map<Reign, { readonly digest: Digest; readonly holders: Set<NodeId> }>;
+  readonly prepared: Map<Epoch, { readonly digest: Digest; readonly holders: Set<NodeId> }>;
   /** The pre-prepare that was accepted in the highest view. */
-  accepted: { readonly view: Reign; readonly digest: Digest; readonly node: NodeId } | null;
+  accepted: { readonly view: Epoch; readonly digest: Digest; readonly node: NodeId } | null;
   /** The digest that prepared at a quorum or was executed, and the earliest view in which that happened. */
-  committed: { readonly view: Reign; readonly digest: Digest } | null;
+  committed: { readonly view: Epoch; readonly digest: Digest } | null;
   executed: { readonly digest: Digest; readonly firstIndex: number; readonly entries: number } | null;
   /** The checkpoint digest that correct replicas have announced. */
   checkpoint: Digest | null;
@@ -65,13 +65,13 @@ type Place = {
  * a check is proportional to what the step changed.
  */
 export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
-  readonly rules: readonly Rule[] = rules;
-  readonly #group: JudgedGroup;
+  readonly invariants: readonly Invariant[] = pbftInvariants;
+  readonly #group: CheckerGroup;
   readonly #window: number;
   readonly #interval: number;
-  readonly #nodes = new Map<NodeId, NodeMemory>();
-  readonly #places = new Map<Sequence, Place>();
-  readonly #liars = new Set<NodeId>();
+  readonly #nodes = new Map<NodeId, ReplicaHistory>();
+  readonly #records = new Map<Sequence, SequenceRecord>();
+  readonly #byzantineNodes = new Set<NodeId>();
 
   constructor(voters: readonly NodeId[], options: PbftOptions) {
     this.#group = { replicas: voters, quorum: byzantineQuorum(voters.length) };
@@ -85,18 +85,18 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     event: ProcessEvent<PbftMessage>,
     effects: readonly Effect<PbftMessage>[],
   ): Violation | null {
-    if (this.#liars.has(node)) return null;
+    if (this.#byzantineNodes.has(node)) return null;
     const memory = this.#memoryOf(node);
     const durable = completeWrites(memory.mirror, event);
-    if (event.type === 'start') beginLife(memory);
-    else if (event.type === 'snapshotInstalled') standAtSnapshot(memory);
+    if (event.type === 'start') resetAfterRestart(memory);
+    else if (event.type === 'snapshotInstalled') resetToSnapshot(memory);
     beginWrites(memory.mirror, effects);
-    let found: Found | null = null;
+    let found: InvariantFinding | null = null;
     for (const { key, value } of durable) found ??= this.#checkDurable(node, memory, key, value);
     found ??= this.#checkState(memory, state);
     for (const effect of effects) found ??= this.#checkEffect(node, memory, state, effect);
     found ??= this.#checkExecuted(node, memory, state);
-    remember(memory, state);
+    recordProgress(memory, state);
     return found === null ? null : { rule: found[0], node, why: found[1] };
   }
 
@@ -106,10 +106,10 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     if (memory !== undefined) memory.mirror.pending.length = 0;
   }
 
-  lies(node: NodeId): void {
-    this.#liars.add(node);
+  markByzantine(node: NodeId): void {
+    this.#byzantineNodes.add(node);
     this.#nodes.delete(node);
-    for (const { prepared } of this.#places.values())
+    for (const { prepared } of this.#records.values())
       for (const { holders } of prepared.values()) holders.delete(node);
   }
 
@@ -127,27 +127,27 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     return null;
   }
 
-  #memoryOf(node: NodeId): NodeMemory {
+  #memoryOf(node: NodeId): ReplicaHistory {
     let memory = this.#nodes.get(node);
     if (memory === undefined) {
-      memory = createMemory();
+      memory = createReplicaHistory();
       this.#nodes.set(node, memory);
     }
     return memory;
   }
 
-  #placeOf(sequence: Sequence): Place {
-    let place = this.#places.get(sequence);
-    if (place === undefined) {
-      place = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
-      this.#places.set(sequence, place);
-      forgetOldest(this.#places, placesMax);
+  #recordOf(sequence: Sequence): SequenceRecord {
+    let record = this.#records.get(sequence);
+    if (record === undefined) {
+      record = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
+      this.#records.set(sequence, record);
+      evictOldest(this.#records, maxTrackedSlots);
     }
-    return place;
+    return record;
   }
 
-  #checkState(memory: NodeMemory, { view, stable, slots }: PbftState): Found | null {
-    if (view < memory.view) return ['view-never-back', `view decreased from ${memory.view} to ${view}`];
+  #checkState(memory: ReplicaHistory, { view, stable, slots }: PbftState): InvariantFinding | null {
+    if (view < memory.view) return ['view-monotonic', `view decreased from ${memory.view} to ${view}`];
     const { sequence: low } = stable;
     if (low < memory.low) return ['watermarks', `the low watermark decreased from ${memory.low} to ${low}`];
     if (low % this.#interval !== 0)
@@ -164,44 +164,44 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   /**
    * Checks a value that has just become durable. From then on the replica may send it and cannot retract it.
    */
-  #checkDurable(node: NodeId, memory: NodeMemory, key: string, value: unknown): Found | null {
+  #checkDurable(node: NodeId, memory: ReplicaHistory, key: string, value: unknown): InvariantFinding | null {
     const [kind] = key.split('/');
-    if (kind === 'accepted') return checkWord(memory, (value as SignedPrePrepare).body);
-    if (kind === 'newView' && value !== null) return checkWords(node, memory, (value as BegunView).newView);
+    if (kind === 'accepted') return checkNoConflictingAccept(memory, (value as SignedPrePrepare).body);
+    if (kind === 'newView' && value !== null) return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
     const { view, sequence, digest } = (value as PreparedCertificate).prePrepare.body;
-    const place = this.#placeOf(sequence);
-    const known = place.prepared.get(view) ?? { digest, holders: new Set() };
-    place.prepared.set(view, known);
-    if (known.digest !== digest) return twoPrepared(view, sequence, known.digest, digest);
+    const record = this.#recordOf(sequence);
+    const known = record.prepared.get(view) ?? { digest, holders: new Set() };
+    record.prepared.set(view, known);
+    if (known.digest !== digest) return conflictingPrepared(view, sequence, known.digest, digest);
     known.holders.add(node);
     if (known.holders.size < this.#group.quorum) return null;
     return this.#commit(sequence, view, digest);
   }
 
-  #commit(sequence: Sequence, view: Reign, digest: Digest): Found | null {
-    const place = this.#placeOf(sequence);
-    const { committed, accepted } = place;
+  #commit(sequence: Sequence, view: Epoch, digest: Digest): InvariantFinding | null {
+    const record = this.#recordOf(sequence);
+    const { committed, accepted } = record;
     if (committed !== null && committed.digest !== digest) {
       return [
         'committed-survives',
-        `${sequence} committed as ${short(committed.digest)} in view ${committed.view}, and as ${short(digest)} in view ${view}`,
+        `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and as ${abbreviateDigest(digest)} in view ${view}`,
       ];
     }
-    if (committed === null || view < committed.view) place.committed = { view, digest };
+    if (committed === null || view < committed.view) record.committed = { view, digest };
     if (accepted === null || accepted.view <= view || accepted.digest === digest) return null;
     return [
       'committed-survives',
-      `${sequence} committed as ${short(digest)} in view ${view}, and ${accepted.node} has accepted ${short(accepted.digest)} in view ${accepted.view}`,
+      `${sequence} committed as ${abbreviateDigest(digest)} in view ${view}, and ${accepted.node} has accepted ${abbreviateDigest(accepted.digest)} in view ${accepted.view}`,
     ];
   }
 
   #checkEffect(
     node: NodeId,
-    memory: NodeMemory,
+    memory: ReplicaHistory,
     state: PbftState,
     effect: Effect<PbftMessage>,
-  ): Found | null {
+  ): InvariantFinding | null {
     switch (effect.type) {
       case 'persist':
         for (const op of effect.ops) {
@@ -214,7 +214,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       case 'commit':
         return effect.isTentative
           ? this.#checkTentative(memory, state, effect.entries)
-          : checkEntries(memory, effect.entries);
+          : checkEntriesConsecutive(memory, effect.entries);
       case 'installSnapshot':
         return this.#checkInstalled(effect.meta as StateMeta, state);
       default:
@@ -222,7 +222,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     }
   }
 
-  #checkWritten(node: NodeId, state: PbftState, key: string, value: unknown): Found | null {
+  #checkWritten(node: NodeId, state: PbftState, key: string, value: unknown): InvariantFinding | null {
     const [kind] = key.split('/');
     switch (kind) {
       case 'accepted':
@@ -230,7 +230,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       case 'prepared':
         return this.#checkPrepared(state, value as PreparedCertificate);
       case 'newView':
-        return value === null ? null : this.#checkBegun(node, value as BegunView);
+        return value === null ? null : this.#checkNewView(node, value as NewViewRecord);
       case 'stable':
         return this.#checkStable(value as StableCheckpoint);
       default:
@@ -238,11 +238,11 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     }
   }
 
-  #checkAccepted(node: NodeId, { stable }: PbftState, { signer, body }: SignedPrePrepare): Found | null {
+  #checkAccepted(node: NodeId, { stable }: PbftState, { signer, body }: SignedPrePrepare): InvariantFinding | null {
     const { view, sequence, digest } = body;
     const primary = this.#group.replicas[view % this.#group.replicas.length];
     if (signer !== primary)
-      return ['primary-alone-proposes', `accepts ${sequence} in view ${view} from ${signer}`];
+      return ['only-primary-proposes', `accepts ${sequence} in view ${view} from ${signer}`];
     if (sequence <= stable.sequence || sequence > stable.sequence + this.#window) {
       return [
         'watermarks',
@@ -256,42 +256,42 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
    * Checks that a proposal does not conflict with a batch that committed at the same sequence number in an
    * earlier view.
    */
-  #checkSurvives(node: NodeId, { view, sequence }: ProposalBody, digest: Digest): Found | null {
-    const place = this.#placeOf(sequence);
-    if (view >= (place.accepted?.view ?? 0)) place.accepted = { view, digest, node };
-    const { committed } = place;
+  #checkSurvives(node: NodeId, { view, sequence }: ProposalBody, digest: Digest): InvariantFinding | null {
+    const record = this.#recordOf(sequence);
+    if (view >= (record.accepted?.view ?? 0)) record.accepted = { view, digest, node };
+    const { committed } = record;
     if (committed === null || view <= committed.view || committed.digest === digest) return null;
     return [
       'committed-survives',
-      `${sequence} committed as ${short(committed.digest)} in view ${committed.view}, and ${node} accepts ${short(digest)} in view ${view}`,
+      `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and ${node} accepts ${abbreviateDigest(digest)} in view ${view}`,
     ];
   }
 
-  #checkPrepared(state: PbftState, certificate: PreparedCertificate): Found | null {
+  #checkPrepared(state: PbftState, certificate: PreparedCertificate): InvariantFinding | null {
     const { view, sequence, digest } = certificate.prePrepare.body;
-    const why = certificateError(this.#group, certificate);
+    const why = checkCertificate(this.#group, certificate);
     if (why !== null) return ['prepared-needs-quorum', `prepared ${sequence} in view ${view} ${why}`];
     if (view !== state.view)
       return ['prepared-needs-quorum', `prepared ${sequence} of view ${view} in view ${state.view}`];
     for (const { signer } of [certificate.prePrepare, ...certificate.prepares]) {
-      const words = this.#nodes.get(signer)?.words;
-      const isKnown = words === undefined || words.get(wordKey(view, sequence)) === digest;
+      const statements = this.#nodes.get(signer)?.acceptedDigests;
+      const isKnown = statements === undefined || statements.get(acceptedDigestKey(view, sequence)) === digest;
       if (!isKnown)
         return [
           'prepared-needs-quorum',
           `prepared ${sequence} in view ${view} with a statement that ${signer} never made`,
         ];
     }
-    const known = this.#placeOf(sequence).prepared.get(view);
+    const known = this.#recordOf(sequence).prepared.get(view);
     return known === undefined || known.digest === digest
       ? null
-      : twoPrepared(view, sequence, known.digest, digest);
+      : conflictingPrepared(view, sequence, known.digest, digest);
   }
 
-  #checkBegun(node: NodeId, begun: BegunView): Found | null {
-    const { view, prePrepares } = begun.newView.body;
-    const why = newViewError(this.#group, begun);
-    if (why !== null) return ['new-view-as-demanded', `view ${view} is ${why}`];
+  #checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
+    const { view, prePrepares } = newViewRecord.newView.body;
+    const why = checkNewView(this.#group, newViewRecord);
+    if (why !== null) return ['new-view-valid', `view ${view} is ${why}`];
     for (const { body } of prePrepares) {
       const found = this.#checkSurvives(node, body, body.digest);
       if (found !== null) return found;
@@ -299,54 +299,54 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     return null;
   }
 
-  #checkStable(stable: StableCheckpoint): Found | null {
-    const why = proofError(this.#group, stable);
+  #checkStable(stable: StableCheckpoint): InvariantFinding | null {
+    const why = checkCheckpointProof(this.#group, stable);
     if (why !== null) return ['stable-needs-quorum', `the checkpoint at ${stable.sequence} is ${why}`];
-    const known = this.#placeOf(stable.sequence).checkpoint;
+    const known = this.#recordOf(stable.sequence).checkpoint;
     if (known === null || known === stable.digest) return null;
     return [
       'equal-checkpoints',
-      `${short(stable.digest)} is stable at ${stable.sequence}, but a correct replica announced ${short(known)}`,
+      `${abbreviateDigest(stable.digest)} is stable at ${stable.sequence}, but a correct replica announced ${abbreviateDigest(known)}`,
     ];
   }
 
   #checkTentative(
-    memory: NodeMemory,
-    { tentative, view, isActive, handed, handedIndex }: PbftState,
+    memory: ReplicaHistory,
+    { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,
     entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
-  ): Found | null {
+  ): InvariantFinding | null {
     const sequence = tentative?.sequence ?? 0;
     const held = memory.mirror.values.get(this.#key('prepared', sequence)) as PreparedCertificate | undefined;
     const body = held?.prePrepare.body;
     const isHeld = body?.view === view && body.sequence === sequence && body.digest === tentative?.digest;
-    const isNext = sequence === handed + 1 && entries[0]?.index === handedIndex + 1;
+    const isNext = sequence === lastSubmitted + 1 && entries[0]?.index === submittedIndex + 1;
     if (isActive && isHeld && isNext) return null;
     return [
       'tentative-needs-certificate',
-      `tentatively executes ${sequence} in view ${view} after ${handed}, but its persisted certificate is from view ${body?.view}`,
+      `tentatively executes ${sequence} in view ${view} after ${lastSubmitted}, but its persisted certificate is from view ${body?.view}`,
     ];
   }
 
-  #checkInstalled(meta: StateMeta, { installing }: PbftState): Found | null {
+  #checkInstalled(meta: StateMeta, { installing }: PbftState): InvariantFinding | null {
     const checkpoint = installing?.checkpoint;
-    const weak = liarsTolerated(this.#group.replicas.length) + 1;
-    const why = checkpoint === undefined ? 'without a proof' : proofError(this.#group, checkpoint, weak);
+    const weak = byzantineFaultsTolerated(this.#group.replicas.length) + 1;
+    const why = checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.#group, checkpoint, weak);
     if (why !== null)
       return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${why}`];
-    const known = this.#places.get(meta.sequence)?.checkpoint ?? null;
+    const known = this.#records.get(meta.sequence)?.checkpoint ?? null;
     if (known === null || known === checkpoint?.digest) return null;
     return ['equal-checkpoints', `installs a state at ${meta.sequence} that no correct replica has`];
   }
 
-  #checkSend(node: NodeId, memory: NodeMemory, state: PbftState, send: Send): Found | null {
+  #checkSend(node: NodeId, memory: ReplicaHistory, state: PbftState, send: Send): InvariantFinding | null {
     const { message, after = 0 } = send;
     switch (message.type) {
       case 'prePrepare':
         return message.prePrepare.signer === node
-          ? this.#checkWordSent(memory, state, message.prePrepare.body, after)
+          ? this.#checkAcceptanceSent(memory, state, message.prePrepare.body, after)
           : null;
       case 'prepare':
-        return this.#checkWordSent(memory, state, message.prepare.body, after);
+        return this.#checkAcceptanceSent(memory, state, message.prepare.body, after);
       case 'commit':
         return this.#checkCommitSent(memory, state, message, after);
       case 'viewChange':
@@ -355,7 +355,7 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
           : null;
       case 'newView': {
         const { view } = message.newView.body;
-        const held = valueHeldBy(memory.mirror, after, 'newView') as BegunView | null | undefined;
+        const held = durableValueAfter(memory.mirror, after, 'newView') as NewViewRecord | null | undefined;
         if (message.newView.signer !== node || held?.newView.body.view === view) return null;
         return ['promise-needs-disk', `sends NEW-VIEW for view ${view} before persisting it`];
       }
@@ -370,97 +370,97 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     }
   }
 
-  #checkWordSent(memory: NodeMemory, state: PbftState, body: ProposalBody, after: WriteId): Found | null {
+  #checkAcceptanceSent(memory: ReplicaHistory, state: PbftState, body: ProposalBody, after: WriteId): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
       return ['left-view', `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`];
-    const held = valueHeldBy(memory.mirror, after, this.#key('accepted', sequence)) as
+    const held = durableValueAfter(memory.mirror, after, this.#key('accepted', sequence)) as
       | SignedPrePrepare
       | undefined;
-    const said = held?.body;
-    if (said?.view === view && said.sequence === sequence && said.digest === digest) return null;
+    const persisted = held?.body;
+    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
     return [
       'promise-needs-disk',
       `announces that it accepted ${sequence} in view ${view} before persisting it`,
     ];
   }
 
-  #checkCommitSent(memory: NodeMemory, state: PbftState, body: ProposalBody, after: WriteId): Found | null {
+  #checkCommitSent(memory: ReplicaHistory, state: PbftState, body: ProposalBody, after: WriteId): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
       return ['left-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
-    const held = valueHeldBy(memory.mirror, after, this.#key('prepared', sequence)) as
+    const held = durableValueAfter(memory.mirror, after, this.#key('prepared', sequence)) as
       | PreparedCertificate
       | undefined;
-    const said = held?.prePrepare.body;
-    if (said?.view === view && said.sequence === sequence && said.digest === digest) return null;
+    const persisted = held?.prePrepare.body;
+    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
     return ['promise-needs-disk', `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`];
   }
 
   #checkCheckpointSent(
     node: NodeId,
-    { mirror }: NodeMemory,
+    { mirror }: ReplicaHistory,
     checkpoints: Extract<PbftMessage, { type: 'checkpoint' }>['checkpoints'],
-  ): Found | null {
+  ): InvariantFinding | null {
     for (const { body } of checkpoints) {
-      if ((stateOf(mirror)?.sequence ?? 0) < body.sequence) {
+      if ((snapshotMetaOf(mirror)?.sequence ?? 0) < body.sequence) {
         return ['promise-needs-disk', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
-      const place = this.#placeOf(body.sequence);
-      place.checkpoint ??= body.digest;
-      if (place.checkpoint === body.digest) continue;
+      const record = this.#recordOf(body.sequence);
+      record.checkpoint ??= body.digest;
+      if (record.checkpoint === body.digest) continue;
       return [
         'equal-checkpoints',
-        `${node} announces ${short(body.digest)} at ${body.sequence}, but another replica announced ${short(place.checkpoint)}`,
+        `${node} announces ${abbreviateDigest(body.digest)} at ${body.sequence}, but another replica announced ${abbreviateDigest(record.checkpoint)}`,
       ];
     }
     return null;
   }
 
-  #checkExecuted(node: NodeId, memory: NodeMemory, state: PbftState): Found | null {
+  #checkExecuted(node: NodeId, memory: ReplicaHistory, state: PbftState): InvariantFinding | null {
     if (state.executed < memory.executed)
       return ['executed-in-order', `the last executed sequence number decreased from ${memory.executed} to ${state.executed}`];
-    let index = memory.handedIndex;
-    for (let sequence = memory.handed + 1; sequence <= state.handed; sequence++) {
+    let index = memory.submittedIndex;
+    for (let sequence = memory.lastSubmitted + 1; sequence <= state.lastSubmitted; sequence++) {
       const given = state.executing.find((each) => each.sequence === sequence);
       const certificate = state.slots[sequence]?.prepared ?? null;
       if (given === undefined || certificate === null)
         return ['executed-in-order', `${sequence} is skipped`];
-      const found = this.#checkHanded(node, state, certificate, index + 1, given.entries);
+      const found = this.#checkSubmitted(node, state, certificate, index + 1, given.entries);
       if (found !== null) return found;
       index += given.entries;
     }
-    if (index === state.handedIndex) return null;
+    if (index === state.submittedIndex) return null;
     return [
       'executed-in-order',
-      `the store has entries up to ${state.handedIndex}, but the batches account for only ${index}`,
+      `the store has entries up to ${state.submittedIndex}, but the batches account for only ${index}`,
     ];
   }
 
-  #checkHanded(
+  #checkSubmitted(
     node: NodeId,
     state: PbftState,
     { prePrepare }: PreparedCertificate,
     firstIndex: number,
     entries: number,
-  ): Found | null {
+  ): InvariantFinding | null {
     const { view, sequence, digest } = prePrepare.body;
-    const place = this.#placeOf(sequence);
-    const known = place.executed;
-    place.executed ??= { digest, firstIndex, entries };
+    const record = this.#recordOf(sequence);
+    const known = record.executed;
+    record.executed ??= { digest, firstIndex, entries };
     const isSame =
       known === null ||
       (known.digest === digest && known.firstIndex === firstIndex && known.entries === entries);
     if (!isSame)
       return [
         'agreement',
-        `${sequence} is executed as ${short(known.digest)} from entry ${known.firstIndex} on, and as ${short(digest)} from ${firstIndex} on`,
+        `${sequence} is executed as ${abbreviateDigest(known.digest)} from entry ${known.firstIndex} on, and as ${abbreviateDigest(digest)} from ${firstIndex} on`,
       ];
     const commits = Object.entries(state.slots[sequence]?.commits ?? {}).filter(
       ([replica, commit]) =>
         this.#group.replicas.includes(replica) && commit.view === view && commit.digest === digest,
     );
-    const holders = place.prepared.get(view)?.holders;
+    const holders = record.prepared.get(view)?.holders;
     const unfounded = commits.find(([replica]) => this.#nodes.has(replica) && holders?.has(replica) !== true);
     if (unfounded !== undefined || commits.length < this.#group.quorum || view !== state.view) {
       const who = commits.map(([replica]) => replica).join(', ');
@@ -477,6 +477,6 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   }
 }
 
-function twoPrepared(view: Reign, sequence: Sequence, one: Digest, other: Digest): Found {
-  return ['one-prepared', `${short(one)} and ${short(other)} prepared at ${sequence} in view ${view}`];
+function conflictingPrepared(view: Epoch, sequence: Sequence, one: Digest, other: Digest): InvariantFinding {
+  return ['one-prepared', `${abbreviateDigest(one)} and ${abbreviateDigest(other)} prepared at ${sequence} in view ${view}`];
 }

@@ -1,10 +1,10 @@
 import {
-  createMirror,
+  createDiskMirror,
   type DiskMirror,
   type Effect,
   type NodeId,
-  type Reign,
-  valueHeldBy,
+  type Epoch,
+  durableValueAfter,
   type WriteId,
 } from '../../core/index.js';
 import type {
@@ -18,67 +18,67 @@ import type {
   StableCheckpoint,
   StateMeta,
 } from './messages.js';
-import type { RuleName } from './rules.js';
+import type { InvariantName } from './rules.js';
 import type { PbftState } from './state.js';
 
-export type Found = readonly [rule: RuleName, why: string];
-type HeldView = { readonly view: Reign; readonly isActive: boolean };
+export type InvariantFinding = readonly [rule: InvariantName, why: string];
+type PersistedView = { readonly view: Epoch; readonly isActive: boolean };
 
 /** The checker's record of one replica's earlier state, against which its next step is checked. */
-export type NodeMemory = {
+export type ReplicaHistory = {
   readonly mirror: DiskMirror;
   /** The digests that the replica has durably accepted, keyed by view and sequence number. */
-  readonly words: Map<string, Digest>;
-  view: Reign;
+  readonly acceptedDigests: Map<string, Digest>;
+  view: Epoch;
   low: Sequence;
-  handed: Sequence;
-  handedIndex: number;
+  lastSubmitted: Sequence;
+  submittedIndex: number;
   executed: Sequence;
 };
 
-export function createMemory(): NodeMemory {
+export function createReplicaHistory(): ReplicaHistory {
   return {
-    mirror: createMirror(),
-    words: new Map(),
+    mirror: createDiskMirror(),
+    acceptedDigests: new Map(),
     view: 0,
     low: 0,
-    handed: 0,
-    handedIndex: 0,
+    lastSubmitted: 0,
+    submittedIndex: 0,
     executed: 0,
   };
 }
 
 /** Maximum number of sequence numbers that the checker tracks. It spans many watermark windows. */
-export const placesMax = 8_192;
+export const maxTrackedSlots = 8_192;
 
-export function beginLife(memory: NodeMemory): void {
-  const held = memory.mirror.values.get('view') as HeldView | undefined;
-  memory.view = held?.view ?? 0;
+export function resetAfterRestart(memory: ReplicaHistory): void {
+  const persisted = memory.mirror.values.get('view') as PersistedView | undefined;
+  memory.view = persisted?.view ?? 0;
   memory.low = (memory.mirror.values.get('stable') as StableCheckpoint | undefined)?.sequence ?? 0;
-  standAtSnapshot(memory);
+  resetToSnapshot(memory);
 }
 
 /** Returns the metadata stored with the snapshot on a node's disk, if there is a snapshot. */
-export function stateOf({ snapshot }: DiskMirror): StateMeta | undefined {
+export function snapshotMetaOf({ snapshot }: DiskMirror): StateMeta | undefined {
   return snapshot?.meta as StateMeta | undefined;
 }
 
 /** Resets the recorded execution progress to that of the snapshot on disk. */
-export function standAtSnapshot(memory: NodeMemory): void {
-  memory.handed = stateOf(memory.mirror)?.sequence ?? 0;
-  memory.handedIndex = stateOf(memory.mirror)?.index ?? 0;
-  memory.executed = memory.handed;
+export function resetToSnapshot(memory: ReplicaHistory): void {
+  memory.lastSubmitted = snapshotMetaOf(memory.mirror)?.sequence ?? 0;
+  memory.submittedIndex = snapshotMetaOf(memory.mirror)?.index ?? 0;
+  memory.executed = memory.lastSubmitted;
 }
 
-export function remember(memory: NodeMemory, state: PbftState): void {
+export function recordProgress(memory: ReplicaHistory, state: PbftState): void {
   memory.view = state.view;
   memory.low = state.stable.sequence;
-  memory.handed = state.handed;
-  memory.handedIndex = state.handedIndex;
+  memory.lastSubmitted = state.lastSubmitted;
+  memory.submittedIndex = state.submittedIndex;
   memory.executed = state.executed;
-  for (const key of memory.words.keys()) {
-    if (memory.words.size <= placesMax) return;
-    memory.words.delete(key);
+  for (const key of memory.acceptedDigests.keys()) {
+    if (memory.acceptedDigests.size <= maxTrackedSlots) return;
+    memory.acceptedDigests.delete(key);
   }
 }
 
@@ -86,21 +86,21 @@ export function remember(memory: NodeMemory, state: PbftState): void {
  * Checks the pre-prepares in a primary's own NEW-VIEW for conflicts. Signing the NEW-VIEW counts as accepting
  * all of them, even if their batches are missing.
  */
-export function checkWords(node: NodeId, memory: NodeMemory, { signer, body }: SignedNewView): Found | null {
-  let found: Found | null = null;
+export function checkNewViewProposals(node: NodeId, memory: ReplicaHistory, { signer, body }: SignedNewView): InvariantFinding | null {
+  let found: InvariantFinding | null = null;
   if (signer === node)
-    for (const { body: proposal } of body.prePrepares) found ??= checkWord(memory, proposal);
+    for (const { body: proposal } of body.prePrepares) found ??= checkNoConflictingAccept(memory, proposal);
   return found;
 }
 
-export function checkWord(memory: NodeMemory, { view, sequence, digest }: ProposalBody): Found | null {
-  const key = wordKey(view, sequence);
-  const known = memory.words.get(key);
-  memory.words.set(key, digest);
+export function checkNoConflictingAccept(memory: ReplicaHistory, { view, sequence, digest }: ProposalBody): InvariantFinding | null {
+  const key = acceptedDigestKey(view, sequence);
+  const known = memory.acceptedDigests.get(key);
+  memory.acceptedDigests.set(key, digest);
   if (known === undefined || known === digest) return null;
   return [
     'no-contradiction',
-    `has accepted ${short(known)} and ${short(digest)} at ${sequence} in view ${view}`,
+    `has accepted ${abbreviateDigest(known)} and ${abbreviateDigest(digest)} at ${sequence} in view ${view}`,
   ];
 }
 
@@ -109,30 +109,30 @@ export function checkWord(memory: NodeMemory, { view, sequence, digest }: Propos
  * prepared certificate on disk (section 4.4). An omission could lose a committed batch.
  */
 export function checkViewChangeSent(
-  memory: NodeMemory,
+  memory: ReplicaHistory,
   { body }: SignedViewChange,
   after: WriteId,
-): Found | null {
-  const held = valueHeldBy(memory.mirror, after, 'view') as HeldView | undefined;
-  if ((held?.view ?? 0) < body.view) {
+): InvariantFinding | null {
+  const persisted = durableValueAfter(memory.mirror, after, 'view') as PersistedView | undefined;
+  if ((persisted?.view ?? 0) < body.view) {
     return ['promise-needs-disk', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
   }
-  const told = new Map(body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]));
+  const reported = new Map(body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]));
   for (const [key, value] of memory.mirror.values) {
     if (!key.startsWith('prepared/')) continue;
     const { view, sequence } = (value as PreparedCertificate).prePrepare.body;
-    const isNews = sequence > body.stable.sequence && view < body.view;
-    if (!isNews || (told.get(sequence)?.view ?? -1) >= view) continue;
-    return ['view-change-tells-all', `VIEW-CHANGE omits that ${sequence} prepared in view ${view}`];
+    const isRequired = sequence > body.stable.sequence && view < body.view;
+    if (!isRequired || (reported.get(sequence)?.view ?? -1) >= view) continue;
+    return ['view-change-complete', `VIEW-CHANGE omits that ${sequence} prepared in view ${view}`];
   }
   return null;
 }
 
-export function checkEntries(
-  memory: NodeMemory,
+export function checkEntriesConsecutive(
+  memory: ReplicaHistory,
   entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
-): Found | null {
-  let next = memory.handedIndex + 1;
+): InvariantFinding | null {
+  let next = memory.submittedIndex + 1;
   for (const { index } of entries) {
     if (index !== next)
       return ['executed-in-order', `passes entry ${index} to the store, but entry ${next} is next`];
@@ -141,10 +141,10 @@ export function checkEntries(
   return null;
 }
 
-export function wordKey(view: Reign, sequence: Sequence): string {
+export function acceptedDigestKey(view: Epoch, sequence: Sequence): string {
   return `${view}/${sequence}`;
 }
 
-export function short(digest: Digest): string {
+export function abbreviateDigest(digest: Digest): string {
   return digest.slice(0, 8);
 }

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { clientInstance, MessageError, serverInstance } from '../../core/index.js';
-import { encodeValue, frameBytesMax } from '../../wire/index.js';
+import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import { describe as describeMessage } from './describe.js';
 import { viewChangeDigest } from './digests.js';
-import { type PbftMessage, type Request, signaturesMax, signedParts, windowMax } from './messages.js';
+import { type PbftMessage, type Request, maxSignaturesPerMessage, signedParts, maxWindow } from './messages.js';
 import { parseMessage } from './schemas.js';
-import { nothingStable } from './state.js';
-import { certificate, prePrepare, prepare, proposal, request, signed, viewChange } from './testing/index.js';
+import { initialCheckpoint } from './state.js';
+import { makeCertificate, prePrepare, makePrepare, makeProposal, makeRequest, makeStatement, viewChange } from './testing/index.js';
 
-const batch = [request('a', 1)];
-const body = proposal(3, 7, batch);
+const batch = [makeRequest('a', 1)];
+const body = makeProposal(3, 7, batch);
 const digest = 'd'.repeat(64);
-const stable = { sequence: 4, digest, proof: [signed('r1', 'checkpoint', { sequence: 4, digest })] };
-const asked = viewChange('r2', 4, [certificate('r3', ['r1', 'r2'], body)], stable);
+const stable = { sequence: 4, digest, proof: [makeStatement('r1', 'checkpoint', { sequence: 4, digest })] };
+const asked = viewChange('r2', 4, [makeCertificate('r3', ['r1', 'r2'], body)], stable);
 
 const messages: readonly PbftMessage[] = [
-  { type: 'request', request: request('a', 1) },
+  { type: 'request', request: makeRequest('a', 1) },
   prePrepare('r3', 3, 7, batch),
-  { type: 'prepare', prepare: prepare('r1', body) },
+  { type: 'prepare', prepare: makePrepare('r1', body) },
   { type: 'commit', ...body },
   { type: 'reply', view: 3, number: 1, tentative: false, results: [{ at: 0, result: Uint8Array.of(1) }] },
   { type: 'read', number: 1, operation: Uint8Array.of(1) },
@@ -26,10 +26,10 @@ const messages: readonly PbftMessage[] = [
   { type: 'viewChange', viewChange: asked },
   {
     type: 'newView',
-    newView: signed('r0', 'new-view', {
+    newView: makeStatement('r0', 'new-view', {
       view: 4,
       viewChanges: [['r2', viewChangeDigest(asked)] as const],
-      prePrepares: [signed('r0', 'pre-prepare', { ...body, view: 4 })],
+      prePrepares: [makeStatement('r0', 'pre-prepare', { ...body, view: 4 })],
     }),
   },
   { type: 'batch', batch },
@@ -58,7 +58,7 @@ const messages: readonly PbftMessage[] = [
 /** Builds a request with `count` operations of the maximum size. */
 function large(client: string, number: number, count: number): Request {
   const operations = Array.from({ length: count }, () => new Uint8Array(257 * 1024));
-  return { ...request(client, number), body: { number, operations } };
+  return { ...makeRequest(client, number), body: { number, operations } };
 }
 const instanceOf = ({ type }: PbftMessage): string =>
   type === 'reply' || type === 'readReply' ? clientInstance : serverInstance;
@@ -98,10 +98,10 @@ describe('PBFT messages', () => {
   });
 
   it.each([
-    ['a statement of the wrong type', { type: 'prepare', prepare: signed('r1', 'pre-prepare', body) }],
+    ['a statement of the wrong type', { type: 'prepare', prepare: makeStatement('r1', 'pre-prepare', body) }],
     [
       'a request signed by a server instance',
-      { type: 'request', request: { ...request('a', 1), instance: serverInstance } },
+      { type: 'request', request: { ...makeRequest('a', 1), instance: serverInstance } },
     ],
     ['an invalid digest', { type: 'commit', ...body, digest: 'x' }],
     ['a digest that is too long', { type: 'commit', ...body, digest: `${digest}d` }],
@@ -109,13 +109,13 @@ describe('PBFT messages', () => {
     ['sequence 0', { type: 'commit', ...body, sequence: 0 }],
     [
       'no operation',
-      { type: 'request', request: { ...request('a', 1), body: { number: 1, operations: [] } } },
+      { type: 'request', request: { ...makeRequest('a', 1), body: { number: 1, operations: [] } } },
     ],
     [
       'too many operations',
       {
         type: 'request',
-        request: { ...request('a', 1), body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) } },
+        request: { ...makeRequest('a', 1), body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) } },
       },
     ],
     ['a request that is too large', { type: 'request', request: large('a', 1, 3) }],
@@ -123,10 +123,10 @@ describe('PBFT messages', () => {
       'a batch that is too large',
       { ...prePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
     ],
-    ['too many requests', { ...prePrepare('r3', 3, 7, batch), batch: Array(257).fill(request('a', 1)) }],
+    ['too many requests', { ...prePrepare('r3', 3, 7, batch), batch: Array(257).fill(makeRequest('a', 1)) }],
     [
       'a signature that is too long',
-      { type: 'prepare', prepare: { ...prepare('r1', body), signature: new Uint8Array(200) } },
+      { type: 'prepare', prepare: { ...makePrepare('r1', body), signature: new Uint8Array(200) } },
     ],
     ['an unknown type', { type: 'prePrepared' }],
     ['a null body', null],
@@ -136,7 +136,7 @@ describe('PBFT messages', () => {
 
   it('accepts signatures, requests and batches exactly up to their size limits', () => {
     const sized = (...sizes: readonly number[]): Request => ({
-      ...request('a', 1),
+      ...makeRequest('a', 1),
       body: { number: 1, operations: sizes.map((size) => new Uint8Array(size)) },
     });
     const isTaken = (message: unknown): boolean => {
@@ -150,7 +150,7 @@ describe('PBFT messages', () => {
     };
     const signedBy = (length: number): unknown => ({
       type: 'prepare',
-      prepare: { ...prepare('r1', body), signature: new Uint8Array(length) },
+      prepare: { ...makePrepare('r1', body), signature: new Uint8Array(length) },
     });
     expect([128, 129].map((length) => isTaken(signedBy(length)))).toEqual([true, false]);
     const [quarter, largest] = [256 * 1024, 257 * 1024];
@@ -169,19 +169,19 @@ describe('PBFT messages', () => {
   it('fits the largest VIEW-CHANGE of sixteen replicas into one frame', () => {
     const long = 'x'.repeat(26);
     const seal = <Body>(statement: string, what: Body) => ({
-      ...signed(long, statement, what),
+      ...makeStatement(long, statement, what),
       signature: new Uint8Array(64),
     });
     const full = { view: 2 ** 40, sequence: 2 ** 40, digest };
-    const prepared = Array.from({ length: windowMax }, () => ({
+    const prepared = Array.from({ length: maxWindow }, () => ({
       prePrepare: seal('pre-prepare', full),
       prepares: Array.from({ length: 10 }, () => seal('prepare', full)),
     }));
-    const largest = seal('view-change', { view: 2 ** 40, stable: nothingStable, prepared });
+    const largest = seal('view-change', { view: 2 ** 40, stable: initialCheckpoint, prepared });
     const message: PbftMessage = { type: 'viewChange', viewChange: largest };
-    expect(encodeValue(message).length).toBeLessThan(frameBytesMax);
+    expect(encodeValue(message).length).toBeLessThan(maxFrameBytes);
     // With the 11 statements of a checkpoint proof, which this message omits, it reaches the signature limit.
-    expect(signedParts(message).length + 11).toBe(signaturesMax(16, { window: windowMax }));
+    expect(signedParts(message).length + 11).toBe(maxSignaturesPerMessage(16, { window: maxWindow }));
   });
 
   it('gives equal view changes the same digest regardless of their signatures', () => {
@@ -208,7 +208,7 @@ describe('PBFT messages', () => {
   it('gives view changes different digests if they differ in anything but signatures', () => {
     const other = 'e'.repeat(64);
     const proofOf = (signer: string, stated: string) => [
-      signed(signer, 'checkpoint', { sequence: 4, digest: stated }),
+      makeStatement(signer, 'checkpoint', { sequence: 4, digest: stated }),
     ];
     const differing = [
       asked,
@@ -219,21 +219,21 @@ describe('PBFT messages', () => {
         { ...stable, digest: other },
         { ...stable, proof: proofOf('r0', digest) },
         { ...stable, proof: proofOf('r1', other) },
-      ].map((begun) => viewChange('r2', 4, asked.body.prepared, begun)),
+      ].map((checkpoint) => viewChange('r2', 4, asked.body.prepared, checkpoint)),
       ...[
         [],
-        [certificate('r0', ['r1', 'r2'], body)],
-        [certificate('r3', ['r1', 'r0'], body)],
+        [makeCertificate('r0', ['r1', 'r2'], body)],
+        [makeCertificate('r3', ['r1', 'r0'], body)],
         [
           {
-            ...certificate('r3', ['r1', 'r2'], body),
-            prePrepare: signed('r3', 'pre-prepare', { ...body, view: 2 }),
+            ...makeCertificate('r3', ['r1', 'r2'], body),
+            prePrepare: makeStatement('r3', 'pre-prepare', { ...body, view: 2 }),
           },
         ],
         [
           {
-            ...certificate('r3', [], body),
-            prepares: ['r1', 'r2'].map((id) => prepare(id, { ...body, digest })),
+            ...makeCertificate('r3', [], body),
+            prepares: ['r1', 'r2'].map((id) => makePrepare(id, { ...body, digest })),
           },
         ],
       ].map((prepared) => viewChange('r2', 4, prepared, stable)),

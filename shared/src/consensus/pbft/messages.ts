@@ -1,4 +1,4 @@
-import { byzantineQuorum, type Index, type NodeId, type Reign, type Signed } from '../../core/index.js';
+import { byzantineQuorum, type Index, type NodeId, type Epoch, type Signed } from '../../core/index.js';
 
 /** The position of a batch in the total order, starting at 1. Zero means "before the first batch". */
 export type Sequence = number;
@@ -25,7 +25,7 @@ export const nullBatch: Batch = [];
  * The body of a PRE-PREPARE or PREPARE. It assigns the batch with this digest to a sequence number in a view
  * (section 4.2).
  */
-export type ProposalBody = { readonly view: Reign; readonly sequence: Sequence; readonly digest: Digest };
+export type ProposalBody = { readonly view: Epoch; readonly sequence: Sequence; readonly digest: Digest };
 export type SignedPrePrepare = Signed<ProposalBody>;
 export type SignedPrepare = Signed<ProposalBody>;
 /**
@@ -52,7 +52,7 @@ export type StableCheckpoint = CheckpointBody & { readonly proof: readonly Signe
  * The body of a VIEW-CHANGE (section 4.4). `stable` is the paper's n and C, and `prepared` is the paper's P.
  */
 export type ViewChangeBody = {
-  readonly view: Reign;
+  readonly view: Epoch;
   readonly stable: StableCheckpoint;
   readonly prepared: readonly PreparedCertificate[];
 };
@@ -63,14 +63,14 @@ export type SignedViewChange = Signed<ViewChangeBody>;
  * messages just before the NEW-VIEW.
  */
 export type NewViewBody = {
-  readonly view: Reign;
+  readonly view: Epoch;
   readonly viewChanges: readonly (readonly [signer: NodeId, digest: Digest])[];
   readonly prePrepares: readonly SignedPrePrepare[];
 };
 export type SignedNewView = Signed<NewViewBody>;
 
 /** Identifies a request by its client and request number. */
-export type RequestName = { readonly client: NodeId; readonly number: number };
+export type RequestKey = { readonly client: NodeId; readonly number: number };
 
 export type RequestMessage = { readonly type: 'request'; readonly request: Request };
 /**
@@ -91,7 +91,7 @@ export type CommitMessage = { readonly type: 'commit' } & ProposalBody;
  */
 export type ReplyMessage = {
   readonly type: 'reply';
-  readonly view: Reign;
+  readonly view: Epoch;
   readonly number: number;
   /**
    * True if the request has prepared but not committed, so its execution may still be rolled back (section
@@ -107,7 +107,7 @@ export type ReplyMessage = {
 export type ReadMessage = { readonly type: 'read'; readonly number: number; readonly operation: Uint8Array };
 export type ReadReplyMessage = {
   readonly type: 'readReply';
-  readonly view: Reign;
+  readonly view: Epoch;
   readonly number: number;
   readonly result: Uint8Array;
 };
@@ -129,7 +129,7 @@ export type BatchMessage = { readonly type: 'batch'; readonly batch: Batch };
  */
 export type StatusMessage = {
   readonly type: 'status';
-  readonly view: Reign;
+  readonly view: Epoch;
   /** False while the sender is waiting for a NEW-VIEW. */
   readonly isActive: boolean;
   readonly stable: Sequence;
@@ -195,37 +195,37 @@ export type PbftMessage =
  * Maximum number of replicas. Certificates grow with the number of replicas, and a VIEW-CHANGE must fit into
  * one frame.
  */
-export const votersMax = 16;
+export const maxReplicas = 16;
 /**
  * Maximum number of operations in one request. The client also stops adding operations at
  * `requestBytesTarget` bytes, although a single operation may be larger.
  */
-export const operationsPerRequestMax = 256;
-export const requestBytesMax = 128 * 1024;
+export const maxOperationsPerRequest = 256;
+export const requestBytesTarget = 128 * 1024;
 /**
  * Hard limits on the operation bytes in a request and in a batch. Each must fit into one frame together with
  * its envelope.
  */
-export const operationBytesOfRequestMax = 512 * 1024;
-export const operationBytesOfBatchMax = 1024 * 1024;
+export const maxRequestBytes = 512 * 1024;
+export const maxBatchBytes = 1024 * 1024;
 /**
  * Maximum number of pending requests that a replica keeps per client. A correct client has one in flight,
  * plus a few that it has abandoned.
  */
-export const requestsPerClientMax = 8;
+export const maxRequestsPerClient = 8;
 /** Maximum number of read-only requests that one client may have in flight (section 5.1.3). */
-export const readsPerClientMax = 64;
+export const maxReadsPerClient = 64;
 /** Maximum number of requests in one batch. */
-export const batchRequestsMax = 256;
+export const maxBatchRequests = 256;
 /** Maximum number of sequence numbers between the low and high watermarks. */
-export const windowMax = 512;
+export const maxWindow = 512;
 /**
  * Maximum number of clients whose latest request is remembered. The least recently active client is evicted
  * first.
  */
-export const clientsMax = 1_024;
+export const maxClients = 1_024;
 /** Maximum bytes of results in one reply. A single larger result is sent alone. */
-export const replyBytesMax = 128 * 1024;
+export const maxReplyBytes = 128 * 1024;
 
 /** Returns the signed statements in a message, outermost first. */
 export function signedParts(message: PbftMessage): readonly Signed<unknown>[] {
@@ -267,6 +267,6 @@ function viewChangeParts(viewChange: SignedViewChange): readonly Signed<unknown>
  * checkpoint and for each prepared batch in the window. With a small window and few replicas, a full batch
  * can have more.
  */
-export function signaturesMax(voters: number, { window }: { readonly window: number }): number {
-  return 1 + Math.max(byzantineQuorum(voters) * (window + 1), batchRequestsMax);
+export function maxSignaturesPerMessage(voters: number, { window }: { readonly window: number }): number {
+  return 1 + Math.max(byzantineQuorum(voters) * (window + 1), maxBatchRequests);
 }

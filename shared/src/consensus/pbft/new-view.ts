@@ -1,5 +1,5 @@
-import { type NodeId, note, type Reign } from '../../core/index.js';
-import { type Group, primaryOf } from './certificates.js';
+import { type NodeId, note, type Epoch } from '../../core/index.js';
+import { type ReplicaGroup, primaryOf } from './certificates.js';
 import { makeStable } from './checkpoints.js';
 import { nullDigest, viewChangeDigest } from './digests.js';
 import { rollBack } from './execution.js';
@@ -13,17 +13,17 @@ import {
   type SignedViewChange,
   type StableCheckpoint,
 } from './messages.js';
-import { accept, takeEarly } from './normal.js';
-import { renewWaiting } from './requests.js';
-import { batchIn, isInWindow, slotAt, slotsOf } from './slots.js';
-import { type BegunView, nothingStable, type PbftState, type Slot } from './state.js';
-import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
+import { acceptPrePrepare, processEarlyPrePrepares } from './normal.js';
+import { resubmitPendingRequests } from './requests.js';
+import { findStoredBatch, isInWindow, getOrCreateSlot, slotsOf } from './slots.js';
+import { type NewViewRecord, initialCheckpoint, type PbftState, type Slot } from './state.js';
+import { broadcast, isPrimary, persistView, type Step, createStatement, viewTimer } from './step.js';
 
 /**
  * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the set V of
  * view changes instead of trusting the primary.
  */
-export type Demanded = {
+export type NewViewContents = {
   /** The latest stable checkpoint in V (the paper's min-s). */
   readonly stable: StableCheckpoint;
   /**
@@ -37,8 +37,8 @@ export type Demanded = {
  * Computes the pre-prepares of a new view (the paper's O) from its VIEW-CHANGE messages (section 4.4). The
  * new primary and every backup run the same computation.
  */
-export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]): Demanded {
-  let stable = nothingStable;
+export function computeNewViewContents(view: Epoch, viewChanges: readonly SignedViewChange[]): NewViewContents {
+  let stable = initialCheckpoint;
   const newest = new Map<number, PreparedCertificate>();
   let last = 0;
   for (const { body } of viewChanges) {
@@ -62,7 +62,7 @@ export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]
  * Enters the pending view and broadcasts NEW-VIEW, if this replica is its primary and has a quorum of
  * VIEW-CHANGE messages.
  */
-export function beginViewIfAgreed(step: Step): void {
+export function sendNewViewIfReady(step: Step): void {
   const { state } = step;
   const { view, group, self } = state;
   if (state.isActive || !isPrimary(state)) return;
@@ -70,14 +70,14 @@ export function beginViewIfAgreed(step: Step): void {
   const all = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
   if (all.length < group.quorum || all[0]?.signer !== self) return;
   const viewChanges = all.slice(0, group.quorum);
-  const newView = statementOf(state, 'new-view', {
+  const newView = createStatement(state, 'new-view', {
     view,
     viewChanges: viewChanges.map((each) => [each.signer, viewChangeDigest(each)] as const),
-    prePrepares: demandedBy(view, viewChanges).proposals.map((body) =>
-      statementOf(state, 'pre-prepare', body),
+    prePrepares: computeNewViewContents(view, viewChanges).proposals.map((body) =>
+      createStatement(state, 'pre-prepare', body),
     ),
   });
-  enter(step, { newView, viewChanges });
+  enterView(step, { newView, viewChanges });
   // Persist the NEW-VIEW before sending it. Otherwise a restarted primary could start the same view again
   // from a different V.
   const after = state.durability.lastWrite;
@@ -86,7 +86,7 @@ export function beginViewIfAgreed(step: Step): void {
 }
 
 /** Returns a replica's VIEW-CHANGE for exactly this view, or null if there is none. */
-function viewChangeFor(state: PbftState, replica: NodeId, view: Reign): SignedViewChange | null {
+function viewChangeFor(state: PbftState, replica: NodeId, view: Epoch): SignedViewChange | null {
   const known = state.viewChanges[replica];
   if (known?.latest.body.view === view) return known.latest;
   return known?.earlier?.body.view === view ? known.earlier : null;
@@ -96,28 +96,28 @@ function viewChangeFor(state: PbftState, replica: NodeId, view: Reign): SignedVi
  * The result of processing a NEW-VIEW. `refused` means that the message is invalid, and its signature proves
  * that the primary is faulty.
  */
-export type NewViewVerdict = 'entered' | 'ignored' | 'incomplete' | 'refused';
+export type NewViewOutcome = 'entered' | 'ignored' | 'incomplete' | 'refused';
 
 /**
  * Validates a NEW-VIEW at a backup, and enters the view if its pre-prepares are exactly those that follow
  * from its view changes (section 4.4).
  */
-export function onNewView(step: Step, newView: SignedNewView): NewViewVerdict {
+export function onNewView(step: Step, newView: SignedNewView): NewViewOutcome {
   const { state } = step;
   const { view } = newView.body;
   const isAwaited = view > state.view || (view === state.view && !state.isActive);
   if (!isAwaited || view === 0 || newView.signer !== primaryOf(state.group, view)) return 'ignored';
   if (newView.signer === state.self) return 'ignored';
-  const viewChanges = viewChangesNamedBy(state, newView);
+  const viewChanges = resolveViewChanges(state, newView);
   if (viewChanges === null) {
     note(step, 'new-view-incomplete', { view, from: newView.signer });
     return 'incomplete';
   }
-  if (!isAsDemanded(state.group, newView, viewChanges)) {
+  if (!isValidNewView(state.group, newView, viewChanges)) {
     note(step, 'new-view-refused', { view, from: newView.signer });
     return 'refused';
   }
-  enter(step, { newView, viewChanges });
+  enterView(step, { newView, viewChanges });
   return 'entered';
 }
 
@@ -125,7 +125,7 @@ export function onNewView(step: Step, newView: SignedNewView): NewViewVerdict {
  * Looks up the VIEW-CHANGE messages that a NEW-VIEW references. Returns null if any of them has not been
  * received.
  */
-function viewChangesNamedBy(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
+function resolveViewChanges(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
   const named: SignedViewChange[] = [];
   for (const [signer, digest] of body.viewChanges) {
     const { latest = null, earlier = null } = state.viewChanges[signer] ?? {};
@@ -138,40 +138,40 @@ function viewChangesNamedBy(state: PbftState, { body }: SignedNewView): readonly
   return named;
 }
 
-function isAsDemanded(
-  group: Group,
+function isValidNewView(
+  group: ReplicaGroup,
   { signer, body }: SignedNewView,
   viewChanges: readonly SignedViewChange[],
 ): boolean {
   const from = new Set(viewChanges.map((viewChange) => viewChange.signer));
   if (from.size !== viewChanges.length || from.size < group.quorum) return false;
-  const { proposals } = demandedBy(body.view, viewChanges);
+  const { proposals } = computeNewViewContents(body.view, viewChanges);
   if (proposals.length !== body.prePrepares.length) return false;
-  return proposals.every((demanded, i) => {
+  return proposals.every((expected, i) => {
     const given = body.prePrepares[i];
     if (given === undefined || given.signer !== signer) return false;
     const { view, sequence, digest } = given.body;
-    return view === demanded.view && sequence === demanded.sequence && digest === demanded.digest;
+    return view === expected.view && sequence === expected.sequence && digest === expected.digest;
   });
 }
 
 /** Enters a new view. The NEW-VIEW's pre-prepares replace the uncommitted proposals of earlier views. */
-function enter(step: Step, begun: BegunView): void {
+function enterView(step: Step, newViewRecord: NewViewRecord): void {
   const { state } = step;
-  const { body } = begun.newView;
+  const { body } = newViewRecord.newView;
   state.view = body.view;
   state.isActive = true;
   rollBack(step);
-  state.begun = begun;
+  state.newViewRecord = newViewRecord;
   state.timer = 'none';
-  state.timed = null;
+  state.timedRequest = null;
   step.effects.push({ type: 'cancelTimer', timer: viewTimer });
-  recordView(step);
-  const { stable } = demandedBy(body.view, begun.viewChanges);
+  persistView(step);
+  const { stable } = computeNewViewContents(body.view, newViewRecord.viewChanges);
   if (stable.sequence > state.stable.sequence) makeStable(step, stable);
-  const proposed = takePrePrepares(step, begun.newView);
-  renewWaiting(step, proposed);
-  takeEarly(step);
+  const proposed = acceptNewViewPrePrepares(step, newViewRecord.newView);
+  resubmitPendingRequests(step, proposed);
+  processEarlyPrePrepares(step);
   note(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
 }
 
@@ -179,7 +179,7 @@ function enter(step: Step, begun: BegunView): void {
  * Accepts the NEW-VIEW's pre-prepares that lie between the watermarks. Returns the requests in those of their
  * batches that are available locally.
  */
-function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
+function acceptNewViewPrePrepares(step: Step, { body }: SignedNewView): Batch {
   const { state } = step;
   const requests: Batch[number][] = [];
   let last = state.stable.sequence;
@@ -187,9 +187,9 @@ function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
     const { sequence, digest } = prePrepare.body;
     last = Math.max(last, sequence);
     if (!isInWindow(state, sequence)) continue;
-    const slot = slotAt(state, sequence);
+    const slot = getOrCreateSlot(state, sequence);
     const batch = knownBatch(slot, digest);
-    accept(step, slot, prePrepare, batch);
+    acceptPrePrepare(step, slot, prePrepare, batch);
     if (batch !== null) requests.push(...batch);
   }
   state.nextSequence = last + 1;
@@ -201,7 +201,7 @@ function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
  * prepared certificate.
  */
 export function knownBatch(slot: Slot, digest: Digest): Batch | null {
-  return digest === nullDigest ? nullBatch : batchIn(slot, digest);
+  return digest === nullDigest ? nullBatch : findStoredBatch(slot, digest);
 }
 
 /** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */

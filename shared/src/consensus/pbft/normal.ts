@@ -1,4 +1,4 @@
-import { type NodeId, note, type Reign } from '../../core/index.js';
+import { type NodeId, note, type Epoch } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
 import { batchDigest, nullDigest } from './digests.js';
 import type {
@@ -12,28 +12,28 @@ import type {
   SignedPrePrepare,
   SignedPrepare,
 } from './messages.js';
-import { isAccepted, isInWindow, isPrepared, matchingPrepares, slotAt, slotsOf } from './slots.js';
-import type { DurableMark, PbftState, Slot } from './state.js';
-import { broadcast, isPrimary, isReplica, recordValue, type Step, slotKey, statementOf } from './step.js';
+import { isAccepted, isInWindow, isPrepared, matchingPrepares, getOrCreateSlot, slotsOf } from './slots.js';
+import type { PendingVote, PbftState, Slot } from './state.js';
+import { broadcast, isPrimary, isReplica, persistValue, type Step, slotKey, createStatement } from './step.js';
 
 /**
  * At the primary, assigns sequence numbers to batches of pending requests, up to the high watermark and the
  * pipeline limit (section 4.2).
  */
-export function propose(step: Step): void {
+export function proposeBatches(step: Step): void {
   const { state } = step;
   const { options, stable } = state;
   while (isPrimary(state) && state.isActive && isInWindow(state, state.nextSequence)) {
-    const begun = state.nextSequence - 1 - Math.max(state.executed, stable.sequence);
-    if (begun >= options.pipelineMax) return;
+    const inFlight = state.nextSequence - 1 - Math.max(state.executed, stable.sequence);
+    if (inFlight >= options.pipelineMax) return;
     const batch = nextBatch(step);
     if (batch.length === 0) return;
     const sequence = state.nextSequence;
     state.nextSequence += 1;
     const body: ProposalBody = { view: state.view, sequence, digest: batchDigest(batch) };
-    const prePrepare = statementOf(state, 'pre-prepare', body);
-    const slot = slotAt(state, sequence);
-    accept(step, slot, prePrepare, batch);
+    const prePrepare = createStatement(state, 'pre-prepare', body);
+    const slot = getOrCreateSlot(state, sequence);
+    acceptPrePrepare(step, slot, prePrepare, batch);
     // Persist before sending, so that a primary that restarts in the same view cannot propose a different
     // batch.
     broadcast(step, { type: 'prePrepare', prePrepare, batch }, state.durability.lastWrite);
@@ -64,7 +64,7 @@ export function onPrePrepare(step: Step, { prePrepare, batch }: PrePrepareMessag
   const { view, sequence, digest } = prePrepare.body;
   const isOfPrimary = prePrepare.signer === primaryOf(state.group, view) && prePrepare.signer !== state.self;
   if (isOfPrimary && isOfNextView(state, view))
-    return keepEarly(state, { type: 'prePrepare', prePrepare, batch });
+    return bufferEarlyPrePrepare(state, { type: 'prePrepare', prePrepare, batch });
   if (!state.isActive || view !== state.view || !isOfPrimary) return;
   if (!isInWindow(state, sequence)) return;
   const known = state.slots[sequence];
@@ -76,16 +76,16 @@ export function onPrePrepare(step: Step, { prePrepare, batch }: PrePrepareMessag
   }
   if (batchDigest(batch) !== digest)
     return note(step, 'wrong-digest', { view, sequence, from: prePrepare.signer });
-  accept(step, slotAt(state, sequence), prePrepare, batch);
+  acceptPrePrepare(step, getOrCreateSlot(state, sequence), prePrepare, batch);
 }
 
 /**
  * Maximum number of pre-prepares buffered until their view's NEW-VIEW arrives. A primary sends at most one
  * pipeline of them before the backups respond.
  */
-const earlyMax = 8;
+const maxEarlyPrePrepares = 8;
 
-function isOfNextView({ view, isActive }: PbftState, of: Reign): boolean {
+function isOfNextView({ view, isActive }: PbftState, of: Epoch): boolean {
   return of === (isActive ? view + 1 : view);
 }
 
@@ -93,16 +93,16 @@ function isOfNextView({ view, isActive }: PbftState, of: Reign): boolean {
  * Buffers a pre-prepare that arrives before its NEW-VIEW. If it were dropped, only status messages would
  * recover it. With f Byzantine replicas the next view change could start before that, repeatedly.
  */
-function keepEarly(state: PbftState, message: PrePrepareMessage): void {
+function bufferEarlyPrePrepare(state: PbftState, message: PrePrepareMessage): void {
   const { view, sequence } = message.prePrepare.body;
   const ofView = state.early.filter(
     ({ prePrepare: { body } }) => body.view === view && body.sequence !== sequence,
   );
-  state.early = [...ofView, message].slice(-earlyMax);
+  state.early = [...ofView, message].slice(-maxEarlyPrePrepares);
 }
 
 /** Processes the pre-prepares that were buffered before their view started. */
-export function takeEarly(step: Step): void {
+export function processEarlyPrePrepares(step: Step): void {
   const { early } = step.state;
   step.state.early = [];
   for (const message of early) onPrePrepare(step, message);
@@ -112,7 +112,7 @@ export function takeEarly(step: Step): void {
  * Accepts a pre-prepare for the current view. If its batch is missing, the replica sends no PREPARE until the
  * batch arrives.
  */
-export function accept(step: Step, slot: Slot, prePrepare: SignedPrePrepare, batch: Batch | null): void {
+export function acceptPrePrepare(step: Step, slot: Slot, prePrepare: SignedPrePrepare, batch: Batch | null): void {
   const { state } = step;
   slot.accepted = prePrepare;
   slot.batch = null;
@@ -129,27 +129,27 @@ export function accept(step: Step, slot: Slot, prePrepare: SignedPrePrepare, bat
  * Maximum number of batches stored per slot. To get a batch evicted, a Byzantine replica would have to
  * withhold its certificate for this many views.
  */
-export const batchesKeptMax = 5;
+export const maxBatchesPerSlot = 5;
 
 /**
  * Persists a batch unless the slot already has it, so that a later view that accepts it again only writes the
  * pre-prepare. The batch that prepared is never evicted.
  */
-function keepBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void {
-  const { kept, prepared, sequence } = slot;
-  const known = kept.find((each) => each.digest === digest);
-  const others = kept.filter((each) => each !== known);
+function storeBatch(step: Step, slot: Slot, digest: Digest, batch: Batch): void {
+  const { storedBatches, prepared, sequence } = slot;
+  const known = storedBatches.find((each) => each.digest === digest);
+  const others = storedBatches.filter((each) => each !== known);
   if (known !== undefined || digest === nullDigest) {
-    if (known !== undefined) slot.kept = [...others, known];
+    if (known !== undefined) slot.storedBatches = [...others, known];
     return;
   }
-  let place = kept.length;
-  if (kept.length >= batchesKeptMax) {
+  let place = storedBatches.length;
+  if (storedBatches.length >= maxBatchesPerSlot) {
     const oldest = others.findIndex((each) => each.digest !== prepared?.prePrepare.body.digest);
     place = others.splice(oldest, 1)[0]?.place ?? place;
   }
-  slot.kept = [...others, { digest, batch, place }];
-  recordValue(step, slotKey(step.state, `batch-${place}`, sequence), { sequence, batch });
+  slot.storedBatches = [...others, { digest, batch, place }];
+  persistValue(step, slotKey(step.state, `batch-${place}`, sequence), { sequence, batch });
 }
 
 /**
@@ -161,11 +161,11 @@ function acceptBatch(step: Step, slot: Slot, batch: Batch): void {
   const { accepted } = slot;
   if (accepted === null) return;
   slot.batch = batch;
-  keepBatch(step, slot, accepted.body.digest, batch);
-  const write = recordValue(step, slotKey(state, 'accepted', slot.sequence), accepted);
-  mark(step, { write, sequence: slot.sequence, view: accepted.body.view, what: 'accepted' });
+  storeBatch(step, slot, accepted.body.digest, batch);
+  const write = persistValue(step, slotKey(state, 'accepted', slot.sequence), accepted);
+  addPendingVote(step, { write, sequence: slot.sequence, view: accepted.body.view, what: 'accepted' });
   if (accepted.signer === state.self) return;
-  slot.ownPrepare = statementOf(state, 'prepare', accepted.body);
+  slot.ownPrepare = createStatement(state, 'prepare', accepted.body);
   broadcast(step, { type: 'prepare', prepare: slot.ownPrepare }, write);
 }
 
@@ -173,14 +173,14 @@ function acceptBatch(step: Step, slot: Slot, batch: Batch): void {
  * Maximum number of slots that one received batch fills in a step. A step's changes go to disk in a single
  * write of limited size.
  */
-const filledMax = 16;
+const maxSlotsFilledPerStep = 16;
 
 /** Handles a batch that this replica knew only by its digest. */
 export function onBatch(step: Step, { batch }: BatchMessage): void {
   const digest = batchDigest(batch);
   const isWanted = (slot: Slot): boolean =>
     slot.batch === null && isAccepted(step.state, slot) && slot.accepted?.body.digest === digest;
-  for (const slot of slotsOf(step.state).filter(isWanted).slice(0, filledMax)) acceptBatch(step, slot, batch);
+  for (const slot of slotsOf(step.state).filter(isWanted).slice(0, maxSlotsFilledPerStep)) acceptBatch(step, slot, batch);
 }
 
 /** Records a backup's PREPARE for the current view or a later one (section 4.2). */
@@ -190,19 +190,19 @@ export function onPrepare(step: Step, prepare: SignedPrepare): void {
   const isOfBackup = isReplica(state, signer) && signer !== primaryOf(state.group, body.view);
   if (!isOfBackup || signer === state.self || body.view < state.view || !isInWindow(state, body.sequence))
     return;
-  const slot = slotAt(state, body.sequence);
+  const slot = getOrCreateSlot(state, body.sequence);
   const before = slot.prepares[signer];
   if (before !== undefined && isSame(before.body, body)) return;
   if (before !== undefined && before.body.view > body.view) return;
   slot.prepares[signer] = prepare;
-  prepareIfAgreed(step, slot);
+  markPreparedIfQuorum(step, slot);
 }
 
 export function onCommit(step: Step, from: NodeId, { view, sequence, digest }: CommitMessage): void {
   const { state } = step;
   if (!isReplica(state, from) || from === state.self) return;
   if (view < state.view || !isInWindow(state, sequence)) return;
-  const { commits } = slotAt(state, sequence);
+  const { commits } = getOrCreateSlot(state, sequence);
   if ((commits[from]?.view ?? -1) > view) return;
   commits[from] = { view, digest };
 }
@@ -211,7 +211,7 @@ export function onCommit(step: Step, from: NodeId, { view, sequence, digest }: C
  * Marks the slot as prepared once it has a quorum (section 4.2). The certificate is persisted before COMMIT
  * is sent, because a view change must find every batch that may have committed.
  */
-export function prepareIfAgreed(step: Step, slot: Slot): void {
+export function markPreparedIfQuorum(step: Step, slot: Slot): void {
   const { state } = step;
   const { accepted, batch, isAcceptedDurable } = slot;
   if (!isAccepted(state, slot) || isPrepared(state, slot)) return;
@@ -223,8 +223,8 @@ export function prepareIfAgreed(step: Step, slot: Slot): void {
   slot.preparedBatch = batch;
   slot.isPreparedDurable = false;
   const { view, sequence, digest } = accepted.body;
-  const write = recordValue(step, slotKey(state, 'prepared', sequence), certificate);
-  mark(step, { write, sequence, view, what: 'prepared' });
+  const write = persistValue(step, slotKey(state, 'prepared', sequence), certificate);
+  addPendingVote(step, { write, sequence, view, what: 'prepared' });
   broadcast(step, { type: 'commit', view, sequence, digest }, write);
 }
 
@@ -241,24 +241,24 @@ export function onPersisted(step: Step, write: number): void {
     if (each.write > write) break;
     done += 1;
     const slot = state.slots[each.sequence];
-    if (slot !== undefined) countOwnWord(step, slot, each);
+    if (slot !== undefined) countOwnVote(step, slot, each);
   }
   durability.marks.splice(0, done);
 }
 
-function countOwnWord(step: Step, slot: Slot, { view, what }: DurableMark): void {
+function countOwnVote(step: Step, slot: Slot, { view, what }: PendingVote): void {
   const { self } = step.state;
   if (what === 'accepted' && slot.accepted?.body.view === view && slot.batch !== null) {
     slot.isAcceptedDurable = true;
     if (slot.ownPrepare !== null) slot.prepares[self] = slot.ownPrepare;
-    prepareIfAgreed(step, slot);
+    markPreparedIfQuorum(step, slot);
   } else if (what === 'prepared' && slot.prepared?.prePrepare.body.view === view) {
     slot.isPreparedDurable = true;
     slot.commits[self] = { view, digest: slot.prepared.prePrepare.body.digest };
   }
 }
 
-function mark(step: Step, made: DurableMark): void {
+function addPendingVote(step: Step, made: PendingVote): void {
   step.state.durability.marks.push(made);
 }
 

@@ -1,27 +1,27 @@
 import { describe, expect, it } from 'vitest';
-import { slotsShownMax } from '../../core/index.js';
+import { maxObservedSlots } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { PbftMessage } from './messages.js';
-import { observe, standing } from './observe.js';
+import { observe, roleStatus } from './observe.js';
 import { viewTimer } from './step.js';
-import { answered, type Flight, ready, TestGroup } from './testing/index.js';
+import { encodeTestResult, type InFlightMessage, createReadyClient, TestGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: Flight): boolean =>
+  ({ message }: InFlightMessage): boolean =>
     types.includes(message.type);
 
 it('reports the primary that a client assumes and its pending operations', () => {
-  const client = ready({ readOnlyOptimisation: true });
+  const client = createReadyClient({ readOnlyOptimisation: true });
   client.read();
   for (let i = 0; i < 3; i++) client.propose();
-  for (const from of ['r0', 'r1']) client.hear(from, 0, answered(0), { view: 5 });
+  for (const from of ['r0', 'r1']) client.receiveReply(from, 0, encodeTestResult(0), { view: 5 });
   expect(pbftClient.observe(client.state)).toMatchObject({
     role: 'client',
-    reign: 5,
+    epoch: 5,
     leader: 'r1',
-    logReigns: [],
+    logEpochs: [],
     detail: { session: 1, waiting: 2, messages: 2 },
   });
 });
@@ -29,24 +29,24 @@ it('reports the primary that a client assumes and its pending operations', () =>
 describe('observing a replica', () => {
   it('counts the prepares of a slot, including the pre-prepare', () => {
     const group = new TestGroup();
-    group.order(1, 'r0', only('prePrepare'));
+    group.orderRequests(1, 'r0', only('prePrepare'));
     expect(observe(group.state('r1')).slots).toMatchObject({
       low: 0,
       executed: 0,
       last: 1,
       quorum: 3,
-      shown: [{ sequence: 1, phase: 'pre-prepared', reign: 0, prepares: 2, commits: 0, isNull: false }],
+      shown: [{ sequence: 1, phase: 'pre-prepared', epoch: 0, prepares: 2, commits: 0, isNull: false }],
     });
   });
 
   it('counts the commits of a slot and reports when it is executed', () => {
     const group = new TestGroup();
-    group.order(1, 'r0', only('prePrepare', 'prepare'));
+    group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(observe(group.state('r1')).slots?.shown).toMatchObject([
       { phase: 'prepared', prepares: 4, commits: 1 },
     ]);
     const undisturbed = new TestGroup();
-    undisturbed.order(1, 'r0');
+    undisturbed.orderRequests(1, 'r0');
     expect(observe(undisturbed.state('r1')).slots).toMatchObject({
       executed: 1,
       shown: [{ phase: 'executed', prepares: 4, commits: 4 }],
@@ -55,32 +55,32 @@ describe('observing a replica', () => {
 
   it('reports a tentatively executed slot as tentative', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.order(1, 'r0', only('prePrepare', 'prepare'));
+    group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(observe(group.state('r1')).slots?.shown).toMatchObject([{ phase: 'tentative', commits: 1 }]);
   });
 
   it('shows the prepared slots and the VIEW-CHANGE votes during a view change', () => {
     const group = new TestGroup();
-    group.ask('client', ...all);
+    group.sendRequest('client', ...all);
     group.settle(only('prePrepare', 'prepare'));
     group.fire('r1', viewTimer);
     group.settle(() => false);
     const shown = observe(group.state('r1'));
-    expect(shown).toMatchObject({ role: 'view-change', reign: 1, leader: null, votesNeeded: 3 });
-    expect(standing(group.state('r1'))).toEqual({ role: 'view-change', reign: 1, leader: null });
+    expect(shown).toMatchObject({ role: 'view-change', epoch: 1, leader: null, votesNeeded: 3 });
+    expect(roleStatus(group.state('r1'))).toEqual({ role: 'view-change', epoch: 1, leader: null });
     expect(shown.votes).toEqual({ r1: 'yes' });
-    expect(shown.slots?.shown).toMatchObject([{ sequence: 1, phase: 'prepared', reign: 0, prepares: 4 }]);
+    expect(shown.slots?.shown).toMatchObject([{ sequence: 1, phase: 'prepared', epoch: 0, prepares: 4 }]);
   });
 
   it('reports the role, view and primary of each replica', () => {
     const group = new TestGroup();
-    expect(standing(group.state('r0'))).toEqual({ role: 'primary', reign: 0, leader: 'r0' });
-    expect(standing(group.state('r1'))).toEqual({ role: 'backup', reign: 0, leader: 'r0' });
+    expect(roleStatus(group.state('r0'))).toEqual({ role: 'primary', epoch: 0, leader: 'r0' });
+    expect(roleStatus(group.state('r1'))).toEqual({ role: 'backup', epoch: 0, leader: 'r0' });
   });
 
   it('shows only slots above the stable checkpoint', () => {
     const group = new TestGroup(4, { checkpointInterval: 2, window: 4 });
-    group.order(3, 'r0');
+    group.orderRequests(3, 'r0');
     expect(observe(group.state('r1')).slots).toMatchObject({
       low: 2,
       high: 6,
@@ -90,12 +90,12 @@ describe('observing a replica', () => {
 
   it('limits the number of slots shown, starting with the first unexecuted one', () => {
     const group = new TestGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
-    for (let i = 0; i < 40; i++) group.ask(`client ${i}`, 'r0');
+    for (let i = 0; i < 40; i++) group.sendRequest(`client ${i}`, 'r0');
     group.settle(() => false);
     const { slots } = observe(group.state('r0'));
     expect(slots?.last).toBe(40);
     expect(slots?.shown.map(({ sequence }) => sequence)).toEqual(
-      Array.from({ length: slotsShownMax }, (_, i) => i + 1),
+      Array.from({ length: maxObservedSlots }, (_, i) => i + 1),
     );
   });
 });

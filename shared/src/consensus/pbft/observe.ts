@@ -3,10 +3,10 @@ import {
   type NodeId,
   type Observation,
   type SlotPhase,
-  type SlotShown,
-  type SlotsShown,
-  type Standing,
-  slotsShownMax,
+  type ObservedSlot,
+  type ObservedSlots,
+  type LeadershipStatus,
+  maxObservedSlots,
 } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
 import type { ProposalBody } from './messages.js';
@@ -15,16 +15,16 @@ import type { PbftState, Slot } from './state.js';
 import { isPrimary } from './step.js';
 
 /** Maximum number of executed sequence numbers that the UI displays. */
-const executedShownMax = 6;
+const maxExecutedSlotsShown = 6;
 /** Number of hex digits of a digest that the UI displays. */
-export const shownDigits = 8;
+export const shortDigestLength = 8;
 
 /** Returns the replica's role, view and primary. The primary is null during a view change. */
-export function standing(state: PbftState): Standing {
+export function roleStatus(state: PbftState): LeadershipStatus {
   const { view, isActive, group } = state;
   return {
     role: isActive ? (isPrimary(state) ? 'primary' : 'backup') : 'view-change',
-    reign: view,
+    epoch: view,
     leader: isActive ? primaryOf(group, view) : null,
   };
 }
@@ -33,24 +33,24 @@ export function standing(state: PbftState): Standing {
 export function observe(state: PbftState): Observation {
   const { isActive, stable, executed, group, waiting } = state;
   return {
-    ...standing(state),
+    ...roleStatus(state),
     // The displayed log covers the entries whose view is known. All of them have been passed to the store.
-    firstIndex: state.reigns[0]?.[0] ?? state.handedIndex + 1,
-    lastIndex: state.handedIndex,
-    commitIndex: state.handedIndex,
+    firstIndex: state.epochs[0]?.[0] ?? state.submittedIndex + 1,
+    lastIndex: state.submittedIndex,
+    commitIndex: state.submittedIndex,
     appliedIndex: state.appliedIndex,
-    logReigns: state.reigns.map(([index, reign]) => [index, reign] as const),
-    ...(isActive ? {} : { votesNeeded: group.quorum, votes: votesShown(state) }),
+    logEpochs: state.epochs.map(([index, epoch]) => [index, epoch] as const),
+    ...(isActive ? {} : { votesNeeded: group.quorum, votes: describeVotes(state) }),
     voters: group.replicas,
-    slots: slotsShown(state),
+    slots: describeSlots(state),
     detail: {
-      f: group.faults,
+      f: group.maxFaulty,
       quorum: group.quorum,
       lowWatermark: stable.sequence,
       highWatermark: stable.sequence + state.options.window,
-      stableDigest: stable.sequence === 0 ? null : stable.digest.slice(0, shownDigits),
+      stableDigest: stable.sequence === 0 ? null : stable.digest.slice(0, shortDigestLength),
       executed,
-      committed: state.handed,
+      committed: state.lastSubmitted,
       tentative: state.tentative?.sequence ?? null,
       waiting: waiting.length,
       // Whether the view timer is running for a request or for a NEW-VIEW.
@@ -60,7 +60,7 @@ export function observe(state: PbftState): Observation {
   };
 }
 
-function votesShown({ viewChanges, view, group }: PbftState): { readonly [node: NodeId]: 'yes' } {
+function describeVotes({ viewChanges, view, group }: PbftState): { readonly [node: NodeId]: 'yes' } {
   const asked = group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view);
   return Object.fromEntries(asked.map((replica) => [replica, 'yes'] as const));
 }
@@ -69,16 +69,16 @@ function votesShown({ viewChanges, view, group }: PbftState): { readonly [node: 
  * Describes the slots in which agreement is in progress: the last few executed ones and the first unexecuted
  * ones.
  */
-function slotsShown(state: PbftState): SlotsShown {
+function describeSlots(state: PbftState): ObservedSlots {
   const { stable, options, executed, group } = state;
-  const shown: SlotShown[] = [];
+  const shown: ObservedSlot[] = [];
   let last = executed;
   for (const slot of slotsOf(state)) {
-    if (slot.sequence <= executed - executedShownMax) continue;
-    const phase = phaseShown(state, slot);
+    if (slot.sequence <= executed - maxExecutedSlotsShown) continue;
+    const phase = displayPhase(state, slot);
     if (phase === null) continue;
     last = Math.max(last, slot.sequence);
-    if (shown.length < slotsShownMax) shown.push(slotShown(state, slot, phase));
+    if (shown.length < maxObservedSlots) shown.push(describeSlot(state, slot, phase));
   }
   return {
     low: stable.sequence,
@@ -94,7 +94,7 @@ function slotsShown(state: PbftState): SlotsShown {
  * Describes one slot, counting the votes that match its latest pre-prepare and view. During a view change it
  * shows the certificate that the replica carries into the next view.
  */
-function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
+function describeSlot(state: PbftState, slot: Slot, phase: SlotPhase): ObservedSlot {
   const { accepted, prepared, sequence } = slot;
   const { view, digest } = proposalOf(state, slot);
   const isOfAccepted = accepted?.body.view === view;
@@ -102,12 +102,12 @@ function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
   return {
     sequence,
     phase,
-    reign: view,
+    epoch: view,
     prepares:
       1 + (isOfAccepted ? countPrepares(state, slot, accepted.body) : (prepared?.prepares.length ?? 0)),
     commits:
       prepared?.prePrepare.body.view === view ? countCommits(state, slot, prepared.prePrepare.body) : 0,
-    digest: digest.slice(0, shownDigits),
+    digest: digest.slice(0, shortDigestLength),
     isNull: batch?.length === 0,
   };
 }
@@ -144,11 +144,11 @@ function proposalOf(state: PbftState, { accepted, prepared }: Slot): ProposalBod
   return proposal.body;
 }
 
-function phaseShown(state: PbftState, slot: Slot): SlotPhase | null {
+function displayPhase(state: PbftState, slot: Slot): SlotPhase | null {
   const { sequence } = slot;
   if (slot.accepted === null && slot.prepared === null) return null;
   if (sequence <= state.executed) return 'executed';
-  if (sequence <= state.handed) return 'committed';
+  if (sequence <= state.lastSubmitted) return 'committed';
   if (state.tentative?.sequence === sequence) return 'tentative';
   const isOfView = state.isActive && slot.accepted?.body.view === state.view;
   if (isOfView && slot.batch === null) return 'batch-missing';

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { OptionsError, seedRandom } from '../../core/index.js';
-import { optionRows } from '../../testing/index.js';
-import { drawOptions } from './draw-options.js';
+import { parseOptionsTable } from '../../testing/index.js';
+import { sampleOptions } from './draw-options.js';
 import { defaultOptions, type PbftOptions, parseOptions } from './options.js';
 
-const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
+const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
 
 test('the README lists each option with its default and its range', () => {
   const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
@@ -48,10 +48,10 @@ test('accepts options exactly at their limits', () => {
 
 test('samples only valid options, covering both short and long status intervals', () => {
   const random = seedRandom(1, 'options');
-  const drawn = Array.from({ length: 300 }, () => drawOptions(random));
-  for (const options of drawn) expect(parseOptions(options)).toEqual(options);
-  const ratios = drawn.map(({ statusMs, viewTimeoutMaxMs }) => viewTimeoutMaxMs / statusMs);
+  const sampled = Array.from({ length: 300 }, () => sampleOptions(random));
+  for (const options of sampled) expect(parseOptions(options)).toEqual(options);
+  const ratios = sampled.map(({ statusMs, viewTimeoutMaxMs }) => viewTimeoutMaxMs / statusMs);
   expect(Math.min(...ratios)).toBeLessThan(4.1);
   expect(Math.max(...ratios)).toBeGreaterThan(50);
-  expect(new Set(drawn.map(({ checkpointInterval }) => checkpointInterval)).size).toBe(7);
+  expect(new Set(sampled.map(({ checkpointInterval }) => checkpointInterval)).size).toBe(7);
 });

@@ -1,6 +1,6 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptions } from '../client/index.js';
-import { batchRequestsMax, clientsMax, requestsPerClientMax, windowMax } from './messages.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
+import { maxBatchRequests, maxClients, maxRequestsPerClient, maxWindow } from './messages.js';
 
 /** PBFT's options. Durations are in milliseconds of cluster time, and each field's name includes its unit. */
 export type PbftOptions = ClientOptions & {
@@ -47,14 +47,14 @@ export type PbftOptions = ClientOptions & {
   readonly readOnlyOptimisation: boolean;
 };
 
-const known = {
-  requestsPerBatchMax: { byDefault: 64, min: 1, max: batchRequestsMax },
+const optionSpecs = {
+  requestsPerBatchMax: { byDefault: 64, min: 1, max: maxBatchRequests },
   bytesPerBatchMax: { byDefault: 256 * 1024, min: 1_024, max: 512 * 1024 },
-  pipelineMax: { byDefault: 8, min: 1, max: windowMax },
+  pipelineMax: { byDefault: 8, min: 1, max: maxWindow },
   // Section 4.3 uses 128 and 256. Students submit few commands and should still see a checkpoint, which also
   // lets a misled replica catch up.
-  checkpointInterval: { byDefault: 16, min: 1, max: windowMax / 2 },
-  window: { byDefault: 64, min: 2, max: windowMax },
+  checkpointInterval: { byDefault: 16, min: 1, max: maxWindow / 2 },
+  window: { byDefault: 64, min: 2, max: maxWindow },
   viewTimeoutMs: { byDefault: 1_000, min: 50, max: 60_000 },
   viewTimeoutMaxMs: { byDefault: 16_000, min: 50, max: 600_000 },
   statusMs: { byDefault: 150, min: 20, max: 5_000 },
@@ -62,15 +62,15 @@ const known = {
   // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
   pendingRequestsMax: {
     byDefault: 1_024,
-    min: 16 * requestsPerClientMax,
-    max: clientsMax * requestsPerClientMax,
+    min: 16 * maxRequestsPerClient,
+    max: maxClients * maxRequestsPerClient,
   },
   tentativeExecution: false,
   readOnlyOptimisation: false,
-  ...clientOptions,
+  ...clientOptionSpecs,
   // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
-  retryMinMs: { ...clientOptions.retryMinMs, byDefault: 300 },
-  retryMaxMs: { ...clientOptions.retryMaxMs, byDefault: 4_000 },
+  retryMinMs: { ...clientOptionSpecs.retryMinMs, byDefault: 300 },
+  retryMaxMs: { ...clientOptionSpecs.retryMaxMs, byDefault: 4_000 },
 } as const;
 
 /**
@@ -78,7 +78,7 @@ const known = {
  * invalid ones.
  */
 export function parseOptions(given: unknown): PbftOptions {
-  const options = parseNamed('PBFT', known, given);
+  const options = parseNamedOptions('PBFT', optionSpecs, given);
   const { checkpointInterval, window, viewTimeoutMs, viewTimeoutMaxMs, statusMs } = options;
   if (window % checkpointInterval !== 0 || window < 2 * checkpointInterval) {
     throw new OptionsError(

@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import { batchDigest } from './digests.js';
-import { type Flight, prePrepare, prepare, proposal, request, TestGroup } from './testing/index.js';
+import { type InFlightMessage, prePrepare, makePrepare, makeProposal, makeRequest, TestGroup } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const views = (group: TestGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
   ids.map((id) => [group.state(id).view, group.state(id).isActive]);
 const without =
   (...ids: readonly string[]) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
 describe('recovery from crashes and message loss', () => {
   it('completes no view change with two of four replicas, and completes it once a third restarts', () => {
     const group = new TestGroup();
-    group.order(1, 'r0');
+    group.orderRequests(1, 'r0');
     group.crash('r0');
     group.crash('r1');
-    group.ask('client', 'r2', 'r3');
-    group.pass(20_000);
+    group.sendRequest('client', 'r2', 'r3');
+    group.advanceTime(20_000);
     // Both replicas have sent VIEW-CHANGE for view 1, and neither moves further on its own.
     expect(views(group, ['r2', 'r3'])).toEqual([
       [1, false],
       [1, false],
     ]);
     group.restart('r1');
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
@@ -32,7 +32,7 @@ describe('recovery from crashes and message loss', () => {
   it('retransmits a NEW-VIEW that no backup received', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 5_000 });
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'newView');
     expect(views(group, backups)).toEqual([
@@ -40,19 +40,19 @@ describe('recovery from crashes and message loss', () => {
       [1, false],
       [1, false],
     ]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
   it('makes progress under a new primary that lacks the checkpoint its view starts from', () => {
     const group = new TestGroup();
-    group.order(5, 'r0', without('r1'));
+    group.orderRequests(5, 'r0', without('r1'));
     expect(group.state('r1').executed).toBe(0);
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
     expect(new Set(backups.map((id) => group.store(id).digest())).size).toBe(1);
@@ -60,9 +60,9 @@ describe('recovery from crashes and message loss', () => {
 
   it('lets a new primary propose up to its pipeline limit before its state transfer completes', () => {
     const group = new TestGroup(4, { pipelineMax: 2 });
-    group.order(5, 'r0', without('r1'));
+    group.orderRequests(5, 'r0', without('r1'));
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'fetch');
     // The new view starts at sequence number 5.
@@ -74,25 +74,25 @@ describe('recovery from crashes and message loss', () => {
     const group = new TestGroup(7);
     const others = group.ids.slice(0, 6);
     for (const view of [1, 2]) {
-      group.ask('client', ...others);
+      group.sendRequest('client', ...others);
       for (const id of others) group.fire(id, 'view');
       group.settle(without('r6'));
       expect(views(group, others)).toEqual(others.map(() => [view, true]));
     }
     expect(views(group, ['r6'])).toEqual([[0, true]]);
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(views(group)).toEqual(group.ids.map(() => [2, true]));
     expect(group.executed()).toEqual(group.ids.map(() => 2));
   });
 
   it('makes checkpoints stable before and after a view change', () => {
     const group = new TestGroup();
-    group.order(4, 'r0');
+    group.orderRequests(4, 'r0');
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle();
-    group.order(3, 'r1');
+    group.orderRequests(3, 'r1');
     expect(backups.map((id) => [group.state(id).view, group.state(id).stable.sequence])).toEqual(
       backups.map(() => [1, 8]),
     );
@@ -101,29 +101,29 @@ describe('recovery from crashes and message loss', () => {
   it('recovers batches that were above the high watermark once the watermark advances', () => {
     const group = new TestGroup(4, { pipelineMax: 16 });
     // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
-    const toAll = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'checkpoint';
-    group.order(9, 'r0', toAll);
+    const toAll = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'checkpoint';
+    group.orderRequests(9, 'r0', toAll);
     expect([group.state('r3').stable.sequence, group.state('r3').slots[9]]).toEqual([0, undefined]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([9, 9, 9, 9]);
-    expect(group.noted('state-sent')).toEqual([]);
+    expect(group.nodesThatNoted('state-sent')).toEqual([]);
   });
 
   it('retransmits a whole window of missed slots in response to one status message', () => {
     const group = new TestGroup(4, { checkpointInterval: 64, window: 128 });
-    group.order(50, 'r0', without('r3'));
+    group.orderRequests(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
     // An idle replica sends its status only every eighth tick.
-    group.pass(9 * group.options.statusMs);
+    group.advanceTime(9 * group.options.statusMs);
     expect(group.executed()).toEqual([50, 50, 50, 50]);
   });
 
   it('orders a request that only one backup received, even if the client never retransmits', () => {
     const group = new TestGroup();
-    group.ask('client', 'r2');
+    group.sendRequest('client', 'r2');
     group.settle(({ message }) => message.type !== 'request');
     expect(group.executed()).toEqual([0, 0, 0, 0]);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(group.executed()).toEqual([1, 1, 1, 1]);
     expect(views(group)).toEqual(group.ids.map(() => [0, true]));
   });
@@ -131,16 +131,16 @@ describe('recovery from crashes and message loss', () => {
 
 it('builds no prepared certificate from prepares without a pre-prepare', () => {
   const group = new TestGroup();
-  group.lie('r0');
-  group.lie('r2');
-  group.lie('r3');
-  const batch = [request('a', 1)];
-  const body = proposal(0, 1, batch);
-  for (const from of ['r2', 'r3']) group.say(from, { type: 'prepare', prepare: prepare(from, body) }, 'r1');
+  group.markByzantine('r0');
+  group.markByzantine('r2');
+  group.markByzantine('r3');
+  const batch = [makeRequest('a', 1)];
+  const body = makeProposal(0, 1, batch);
+  for (const from of ['r2', 'r3']) group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, body) }, 'r1');
   group.settle();
   expect(group.state('r1').slots[1]).toMatchObject({ prepared: null, accepted: null });
-  expect(group.underWay('commit')).toEqual([]);
-  group.say('r0', prePrepare('r0', 0, 1, batch), 'r1');
+  expect(group.inFlightOfType('commit')).toEqual([]);
+  group.sendFrom('r0', prePrepare('r0', 0, 1, batch), 'r1');
   group.flush('r1');
   expect(group.state('r1').slots[1]?.prepared?.prePrepare.body.digest).toBe(batchDigest(batch));
 });

@@ -1,7 +1,7 @@
 import type { DiskOp, Proposal } from '../../core/index.js';
 import { nullDigest } from './digests.js';
 import type { Batch, SignedPrePrepare } from './messages.js';
-import { shownDigits } from './observe.js';
+import { shortDigestLength } from './observe.js';
 
 /**
  * Extracts the accepted pre-prepares and their batches from a replica's disk writes. It skips a pre-prepare
@@ -17,10 +17,10 @@ export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
   }
   return values.flatMap(({ key, value }) => {
     if (!key.startsWith('accepted/')) return [];
-    const { view: reign, sequence, digest } = (value as SignedPrePrepare).body;
+    const { view: epoch, sequence, digest } = (value as SignedPrePrepare).body;
     const batch = digest === nullDigest ? [] : batches.get(sequence);
     if (batch === undefined) return [];
     const commands = batch.flatMap(({ body }) => body.operations);
-    return [{ sequence, reign, digest: digest.slice(0, shownDigits), commands }];
+    return [{ sequence, epoch, digest: digest.slice(0, shortDigestLength), commands }];
   });
 }

@@ -2,11 +2,11 @@ import type { Protocol, Senders } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { sampleOptions } from './draw-options.js';
+import { manifest } from './facts.js';
+import { pbftMutator } from './forge.js';
 import { PbftChecker } from './invariants.js';
-import { type PbftMessage, signaturesMax, signedParts } from './messages.js';
+import { type PbftMessage, maxSignaturesPerMessage, signedParts } from './messages.js';
 import type { PbftOptions } from './options.js';
 import { proposalsIn } from './proposals.js';
 import { pbftReplica } from './replica.js';
@@ -32,29 +32,29 @@ const senders: Senders<PbftMessage> = {
 
 /** The PBFT protocol definition that the runtime and the simulator use. */
 export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: pbftReplica },
-    client: { ...facts.instances.client, process: pbftClient },
+    server: { ...manifest.instances.server, process: pbftReplica },
+    client: { ...manifest.instances.client, process: pbftClient },
   },
-  forgery,
+  mutator: pbftMutator,
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  signed: { ...facts.signed, partsOf: signedParts, partsMax: signaturesMax, provesSnapshots: true },
+  signed: { ...manifest.signed, statementsIn: signedParts, maxStatements: maxSignaturesPerMessage, provesSnapshots: true },
   describe,
   proposalsIn,
-  bears: {
-    ...facts.bears,
+  faultModel: {
+    ...manifest.faultModel,
     // A request needs three round trips, which must fit within the view timeout (section 4.4).
     links: ({ viewTimeoutMs, statusMs }) => ({
       roundTripMs: viewTimeoutMs / 6,
       heartbeatMs: statusMs,
-      halfLinks: true,
+      toleratesPartialConnectivity: true,
     }),
-    drawOptions,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (voters, options) => new PbftChecker(voters, options),
   },
 };

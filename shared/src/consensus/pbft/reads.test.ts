@@ -10,8 +10,8 @@ const readers = (group: TestGroup): readonly string[] => group.reads.map(({ from
 describe('read-only requests (section 5.1.3)', () => {
   it('every replica answers a read from its own store', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(2, 'r0');
-    group.say('client', read, ...group.ids);
+    group.orderRequests(2, 'r0');
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
@@ -24,35 +24,35 @@ describe('read-only requests (section 5.1.3)', () => {
       firstUnanswered: 1,
       operation: read.operation,
     };
-    group.say('client', { ...read, operation: encodeEnvelope(envelope) }, ...group.ids);
+    group.sendFrom('client', { ...read, operation: encodeEnvelope(envelope) }, ...group.ids);
     expect(readers(group)).toEqual([]);
   });
 
   it('ignores reads after a restart until the store has caught up', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(2, 'r0');
+    group.orderRequests(2, 'r0');
     group.crash('r1');
     group.restart('r1');
-    group.say('client', read, 'r1');
+    group.sendFrom('client', read, 'r1');
     expect(readers(group)).toEqual([]);
-    group.pass(1_000);
-    group.say('client', read, 'r1');
+    group.advanceTime(1_000);
+    group.sendFrom('client', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
   });
 
   it('ignores reads after a view change has rolled back a tentatively answered request', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
-    const asked = group.ask('client', ...group.ids);
+    const asked = group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');
     expect(group.replies.map(({ message }) => message.tentative)).toEqual([true, true, true, true]);
     for (const id of group.ids.slice(1)) group.fire(id, 'view');
     group.settle(({ message }) => message.type === 'viewChange' || message.type === 'newView');
     expect(group.ids.map((id) => group.state(id).view)).toEqual([1, 1, 1, 1]);
-    group.say('client', read, ...group.ids);
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);
-    group.say('client', { type: 'request', request: asked }, ...group.ids);
-    group.pass(1_000);
-    group.say('client', read, ...group.ids);
+    group.sendFrom('client', { type: 'request', request: asked }, ...group.ids);
+    group.advanceTime(1_000);
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
@@ -84,30 +84,30 @@ describe('read-only requests (section 5.1.3)', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
     const { reads } = group.state('r1');
     for (let query = -1_023; query < 0; query++) reads.push({ query, client: `c${query}`, number: 1 });
-    group.say('a', read, 'r1');
+    group.sendFrom('a', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
     reads.push({ query: 0, client: 'c0', number: 1 });
-    group.say('a', read, 'r1');
+    group.sendFrom('a', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
     expect(group.notes).toEqual([{ node: 'r1', code: 'read-refused', data: { client: 'a', number: 1 } }]);
   });
 
   it('ignores reads while a snapshot is being installed', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
-    group.say('r3', { type: 'fetch', sequence: 4 }, 'r0');
-    for (const flight of group.underWay('state')) group.deliver(flight);
-    group.say('client', read, 'r3');
+    group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
+    group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
+    for (const flight of group.inFlightOfType('state')) group.deliver(flight);
+    group.sendFrom('client', read, 'r3');
     expect(readers(group)).toEqual([]);
     group.flush('r3');
-    group.say('client', read, 'r3');
+    group.sendFrom('client', read, 'r3');
     expect(readers(group)).toEqual(['r3']);
   });
 
   it('ignores reads when the optimisation is off', () => {
     const group = new TestGroup();
-    group.order(1, 'r0');
-    group.say('client', read, ...group.ids);
+    group.orderRequests(1, 'r0');
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);
   });
 });

@@ -1,13 +1,13 @@
 import { type NodeId, note } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
-import { type ReadMessage, readsPerClientMax } from './messages.js';
+import { type ReadMessage, maxReadsPerClient } from './messages.js';
 import { type Step, sendToClient } from './step.js';
 
 /**
  * Maximum number of reads that wait for the store. Further reads are dropped, and their clients fall back to
  * ordering them.
  */
-const readsMax = 1_024;
+const maxPendingReads = 1_024;
 
 /**
  * Answers a read-only request from this replica's store, which holds only committed requests (section 5.1.3).
@@ -19,14 +19,14 @@ export function onRead(step: Step, client: NodeId, { number, operation }: ReadMe
   if (!isOwnCommand(client, operation, false)) return;
   // After a restart or a rollback, the store may lack a write that was already acknowledged. The client can
   // still have the read ordered.
-  const isBehind = state.installing !== null || state.handed < state.readsFrom;
+  const isBehind = state.installing !== null || state.lastSubmitted < state.readsFrom;
   if (!state.options.readOnlyOptimisation || isBehind) return;
   const ofClient = state.reads.filter((read) => read.client === client).length;
-  if (state.reads.length >= readsMax || ofClient >= readsPerClientMax)
+  if (state.reads.length >= maxPendingReads || ofClient >= maxReadsPerClient)
     return note(step, 'read-refused', { client, number });
   const query = state.nextQuery++;
   // The read must reflect tentative replies, so it waits until those requests commit (section 5.1.3).
-  const atIndex = state.handedIndex + (state.tentative?.entries ?? 0);
+  const atIndex = state.submittedIndex + (state.tentative?.entries ?? 0);
   state.reads.push({ query, client, number });
   step.effects.push({ type: 'query', query, operation, atIndex });
 }

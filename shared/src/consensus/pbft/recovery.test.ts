@@ -4,17 +4,17 @@ import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import type { PbftState } from './state.js';
 import {
-  certificate,
-  type Flight,
+  makeCertificate,
+  type InFlightMessage,
   prePrepare,
-  proposal,
-  request,
-  signed,
+  makeProposal,
+  makeRequest,
+  makeStatement,
   TestGroup,
 } from './testing/index.js';
 
 /** Extracts the state on which a replica's votes depend. A restart must not change it. */
-function promisedBy({ view, isActive, begun, stable, slots, snapshot }: PbftState, self: string) {
+function durableStateOf({ view, isActive, newViewRecord, stable, slots, snapshot }: PbftState, self: string) {
   const taken = Object.values(slots).filter(({ accepted }) => accepted !== null);
   const places = taken.map(({ prepares, commits, ...slot }) => ({
     ...slot,
@@ -22,7 +22,7 @@ function promisedBy({ view, isActive, begun, stable, slots, snapshot }: PbftStat
     prepare: prepares[self]?.body.view === view ? prepares[self] : undefined,
     commit: commits[self],
   }));
-  return { view, isActive, begun, stable, places, snapshot };
+  return { view, isActive, newViewRecord, stable, places, snapshot };
 }
 
 function restart(group: TestGroup, id: string): PbftState {
@@ -35,16 +35,16 @@ function restart(group: TestGroup, id: string): PbftState {
 describe('replica restart', () => {
   it.each(['r0', 'r2'])('restores the votes that %s had sent', (id) => {
     const group = new TestGroup();
-    group.order(5, 'r0');
-    group.order(1, 'r0', ({ message }) => message.type !== 'commit');
-    group.order(1, 'r0', ({ message }) => message.type === 'prePrepare');
+    group.orderRequests(5, 'r0');
+    group.orderRequests(1, 'r0', ({ message }) => message.type !== 'commit');
+    group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
     group.flush();
-    const before = promisedBy(group.state(id), id);
+    const before = durableStateOf(group.state(id), id);
     expect(before.places.map(({ sequence }) => sequence)).toEqual([5, 6, 7]);
     const after = restart(group, id);
-    expect(promisedBy(after, id)).toEqual(before);
+    expect(durableStateOf(after, id)).toEqual(before);
     // Other replicas retransmit everything after the snapshot. Clients may already have seen later results.
-    expect(after).toMatchObject({ executed: 4, handed: 4, appliedIndex: 4, handedIndex: 4 });
+    expect(after).toMatchObject({ executed: 4, lastSubmitted: 4, appliedIndex: 4, submittedIndex: 4 });
     expect(after).toMatchObject({ readsFrom: 6, nextSequence: 8 });
     expect(after.newest).toEqual([{ client: 'client', number: 4 }]);
   });
@@ -52,22 +52,22 @@ describe('replica restart', () => {
   it('restores the current view, including slots whose batches were missing', () => {
     const group = new TestGroup();
     // r2 never receives the first batch, which prepares at r3.
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (to !== 'r2' || message.type !== 'prePrepare'),
     );
     group.crash('r0');
-    group.ask('other', 'r1', 'r2', 'r3');
+    group.sendRequest('other', 'r1', 'r2', 'r3');
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle(({ to, message }) => to !== 'r2' || !['batch', 'prePrepare'].includes(message.type));
-    const before = promisedBy(group.state('r2'), 'r2');
+    const before = durableStateOf(group.state('r2'), 'r2');
     expect(before).toMatchObject({ view: 1, isActive: true, places: [{ batch: null }] });
     const after = restart(group, 'r2');
-    expect(promisedBy(after, 'r2')).toEqual({
+    expect(durableStateOf(after, 'r2')).toEqual({
       ...before,
       places: [{ ...before.places[0], prepare: undefined, commit: undefined }],
     });
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(group.state('r2').executed).toBe(2);
   });
 
@@ -75,55 +75,55 @@ describe('replica restart', () => {
     const group = new TestGroup();
     const backups = ['r1', 'r2', 'r3'];
     // The first request prepares. The others reach only r1 and are never seen again.
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
-    for (let i = 0; i < 3; i++) group.ask('lost', 'r0');
+    for (let i = 0; i < 3; i++) group.sendRequest('lost', 'r0');
     group.settle(({ to, message }) => to === 'r1' && message.type === 'prePrepare');
     group.crash('r0');
-    group.ask('other', ...backups);
+    group.sendRequest('other', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'commit');
     for (const id of backups) {
-      const before = promisedBy(group.state(id), id);
+      const before = durableStateOf(group.state(id), id);
       expect(before.places.slice(0, 2)).toMatchObject([{ sequence: 1 }, { sequence: 2 }]);
-      expect(promisedBy(restart(group, id), id)).toEqual(before);
+      expect(durableStateOf(restart(group, id), id)).toEqual(before);
       expect(group.state(id).nextSequence).toBe(3);
     }
-    group.pass(2_000);
-    group.order(4, 'r1');
+    group.advanceTime(2_000);
+    group.orderRequests(4, 'r1');
     expect(group.state('r2').stable.sequence).toBe(4);
     expect(Object.keys(restart(group, 'r2').slots)).toEqual(['5', '6']);
   });
 
   it('restores all slots between the watermarks', () => {
     const group = new TestGroup();
-    group.order(8, 'r0', ({ message }) => message.type !== 'checkpoint');
+    group.orderRequests(8, 'r0', ({ message }) => message.type !== 'checkpoint');
     expect(Object.keys(restart(group, 'r1').slots)).toHaveLength(8);
   });
 
   it('resumes a view change that was in progress', () => {
     const group = new TestGroup();
-    group.order(1, 'r0');
-    group.ask('client', 'r2');
+    group.orderRequests(1, 'r0');
+    group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
-    const before = promisedBy(group.state('r2'), 'r2');
+    const before = durableStateOf(group.state('r2'), 'r2');
     expect(before).toMatchObject({ view: 1, isActive: false, places: [{ sequence: 1 }] });
-    expect(promisedBy(restart(group, 'r2'), 'r2')).toEqual(before);
+    expect(durableStateOf(restart(group, 'r2'), 'r2')).toEqual(before);
   });
 
   it('ignores slot data on disk from before the last stable checkpoint', () => {
     const group = new TestGroup();
-    group.order(9, 'r0');
+    group.orderRequests(9, 'r0');
     const state = restart(group, 'r1');
     expect(Object.keys(state.slots)).toEqual(['9']);
-    group.order(3, 'r0');
+    group.orderRequests(3, 'r0');
     expect(restart(group, 'r1')).toMatchObject({ slots: {}, readsFrom: 12, nextSequence: 13 });
   });
 
   it('starts a state transfer if it is behind its stable checkpoint', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', ({ from, to }: Flight) => from !== 'r3' && to !== 'r3');
-    group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
+    group.orderRequests(4, 'r0', ({ from, to }: InFlightMessage) => from !== 'r3' && to !== 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(restart(group, 'r3')).toMatchObject({
       stable: { sequence: 4 },
@@ -140,10 +140,10 @@ describe('invalid disk contents', () => {
     const state = pbftReplica.create({ self: 'r1', run: 'run', voters, options, seed: 1 });
     return pbftReplica.step(state, { type: 'start', now: 1, disk: { ...emptyDisk, values } });
   };
-  const batch = [request('a', 1)];
-  const body = proposal(0, 1, batch);
+  const batch = [makeRequest('a', 1)];
+  const body = makeProposal(0, 1, batch);
   const { prePrepare: accepted } = prePrepare('r0', 0, 1, batch);
-  const prepared = certificate('r0', ['r1', 'r2'], body);
+  const prepared = makeCertificate('r0', ['r1', 'r2'], body);
   const kept = { sequence: 1, batch };
 
   it.each<[string, { readonly [key: string]: unknown }]>([
@@ -151,7 +151,7 @@ describe('invalid disk contents', () => {
     ['an incomplete view record', { view: { view: 1 } }],
     ['an incomplete checkpoint', { stable: { sequence: 4 } }],
     ['an empty NEW-VIEW record', { newView: {} }],
-    ['a prepare in place of a pre-prepare', { 'accepted/1': signed('r0', 'prepare', body), 'batch-0/1': kept }],
+    ['a prepare in place of a pre-prepare', { 'accepted/1': makeStatement('r0', 'prepare', body), 'batch-0/1': kept }],
     ['a certificate without prepares', { 'prepared/1': { prePrepare: accepted }, 'batch-0/1': kept }],
     ['a batch without a sequence number', { 'batch-0/1': { batch } }],
     ['a pre-prepare without its batch', { 'accepted/1': accepted }],

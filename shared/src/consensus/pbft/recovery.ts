@@ -1,43 +1,43 @@
 import * as v from 'valibot';
-import { assert, type DiskImage } from '../../core/index.js';
-import { ownCheckpoint } from './checkpoints.js';
+import { assert, type DiskContents } from '../../core/index.js';
+import { recordOwnCheckpoint } from './checkpoints.js';
 import { batchDigest, stateDigest } from './digests.js';
 import type { SignedPrePrepare } from './messages.js';
 import { knownBatch } from './new-view.js';
-import { batchesKeptMax } from './normal.js';
+import { maxBatchesPerSlot } from './normal.js';
 import {
   batchSchema,
   certificateSchema,
   newViewSchema,
   prePrepareSchema,
-  stableSchema,
+  stableCheckpointSchema,
   stateMetaSchema,
   viewChangeSchema,
 } from './schemas.js';
-import { isInWindow, slotAt, slotsOf } from './slots.js';
-import type { KeptBatch, PbftState, Slot } from './state.js';
-import { newViewKey, type SlotKey, slotKey, stableKey, statementOf, viewKey } from './step.js';
+import { isInWindow, getOrCreateSlot, slotsOf } from './slots.js';
+import type { StoredBatch, PbftState, Slot } from './state.js';
+import { newViewKey, type SlotKey, slotKey, stableKey, createStatement, viewKey } from './step.js';
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const viewSchema = v.strictObject({ view: whole, isActive: v.boolean() });
-const begunSchema = v.nullable(
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const viewSchema = v.strictObject({ view: nonNegativeInteger, isActive: v.boolean() });
+const newViewRecordSchema = v.nullable(
   v.strictObject({ newView: newViewSchema, viewChanges: v.array(viewChangeSchema) }),
 );
-const keptSchema = v.strictObject({ sequence: whole, batch: batchSchema });
+const storedBatchSchema = v.strictObject({ sequence: nonNegativeInteger, batch: batchSchema });
 
-const neverKept = { sequence: 0, batch: [] };
+const noStoredBatch = { sequence: 0, batch: [] };
 
 /**
  * Restores a restarted replica from disk: its view, any view change in progress, and its accepted and
  * prepared slots. Commits are not persisted, so execution resumes at the snapshot and other replicas
  * retransmit the rest. Throws if the disk contents are invalid.
  */
-export function recover(state: PbftState, disk: DiskImage): void {
+export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const { values } = disk;
-  const held = values[viewKey];
-  if (held !== undefined) Object.assign(state, v.parse(viewSchema, held));
-  if (values[stableKey] !== undefined) state.stable = v.parse(stableSchema, values[stableKey]);
-  if (values[newViewKey] !== undefined) state.begun = v.parse(begunSchema, values[newViewKey]);
+  const stored = values[viewKey];
+  if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));
+  if (values[stableKey] !== undefined) state.stable = v.parse(stableCheckpointSchema, values[stableKey]);
+  if (values[newViewKey] !== undefined) state.newViewRecord = v.parse(newViewRecordSchema, values[newViewKey]);
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);
@@ -48,36 +48,36 @@ export function recover(state: PbftState, disk: DiskImage): void {
   state.nextSequence = (taken.at(-1)?.sequence ?? low) + 1;
 }
 
-function recoverSnapshot(state: PbftState, { snapshot }: DiskImage): void {
+function recoverSnapshot(state: PbftState, { snapshot }: DiskContents): void {
   if (snapshot === null) return;
   const meta = v.parse(stateMetaSchema, snapshot.meta);
   assert(snapshot.digest !== undefined, 'the runtime must supply the digest of a snapshot on disk');
   const digest = stateDigest(snapshot.digest, meta);
   state.snapshot = { meta, digest };
-  state.handed = meta.sequence;
+  state.lastSubmitted = meta.sequence;
   state.executed = meta.sequence;
-  state.handedIndex = meta.index;
+  state.submittedIndex = meta.index;
   state.appliedIndex = meta.index;
   state.newest = [...meta.newest];
-  ownCheckpoint(state, { sequence: meta.sequence, digest });
+  recordOwnCheckpoint(state, { sequence: meta.sequence, digest });
 }
 
-function recoverSlot(state: PbftState, values: DiskImage['values'], sequence: number): void {
+function recoverSlot(state: PbftState, values: DiskContents['values'], sequence: number): void {
   const read = (what: SlotKey): unknown => values[slotKey(state, what, sequence)];
-  const kept: KeptBatch[] = [];
-  for (let place = 0; place < batchesKeptMax; place++) {
-    const held = read(`batch-${place}`);
-    const { sequence: of, batch } = held === undefined ? neverKept : v.parse(keptSchema, held);
+  const kept: StoredBatch[] = [];
+  for (let place = 0; place < maxBatchesPerSlot; place++) {
+    const stored = read(`batch-${place}`);
+    const { sequence: of, batch } = stored === undefined ? noStoredBatch : v.parse(storedBatchSchema, stored);
     if (of === sequence) kept.push({ digest: batchDigest(batch), batch, place });
   }
-  if (kept.length > 0) slotAt(state, sequence).kept = kept;
+  if (kept.length > 0) getOrCreateSlot(state, sequence).storedBatches = kept;
   const accepted = read('accepted') === undefined ? null : v.parse(prePrepareSchema, read('accepted'));
   if (accepted !== null && accepted.body.sequence === sequence) {
-    recoverAccepted(state, slotAt(state, sequence), accepted);
+    recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);
   }
   const certificate = read('prepared') === undefined ? null : v.parse(certificateSchema, read('prepared'));
   if (certificate?.prePrepare.body.sequence !== sequence) return;
-  const slot = slotAt(state, sequence);
+  const slot = getOrCreateSlot(state, sequence);
   const { view, digest } = certificate.prePrepare.body;
   slot.prepared = certificate;
   slot.isPreparedDurable = true;
@@ -93,7 +93,7 @@ function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrep
   slot.batch = batch;
   slot.isAcceptedDurable = true;
   if (prePrepare.signer === state.self) return;
-  slot.ownPrepare = statementOf(state, 'prepare', prePrepare.body);
+  slot.ownPrepare = createStatement(state, 'prepare', prePrepare.body);
   slot.prepares[state.self] = slot.ownPrepare;
 }
 
@@ -102,10 +102,10 @@ function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrep
  * persisted individually.
  */
 function recoverView(state: PbftState): void {
-  for (const prePrepare of state.begun?.newView.body.prePrepares ?? []) {
+  for (const prePrepare of state.newViewRecord?.newView.body.prePrepares ?? []) {
     const { sequence, view } = prePrepare.body;
     if (!isInWindow(state, sequence)) continue;
-    const slot = slotAt(state, sequence);
+    const slot = getOrCreateSlot(state, sequence);
     if (slot.accepted?.body.view === view) continue;
     slot.accepted = prePrepare;
     slot.batch = null;

@@ -9,26 +9,26 @@ import {
   onPersisted,
   onPrePrepare,
   onPrepare,
-  prepareIfAgreed,
-  propose,
+  markPreparedIfQuorum,
+  proposeBatches,
 } from './normal.js';
-import { observe, standing } from './observe.js';
+import { observe, roleStatus } from './observe.js';
 import type { PbftOptions } from './options.js';
 import { onQueried, onRead } from './reads.js';
-import { recover } from './recovery.js';
+import { recoverFromDisk } from './recovery.js';
 import { onRequest } from './requests.js';
 import { slotsOf } from './slots.js';
 import { createState, type PbftState } from './state.js';
-import { askForBatches, onStatus, onStatusTimeout, startStatusTimer, statusOf } from './status.js';
+import { requestMissingBatches, onStatus, onStatusTimeout, startStatusTimer, createStatusMessage } from './status.js';
 import { broadcast, fetchTimer, isReplica, type Step, send, statusTimer, viewTimer } from './step.js';
 import { onFetch, onFetchTimeout, onSnapshotSent, startFetch } from './transfer.js';
 import {
-  followWhoLeftAlone,
+  followLoneViewChange,
   onNewView,
   onViewChange,
   onViewTimeout,
-  ownViewChange,
-  watchRequests,
+  createOwnViewChange,
+  updateRequestTimer,
 } from './view-change.js';
 
 /** The PBFT replica process, which runs on each voter. */
@@ -36,7 +36,7 @@ export const pbftReplica: Process<PbftState, PbftMessage, PbftOptions> = {
   create: createState,
   step,
   observe,
-  standing,
+  leadershipStatus: roleStatus,
 };
 
 function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMessage>[] {
@@ -45,9 +45,9 @@ function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMe
   executeCommitted(current);
   takeCheckpointIfDue(current);
   executeTentatively(current);
-  propose(current);
-  watchRequests(current);
-  askForBatches(current);
+  proposeBatches(current);
+  updateRequestTimer(current);
+  requestMissingBatches(current);
   return current.effects;
 }
 
@@ -55,7 +55,7 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
   const { state } = step;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return afterStart(step);
     case 'deliver':
       return onDeliver(step, event.from, event.message, event.snapshot?.digest);
@@ -68,7 +68,7 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
     case 'queried':
       return onQueried(step, event.query, event.result);
     case 'peerUp':
-      if (isReplica(state, event.peer)) send(step, event.peer, statusOf(state));
+      if (isReplica(state, event.peer)) send(step, event.peer, createStatusMessage(state));
       return;
     case 'snapshotTaken':
       assert(event.digest !== undefined, 'the runtime must supply the digest of a snapshot');
@@ -102,8 +102,8 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
 function afterStart(step: Step): void {
   const { state } = step;
   startStatusTimer(step);
-  if (state.isActive) for (const slot of slotsOf(state)) prepareIfAgreed(step, slot);
-  else broadcast(step, { type: 'viewChange', viewChange: ownViewChange(state) });
+  if (state.isActive) for (const slot of slotsOf(state)) markPreparedIfQuorum(step, slot);
+  else broadcast(step, { type: 'viewChange', viewChange: createOwnViewChange(state) });
   if (state.executed < state.stable.sequence) startFetch(step);
 }
 
@@ -145,7 +145,7 @@ function onTimeout(step: Step, timer: string): void {
   if (timer === viewTimer) return onViewTimeout(step);
   if (timer === statusTimer) {
     onStatusTimeout(step);
-    return followWhoLeftAlone(step);
+    return followLoneViewChange(step);
   }
   assert(timer === fetchTimer, `unknown timer: ${timer}`);
   return onFetchTimeout(step);

@@ -1,21 +1,21 @@
-import { type ReportRule, ruleNamed } from '../../core/index.js';
-import { rules } from './rules.js';
+import { type TraceInvariant, getInvariant } from '../../core/index.js';
+import { pbftInvariants } from './rules.js';
 
-const rule = (name: string) => ruleNamed(rules, name);
+const invariant = (name: string) => getInvariant(pbftInvariants, name);
 
 /**
  * The PBFT invariants that can be checked from the roles, digests and slots in a trace. The view is checked
  * for monotonicity only within one incarnation.
  */
-export const reportRules: readonly ReportRule[] = [
-  { ...rule('agreement'), kind: 'applied' },
-  { ...rule('one-prepared'), kind: 'prepared' },
-  { ...rule('executed-in-order'), kind: 'in-order' },
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...invariant('agreement'), kind: 'applied' },
+  { ...invariant('one-prepared'), kind: 'prepared' },
+  { ...invariant('executed-in-order'), kind: 'in-order' },
   {
     name: 'one-primary-a-view',
     sentence: 'At most one replica is the primary of a view.',
     kind: 'leads',
     role: 'primary',
   },
-  { ...rule('view-never-back'), kind: 'reign-rises' },
+  { ...invariant('view-monotonic'), kind: 'epoch-monotonic' },
 ];

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes, Solo } from '../../testing/index.js';
-import { clientsMax, type PbftMessage, type Request, replyBytesMax } from './messages.js';
+import { bytes, ProcessHarness } from '../../testing/index.js';
+import { maxClients, type PbftMessage, type Request, maxReplyBytes } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import type { PbftState } from './state.js';
-import { prePrepare, request, TestGroup, toldInShort } from './testing/index.js';
+import { prePrepare, makeRequest, TestGroup, formatEffectsCompactly } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 
 describe('request handling', () => {
   it('resends the cached reply for a repeated request without executing it again', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle();
-    group.say('client', { type: 'request', request: asked }, ...all);
+    group.sendFrom('client', { type: 'request', request: asked }, ...all);
     group.settle();
     expect(group.executed()).toEqual([1, 1, 1, 1]);
     expect(group.replies).toHaveLength(8);
@@ -22,10 +22,10 @@ describe('request handling', () => {
 
   it('orders an executed request again for a backup that lost the reply, at most once per view', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle();
     for (let i = 0; i < 3; i++) {
-      group.say('r3', { type: 'request', request: asked }, 'r0');
+      group.sendFrom('r3', { type: 'request', request: asked }, 'r0');
       group.settle();
     }
     expect(group.executed()).toEqual([2, 2, 2, 2]);
@@ -34,47 +34,47 @@ describe('request handling', () => {
 
   it('does not order a stale request that a replica replays', () => {
     const group = new TestGroup();
-    const first = group.ask('client', 'r0');
+    const first = group.sendRequest('client', 'r0');
     group.settle();
-    group.order(1, 'r0');
-    group.say('r3', { type: 'request', request: first }, 'r0');
+    group.orderRequests(1, 'r0');
+    group.sendFrom('r3', { type: 'request', request: first }, 'r0');
     group.settle();
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
   it('does not start a view change for a stale request, even after a restart', () => {
     const group = new TestGroup();
-    const first = group.ask('client', 'r0');
+    const first = group.sendRequest('client', 'r0');
     group.settle();
-    group.order(3, 'r0');
+    group.orderRequests(3, 'r0');
     // After the restart r3 has the checkpoint but no cached replies.
     group.crash('r3');
     group.restart('r3');
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([4, 4, 4, 4]);
-    for (const each of ['client', 'r2']) group.say(each, { type: 'request', request: first }, 'r3');
-    group.pass(10_000);
+    for (const each of ['client', 'r2']) group.sendFrom(each, { type: 'request', request: first }, 'r3');
+    group.advanceTime(10_000);
     expect(group.state('r3').waiting).toEqual([]);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
   it('limits each client to its quota of pending requests and keeps the newest', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
-    for (let i = 0; i < 100; i++) group.ask('flooder', 'r1');
+    for (let i = 0; i < 100; i++) group.sendRequest('flooder', 'r1');
     const numbers = group.state('r1').waiting.map(({ request }) => request.body.number);
     // The first request stays because the view timer is running for it.
     expect(numbers).toEqual([1, 94, 95, 96, 97, 98, 99, 100]);
-    group.say('flooder', { type: 'request', request: request('flooder', 5) }, 'r1');
+    group.sendFrom('flooder', { type: 'request', request: makeRequest('flooder', 5) }, 'r1');
     expect(group.state('r1').waiting).toHaveLength(8);
     expect(group.state('r1').waiting[1]?.request.body.number).toBe(94);
-    group.ask('client', 'r1');
+    group.sendRequest('client', 'r1');
     expect(group.state('r1').waiting.at(-1)?.request.signer).toBe('client');
   });
 
   it('evicts a client’s lowest-numbered pending request regardless of arrival order', () => {
     const group = new TestGroup();
     const asks = (...numbers: readonly number[]): readonly number[] => {
-      for (const number of numbers) group.say('c', { type: 'request', request: request('c', number) }, 'r1');
+      for (const number of numbers) group.sendFrom('c', { type: 'request', request: makeRequest('c', number) }, 'r1');
       return group.state('r1').waiting.map((waiting) => waiting.request.body.number);
     };
     expect(asks(1, 9, 3, 4, 5, 6, 7, 8, 10)).toEqual([1, 9, 4, 5, 6, 7, 8, 10]);
@@ -85,9 +85,9 @@ describe('request handling', () => {
 
   it('keeps other clients’ pending requests when one client’s request is executed', () => {
     const group = new TestGroup();
-    group.say('a', { type: 'request', request: request('a', 1) }, 'r1');
+    group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r1');
     group.flights.length = 0;
-    group.say('c', { type: 'request', request: request('c', 5) }, 'r0');
+    group.sendFrom('c', { type: 'request', request: makeRequest('c', 5) }, 'r0');
     group.settle();
     expect(group.state('r1').waiting.map((waiting) => waiting.request.signer)).toEqual(['a']);
   });
@@ -95,10 +95,10 @@ describe('request handling', () => {
   it('distinguishes two clients’ requests with the same number after a view change', () => {
     const group = new TestGroup();
     const backups = ['r1', 'r2', 'r3'];
-    group.say('a', { type: 'request', request: request('a', 1) }, 'r0');
+    group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r0');
     group.settle(({ message }) => message.type !== 'commit');
     group.crash('r0');
-    group.say('b', { type: 'request', request: request('b', 1) }, ...backups);
+    group.sendFrom('b', { type: 'request', request: makeRequest('b', 1) }, ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle();
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
@@ -108,12 +108,12 @@ describe('request handling', () => {
     const group = new TestGroup(4, { pipelineMax: 1 });
     const asks = (first: number, count: number, ...to: readonly string[]): void => {
       for (let number = first; number < first + count; number++)
-        group.say('liar', { type: 'request', request: request('liar', number) }, ...to);
+        group.sendFrom('liar', { type: 'request', request: makeRequest('liar', number) }, ...to);
     };
     // The client's quota at the primary is full when the backups forward its last request.
     asks(1, 9, 'r0');
     asks(10, 1, 'r1', 'r2', 'r3');
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
     // The backups' forwarded copies of this request are lost, and it later becomes stale.
     asks(11, 1, 'r1', 'r2', 'r3');
@@ -122,49 +122,49 @@ describe('request handling', () => {
       asks(number, 1, 'r0');
       group.settle();
     }
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
   it('drops new requests when the pending queue is full', () => {
     const group = new TestGroup(4, { pendingRequestsMax: 128 });
-    for (let i = 0; i < 150; i++) group.ask(`c${i}`, 'r2');
+    for (let i = 0; i < 150; i++) group.sendRequest(`c${i}`, 'r2');
     expect(group.state('r2').waiting).toHaveLength(128);
-    expect(group.noted('request-refused')).toHaveLength(22);
+    expect(group.nodesThatNoted('request-refused')).toHaveLength(22);
     const data = { client: 'c128', number: 129, waiting: 128 };
     expect(group.notes[0]).toEqual({ node: 'r2', code: 'request-refused', data });
     // The backup does not forward the requests that it dropped.
-    expect(group.underWay('request')).toHaveLength(128);
+    expect(group.inFlightOfType('request')).toHaveLength(128);
   });
 
   it('accepts a request only from its client or from a replica that forwards it', () => {
     const group = new TestGroup();
-    group.say('stranger', { type: 'request', request: request('client', 1) }, 'r0');
+    group.sendFrom('stranger', { type: 'request', request: makeRequest('client', 1) }, 'r0');
     expect(group.state('r0').waiting).toEqual([]);
-    group.say('r2', { type: 'request', request: request('client', 1) }, 'r0');
+    group.sendFrom('r2', { type: 'request', request: makeRequest('client', 1) }, 'r0');
     group.settle();
     expect(group.executed()).toEqual([1, 1, 1, 1]);
   });
 });
 
 describe('request handling at a backup', () => {
-  const told = (group: TestGroup, from: string, asked: Request): readonly string[] =>
-    toldInShort(group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }));
+  const effectsOf = (group: TestGroup, from: string, asked: Request): readonly string[] =>
+    formatEffectsCompactly(group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }));
 
   it('forwards a request to the primary each time its client sends it, but not when a replica does', () => {
     const group = new TestGroup();
     const passedOn = 'r0 <- request, request {a 1}';
-    expect(told(group, 'r1', request('a', 1))).toEqual(['view in 1000 ms']);
-    expect(told(group, 'a', request('a', 1))).toEqual([passedOn]);
-    expect(told(group, 'a', request('a', 1))).toEqual([passedOn]);
+    expect(effectsOf(group, 'r1', makeRequest('a', 1))).toEqual(['view in 1000 ms']);
+    expect(effectsOf(group, 'a', makeRequest('a', 1))).toEqual([passedOn]);
+    expect(effectsOf(group, 'a', makeRequest('a', 1))).toEqual([passedOn]);
     expect(group.state('r2').waiting).toHaveLength(1);
   });
 
   it('queues requests during a view change and forwards them to the new primary', () => {
     const group = new TestGroup();
-    group.ask('a', 'r1', 'r2', 'r3');
+    group.sendRequest('a', 'r1', 'r2', 'r3');
     group.fire('r2', 'view');
-    expect(told(group, 'b', request('b', 1))).toEqual([]);
+    expect(effectsOf(group, 'b', makeRequest('b', 1))).toEqual([]);
     for (const id of ['r1', 'r3']) group.fire(id, 'view');
     group.settle();
     expect(group.executed()).toEqual([2, 2, 2, 2]);
@@ -172,17 +172,17 @@ describe('request handling at a backup', () => {
 
   it('resends a cached reply only when the client itself repeats the request', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle();
-    expect(told(group, 'r1', asked)).toEqual([]);
-    expect(told(group, 'client', asked)).toEqual([
+    expect(effectsOf(group, 'r1', asked)).toEqual([]);
+    expect(effectsOf(group, 'client', asked)).toEqual([
       expect.stringMatching(/^client\/client <- reply, view 0, number 1, tentative false, results \[\{at 0/),
     ]);
   });
 });
 
 /** A one-replica group, which executes each request as soon as its disk write completes. */
-class Alone extends Solo<PbftState, PbftMessage> {
+class SingleReplica extends ProcessHarness<PbftState, PbftMessage> {
   constructor(options: Partial<PbftOptions> = {}) {
     super(pbftReplica, { options: parseOptions(options), voters: ['a'] });
     this.start();
@@ -194,7 +194,7 @@ class Alone extends Solo<PbftState, PbftMessage> {
       number,
       operations: Array.from({ length: operations }, (_, i) => bytes(`${number}/${i}`)),
     };
-    this.deliver(client, { type: 'request', request: { ...request(client, number), body } });
+    this.deliver(client, { type: 'request', request: { ...makeRequest(client, number), body } });
     return this.flush();
   }
 
@@ -218,7 +218,7 @@ const partsOf = (effects: readonly Effect<PbftMessage>[]): readonly (readonly nu
 
 describe('replies', () => {
   it('replies only after the store has returned all results of the batch', () => {
-    const replica = new Alone();
+    const replica = new SingleReplica();
     replica.ask('c', 1, 3);
     expect(partsOf(replica.execute(1, 1))).toEqual([]);
     expect(replica.state).toMatchObject({ appliedIndex: 2, executed: 0 });
@@ -227,21 +227,21 @@ describe('replies', () => {
   });
 
   it('splits a large reply into messages that fit into frames', () => {
-    const replica = new Alone();
-    const half = replyBytesMax / 2;
+    const replica = new SingleReplica();
+    const half = maxReplyBytes / 2;
     replica.ask('c', 1, 6);
-    expect(partsOf(replica.execute(half, half, 1, 2 * replyBytesMax, 1, 1))).toEqual([
+    expect(partsOf(replica.execute(half, half, 1, 2 * maxReplyBytes, 1, 1))).toEqual([
       [0, 1],
       [2],
       [3],
       [4, 5],
     ]);
     replica.ask('c', 2, 2);
-    expect(partsOf(replica.execute(2 * replyBytesMax, 1))).toEqual([[0], [1]]);
+    expect(partsOf(replica.execute(2 * maxReplyBytes, 1))).toEqual([[0], [1]]);
   });
 
   it('caches each client’s own results when a batch has requests from several clients', () => {
-    const replica = new Alone({ pipelineMax: 1 });
+    const replica = new SingleReplica({ pipelineMax: 1 });
     replica.ask('a', 1);
     for (const [client, count] of [
       ['b', 2],
@@ -258,9 +258,9 @@ describe('replies', () => {
   });
 
   it('evicts the least recently active clients when the reply cache exceeds its byte limit', () => {
-    const replica = new Alone();
+    const replica = new SingleReplica();
     const megabyte = 1024 * 1024;
-    const kept = (): readonly string[] => Object.keys(replica.state.replies);
+    const cachedClients = (): readonly string[] => Object.keys(replica.state.replies);
     for (const [client, number, size] of [
       ['a', 1, 4],
       ['b', 1, 2],
@@ -270,27 +270,27 @@ describe('replies', () => {
       replica.ask(client, number);
       replica.execute(size * megabyte);
     }
-    expect([kept(), replica.state.replyBytes]).toEqual([['b', 'a', 'c'], 8 * megabyte]);
+    expect([cachedClients(), replica.state.replyBytes]).toEqual([['b', 'a', 'c'], 8 * megabyte]);
     replica.ask('d', 1);
     replica.execute(1);
-    expect([kept(), replica.state.replyBytes]).toEqual([['a', 'c', 'd'], 6 * megabyte + 1]);
+    expect([cachedClients(), replica.state.replyBytes]).toEqual([['a', 'c', 'd'], 6 * megabyte + 1]);
     replica.ask('e', 1);
     replica.execute(9 * megabyte);
-    expect([kept(), replica.state.replyBytes]).toEqual([['e'], 9 * megabyte]);
+    expect([cachedClients(), replica.state.replyBytes]).toEqual([['e'], 9 * megabyte]);
   });
 
   it('evicts the least recently active client when the reply cache exceeds its client limit', () => {
-    const replica = new Alone({ checkpointInterval: 256, window: 512, requestsPerBatchMax: 1 });
+    const replica = new SingleReplica({ checkpointInterval: 256, window: 512, requestsPerBatchMax: 1 });
     replica.state.replies['silent'] = { number: 1, results: [], bytes: 0, orderedAgainIn: -1 };
-    for (let i = 1; i < clientsMax; i++)
+    for (let i = 1; i < maxClients; i++)
       replica.state.replies[`c${i}`] = { number: 1, results: [], bytes: 0, orderedAgainIn: -1 };
     replica.ask('c1', 2);
     replica.execute(0);
-    expect(Object.keys(replica.state.replies)).toHaveLength(clientsMax);
+    expect(Object.keys(replica.state.replies)).toHaveLength(maxClients);
     replica.ask('new', 1);
     replica.execute(0);
     const clients = Object.keys(replica.state.replies);
-    expect([clients.length, clients[0], clients.at(-1)]).toEqual([clientsMax, 'c2', 'new']);
+    expect([clients.length, clients[0], clients.at(-1)]).toEqual([maxClients, 'c2', 'new']);
   });
 });
 
@@ -298,21 +298,21 @@ describe('log entries passed to the store', () => {
   const entriesIn = (effects: readonly Effect<PbftMessage>[]): readonly unknown[] =>
     effects.flatMap((effect) =>
       effect.type === 'commit'
-        ? effect.entries.map(({ index, reign, command }) => [index, reign, command !== null])
+        ? effect.entries.map(({ index, epoch, command }) => [index, epoch, command !== null])
         : [],
     );
 
   it('creates one entry per operation, and a no-op for a stale request', () => {
-    const replica = new Alone();
+    const replica = new SingleReplica();
     expect(entriesIn(replica.ask('a', 5, 2))).toEqual([
       [1, 0, true],
       [2, 0, true],
     ]);
     replica.execute(1, 1);
     const group = new TestGroup();
-    group.order(2, 'r0');
-    group.lie('r0');
-    group.say('r0', prePrepare('r0', 0, 3, [request('client', 1), request('client', 3)]), 'r1', 'r2', 'r3');
+    group.orderRequests(2, 'r0');
+    group.markByzantine('r0');
+    group.sendFrom('r0', prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]), 'r1', 'r2', 'r3');
     const given: unknown[] = [];
     group.onStep = (id, _event, effects) => {
       if (id === 'r1') given.push(...entriesIn(effects));
@@ -327,20 +327,20 @@ describe('log entries passed to the store', () => {
   });
 
   it('remembers the last 64 view boundaries in the log', () => {
-    const replica = new Alone({ checkpointInterval: 256, window: 512 });
+    const replica = new SingleReplica({ checkpointInterval: 256, window: 512 });
     const order = (view: number): void => {
       replica.state.view = view;
       replica.ask('c', replica.state.executed + 1, 2);
       replica.execute(1, 1);
     };
     for (const view of [0, 0, 3]) order(view);
-    expect(replica.state.reigns).toEqual([
+    expect(replica.state.epochs).toEqual([
       [1, 0],
       [5, 3],
     ]);
     for (let view = 4; view < 66; view++) order(view);
-    expect([replica.state.reigns.length, replica.state.reigns[0]]).toEqual([64, [1, 0]]);
+    expect([replica.state.epochs.length, replica.state.epochs[0]]).toEqual([64, [1, 0]]);
     order(66);
-    expect([replica.state.reigns.length, replica.state.reigns[0]]).toEqual([64, [5, 3]]);
+    expect([replica.state.epochs.length, replica.state.epochs[0]]).toEqual([64, [5, 3]]);
   });
 });

@@ -2,20 +2,20 @@ import { type NodeId, note } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
 import {
   type Batch,
-  clientsMax,
+  maxClients,
   type ReplyMessage,
   type Request,
-  type RequestName,
-  replyBytesMax,
-  requestsPerClientMax,
+  type RequestKey,
+  maxReplyBytes,
+  maxRequestsPerClient,
 } from './messages.js';
-import type { KeptReply, PbftState, Waiting } from './state.js';
+import type { CachedReply, PbftState, PendingRequest } from './state.js';
 import { isPrimary, isReplica, type Step, send, sendToClient } from './step.js';
 
 /** Maximum total size of cached replies. The least recently active client is evicted first. */
-const replyBytesKeptMax = 8 * 1024 * 1024;
+const maxCachedReplyBytes = 8 * 1024 * 1024;
 /** Maximum number of pending requests that a backup forwards to a new primary at once. */
-const handedOnMax = 64;
+const maxForwardedRequests = 64;
 
 /**
  * Handles a request from its client, or one that a backup has forwarded to the primary (sections 4.1 and
@@ -28,13 +28,13 @@ export function onRequest(step: Step, from: NodeId, request: Request): void {
   if (!isFromClient && !isReplica(state, from)) return;
   // A client only waits for its latest request, so this older one is a replay.
   if (body.number < newestOf(state, client)) return;
-  const kept = state.replies[client];
-  if (kept?.number === body.number && !isWorthOrderingAgain(state, kept, isFromClient)) {
-    if (isFromClient) sendReply(step, client, kept.number, kept.results);
+  const cached = state.replies[client];
+  if (cached?.number === body.number && !shouldOrderAgain(state, cached, isFromClient)) {
+    if (isFromClient) sendReply(step, client, cached.number, cached.results);
     return;
   }
-  const isKnown = state.waiting.some((waiting) => isNamed(waiting, { client, number: body.number }));
-  if (!isKnown && !keepRequest(step, request)) return;
+  const isKnown = state.waiting.some((waiting) => matchesRequest(waiting, { client, number: body.number }));
+  if (!isKnown && !enqueueRequest(step, request)) return;
   if (isFromClient && !isPrimary(state) && state.isActive) {
     send(step, primaryOf(state.group, state.view), { type: 'request', request });
   }
@@ -50,16 +50,16 @@ function newestOf({ newest }: PbftState, client: NodeId): number {
  * forwards such a request has lost its reply through a restart or a state transfer, and the store will return
  * the original result. This is allowed once per view, to prevent endless reordering.
  */
-function isWorthOrderingAgain(state: PbftState, kept: KeptReply, isFromClient: boolean): boolean {
-  if (isFromClient || !isPrimary(state) || !state.isActive || kept.orderedAgainIn >= state.view) return false;
-  kept.orderedAgainIn = state.view;
+function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: boolean): boolean {
+  if (isFromClient || !isPrimary(state) || !state.isActive || cached.orderedAgainIn >= state.view) return false;
+  cached.orderedAgainIn = state.view;
   return true;
 }
 
-function keepRequest(step: Step, request: Request): boolean {
-  const { waiting, options, timed } = step.state;
+function enqueueRequest(step: Step, request: Request): boolean {
+  const { waiting, options, timedRequest } = step.state;
   const { signer: client, body } = request;
-  if (!makeRoom(waiting, timed, client, body.number) || waiting.length >= options.pendingRequestsMax) {
+  if (!evictForRequest(waiting, timedRequest, client, body.number) || waiting.length >= options.pendingRequestsMax) {
     note(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
     return false;
   }
@@ -76,22 +76,22 @@ function keepRequest(step: Step, request: Request): boolean {
  * one more request and force a view change. The request that the view timer runs for is never evicted,
  * because an impatient client would keep resetting the timer and a silent primary would never be replaced.
  */
-function makeRoom(waiting: Waiting[], timed: RequestName | null, client: NodeId, number: number): boolean {
+function evictForRequest(waiting: PendingRequest[], timed: RequestKey | null, client: NodeId, number: number): boolean {
   const ofClient = waiting.filter((other) => other.request.signer === client);
-  if (ofClient.length < requestsPerClientMax) return true;
-  const others = ofClient.filter((other) => timed === null || !isNamed(other, timed));
+  if (ofClient.length < maxRequestsPerClient) return true;
+  const others = ofClient.filter((other) => timed === null || !matchesRequest(other, timed));
   const oldest = others.reduce((a, b) => (b.request.body.number < a.request.body.number ? b : a));
   if (oldest.request.body.number > number) return false;
   waiting.splice(waiting.indexOf(oldest), 1);
   return true;
 }
 
-export function isNamed({ request }: Waiting, { client, number }: RequestName): boolean {
+export function matchesRequest({ request }: PendingRequest, { client, number }: RequestKey): boolean {
   return request.signer === client && request.body.number === number;
 }
 
 /** Sends tentative replies for a tentatively executed batch. Its requests remain pending. */
-export function answerTentatively(step: Step, requests: Batch, results: readonly Uint8Array[]): void {
+export function sendTentativeReplies(step: Step, requests: Batch, results: readonly Uint8Array[]): void {
   let place = 0;
   for (const { signer: client, body } of requests) {
     const own = results.slice(place, place + body.operations.length);
@@ -104,7 +104,7 @@ export function answerTentatively(step: Step, requests: Batch, results: readonly
  * Removes an executed batch's requests from the pending list and caches their results. Replies to the clients
  * unless tentative replies were already sent.
  */
-export function answer(
+export function completeRequests(
   step: Step,
   requests: Batch,
   results: readonly Uint8Array[],
@@ -115,12 +115,12 @@ export function answer(
   for (const { signer: client, body } of requests) {
     const own = results.slice(place, place + body.operations.length);
     place += body.operations.length;
-    const at = state.waiting.findIndex((waiting) => isNamed(waiting, { client, number: body.number }));
+    const at = state.waiting.findIndex((waiting) => matchesRequest(waiting, { client, number: body.number }));
     if (at >= 0) state.waiting.splice(at, 1);
     // The request is stale: its client no longer waits, and this result may differ from the original one.
     if (body.number < newestOf(state, client)) continue;
-    keepReply(state, client, body.number, own);
-    forgetPast(state, client);
+    cacheReply(state, client, body.number, own);
+    dropStaleRequests(state, client);
     if (!isAnswered) sendReply(step, client, body.number, own);
   }
 }
@@ -129,7 +129,7 @@ export function answer(
  * Drops a client's stale requests from the pending list. Otherwise a client or a replica could replay an old
  * request to make the view timer expire and depose any primary.
  */
-function forgetPast(state: PbftState, client: NodeId): void {
+function dropStaleRequests(state: PbftState, client: NodeId): void {
   const newest = newestOf(state, client);
   for (let at = state.waiting.length - 1; at >= 0; at--) {
     const request = state.waiting[at]?.request;
@@ -137,7 +137,7 @@ function forgetPast(state: PbftState, client: NodeId): void {
   }
 }
 
-function keepReply(state: PbftState, client: NodeId, number: number, results: readonly Uint8Array[]): void {
+function cacheReply(state: PbftState, client: NodeId, number: number, results: readonly Uint8Array[]): void {
   const before = state.replies[client];
   if (before !== undefined && before.number > number) return;
   const bytes = results.reduce((sum, { length }) => sum + length, 0);
@@ -147,9 +147,9 @@ function keepReply(state: PbftState, client: NodeId, number: number, results: re
   delete state.replies[client];
   state.replies[client] = { number, results, bytes, orderedAgainIn };
   const clients = Object.keys(state.replies);
-  let tooMany = clients.length - clientsMax;
+  let tooMany = clients.length - maxClients;
   for (const oldest of clients) {
-    if ((tooMany <= 0 && state.replyBytes <= replyBytesKeptMax) || oldest === client) return;
+    if ((tooMany <= 0 && state.replyBytes <= maxCachedReplyBytes) || oldest === client) return;
     state.replyBytes -= state.replies[oldest]?.bytes ?? 0;
     delete state.replies[oldest];
     tooMany -= 1;
@@ -177,7 +177,7 @@ function sendReply(
     bytes = 0;
   };
   results.forEach((result, at) => {
-    if (bytes + result.length > replyBytesMax) flush();
+    if (bytes + result.length > maxReplyBytes) flush();
     part.push({ at, result });
     bytes += result.length;
   });
@@ -188,7 +188,7 @@ function sendReply(
  * On entering a view, marks only the NEW-VIEW's requests as proposed. A backup also forwards its pending
  * requests, because the new primary may not have them.
  */
-export function renewWaiting(step: Step, proposed: Batch): void {
+export function resubmitPendingRequests(step: Step, proposed: Batch): void {
   const { state } = step;
   for (const waiting of state.waiting) {
     const { signer: client, body } = waiting.request;
@@ -198,6 +198,6 @@ export function renewWaiting(step: Step, proposed: Batch): void {
   }
   if (isPrimary(state)) return;
   const primary = primaryOf(state.group, state.view);
-  for (const { request } of state.waiting.slice(0, handedOnMax))
+  for (const { request } of state.waiting.slice(0, maxForwardedRequests))
     send(step, primary, { type: 'request', request });
 }

@@ -1,47 +1,47 @@
 import * as v from 'valibot';
 import {
   clientInstance,
-  counterMax,
+  maxCounter,
   type InstanceName,
   MessageError,
-  messageParser,
+  createMessageParser,
   NodeNameSchema,
   serverInstance,
 } from '../../core/index.js';
 import {
-  batchRequestsMax,
-  clientsMax,
-  operationBytesOfBatchMax,
-  operationBytesOfRequestMax,
-  operationsPerRequestMax,
+  maxBatchRequests,
+  maxClients,
+  maxBatchBytes,
+  maxRequestBytes,
+  maxOperationsPerRequest,
   type PbftMessage,
   type RequestBody,
-  votersMax,
-  windowMax,
+  maxReplicas,
+  maxWindow,
 } from './messages.js';
 
 /** Maximum size of an operation: the largest command that the options allow, plus the store's envelope. */
-const operationBytesMax = 257 * 1024;
+const maxOperationBytes = 257 * 1024;
 /** Maximum size of a signature. Real signatures have 64 bytes. */
-const signatureBytesMax = 128;
+const maxSignatureBytes = 128;
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
 /**
  * A request number has the client's incarnation in its upper bits, so it can exceed the usual counter limit.
  */
 const requestNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const nodeId = NodeNameSchema;
-const positive = v.pipe(whole, v.minValue(1));
+const positive = v.pipe(nonNegativeInteger, v.minValue(1));
 const bytes = v.instance(Uint8Array);
 const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits'));
 const operation = v.pipe(
   bytes,
-  v.check((value) => value.length <= operationBytesMax, 'an operation is too large'),
+  v.check((value) => value.length <= maxOperationBytes, 'an operation is too large'),
 );
 const signature = v.nullable(
   v.pipe(
     bytes,
-    v.check((value) => value.length <= signatureBytesMax, 'a signature is too long'),
+    v.check((value) => value.length <= maxSignatureBytes, 'a signature is too long'),
   ),
 );
 
@@ -69,33 +69,33 @@ const request = signed(
   v.pipe(
     v.strictObject({
       number: requestNumber,
-      operations: v.pipe(v.array(operation), v.minLength(1), v.maxLength(operationsPerRequestMax)),
+      operations: v.pipe(v.array(operation), v.minLength(1), v.maxLength(maxOperationsPerRequest)),
     }),
-    v.check((body) => bytesIn(body) <= operationBytesOfRequestMax, 'a request is too large'),
+    v.check((body) => bytesIn(body) <= maxRequestBytes, 'a request is too large'),
   ),
 );
 export const batchSchema = v.pipe(
   v.array(request),
-  v.maxLength(batchRequestsMax),
+  v.maxLength(maxBatchRequests),
   v.check(
-    (batch) => batch.reduce((sum, { body }) => sum + bytesIn(body), 0) <= operationBytesOfBatchMax,
+    (batch) => batch.reduce((sum, { body }) => sum + bytesIn(body), 0) <= maxBatchBytes,
     'a batch is too large',
   ),
 );
-const proposal = { view: whole, sequence: positive, digest };
+const proposal = { view: nonNegativeInteger, sequence: positive, digest };
 export const proposalBodySchema = v.strictObject(proposal);
 export const checkpointBodySchema = v.strictObject({ sequence: positive, digest });
 export const prePrepareSchema = signed('pre-prepare', serverInstance, proposalBodySchema);
 const prepareSchema = signed('prepare', serverInstance, proposalBodySchema);
 const checkpointSchema = signed('checkpoint', serverInstance, checkpointBodySchema);
-const proof = v.pipe(v.array(checkpointSchema), v.maxLength(votersMax));
+const proof = v.pipe(v.array(checkpointSchema), v.maxLength(maxReplicas));
 export const certificateSchema = v.strictObject({
   prePrepare: prePrepareSchema,
-  prepares: v.pipe(v.array(prepareSchema), v.maxLength(votersMax)),
+  prepares: v.pipe(v.array(prepareSchema), v.maxLength(maxReplicas)),
 });
 /** Schema of a stable checkpoint. The digest is empty at sequence number 0, where there is no state yet. */
-export const stableSchema = v.strictObject({
-  sequence: whole,
+export const stableCheckpointSchema = v.strictObject({
+  sequence: nonNegativeInteger,
   digest: v.union([digest, v.literal('')]),
   proof,
 });
@@ -104,25 +104,25 @@ export const viewChangeSchema = signed(
   serverInstance,
   v.strictObject({
     view: positive,
-    stable: stableSchema,
-    prepared: v.pipe(v.array(certificateSchema), v.maxLength(windowMax)),
+    stable: stableCheckpointSchema,
+    prepared: v.pipe(v.array(certificateSchema), v.maxLength(maxWindow)),
   }),
 );
 export const newViewBodySchema = v.strictObject({
   view: positive,
-  viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(votersMax)),
-  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(windowMax)),
+  viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(maxReplicas)),
+  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(maxWindow)),
 });
 export const newViewSchema = signed('new-view', serverInstance, newViewBodySchema);
 export const stateMetaSchema = v.strictObject({
-  sequence: whole,
-  index: whole,
-  newest: v.pipe(v.array(v.strictObject({ client: nodeId, number: requestNumber })), v.maxLength(clientsMax)),
+  sequence: nonNegativeInteger,
+  index: nonNegativeInteger,
+  newest: v.pipe(v.array(v.strictObject({ client: nodeId, number: requestNumber })), v.maxLength(maxClients)),
 });
 
 const results = v.pipe(
-  v.array(v.strictObject({ at: v.pipe(whole, v.maxValue(operationsPerRequestMax - 1)), result: bytes })),
-  v.maxLength(operationsPerRequestMax),
+  v.array(v.strictObject({ at: v.pipe(nonNegativeInteger, v.maxValue(maxOperationsPerRequest - 1)), result: bytes })),
+  v.maxLength(maxOperationsPerRequest),
 );
 
 const schemas = {
@@ -136,7 +136,7 @@ const schemas = {
   commit: v.strictObject({ type: v.literal('commit'), ...proposal }),
   reply: v.strictObject({
     type: v.literal('reply'),
-    view: whole,
+    view: nonNegativeInteger,
     number: requestNumber,
     tentative: v.boolean(),
     results,
@@ -144,7 +144,7 @@ const schemas = {
   read: v.strictObject({ type: v.literal('read'), number: requestNumber, operation }),
   readReply: v.strictObject({
     type: v.literal('readReply'),
-    view: whole,
+    view: nonNegativeInteger,
     number: requestNumber,
     result: bytes,
   }),
@@ -157,23 +157,23 @@ const schemas = {
   batch: v.strictObject({ type: v.literal('batch'), batch: batchSchema }),
   status: v.strictObject({
     type: v.literal('status'),
-    view: whole,
+    view: nonNegativeInteger,
     isActive: v.boolean(),
-    stable: whole,
-    executed: whole,
+    stable: nonNegativeInteger,
+    executed: nonNegativeInteger,
     open: positive,
-    phases: v.pipe(v.array(v.pipe(whole, v.maxValue(3))), v.maxLength(windowMax)),
-    missing: v.pipe(v.array(digest), v.maxLength(windowMax)),
-    viewChanges: v.pipe(v.array(nodeId), v.maxLength(votersMax)),
+    phases: v.pipe(v.array(v.pipe(nonNegativeInteger, v.maxValue(3))), v.maxLength(maxWindow)),
+    missing: v.pipe(v.array(digest), v.maxLength(maxWindow)),
+    viewChanges: v.pipe(v.array(nodeId), v.maxLength(maxReplicas)),
   }),
   fetch: v.strictObject({ type: v.literal('fetch'), sequence: positive }),
-  state: v.strictObject({ type: v.literal('state'), checkpoint: stableSchema, meta: stateMetaSchema }),
+  state: v.strictObject({ type: v.literal('state'), checkpoint: stableCheckpointSchema, meta: stateMetaSchema }),
 };
 
 /** The message types that are sent to clients. All others are sent to replicas. */
-const forClients: readonly PbftMessage['type'][] = ['reply', 'readReply'];
+const clientMessageTypes: readonly PbftMessage['type'][] = ['reply', 'readReply'];
 
-const parse = messageParser<PbftMessage>('PBFT', schemas);
+const parse = createMessageParser<PbftMessage>('PBFT', schemas);
 
 /**
  * Validates a decoded message. Throws a `MessageError` with the reason if it is not a valid PBFT message for
@@ -181,6 +181,6 @@ const parse = messageParser<PbftMessage>('PBFT', schemas);
  */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);
-  if (forClients.includes(message.type) === (to === clientInstance)) return message;
+  if (clientMessageTypes.includes(message.type) === (to === clientInstance)) return message;
   throw new MessageError(`${message.type} is not for an instance ${to}`);
 }

@@ -8,7 +8,7 @@ import {
   encodeOperation,
 } from '../../store/index.js';
 import type { Request } from './messages.js';
-import { prePrepare, proposal, TestGroup } from './testing/index.js';
+import { prePrepare, makeProposal, TestGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
@@ -36,20 +36,20 @@ function lastAnswers(group: TestGroup): readonly string[] {
   return (last?.message.results ?? []).map(({ result }) => decodeAnswer(result).kind);
 }
 
-function tell(group: TestGroup, request: Request): void {
-  group.say(request.signer, { type: 'request', request }, 'r0');
+function submit(group: TestGroup, request: Request): void {
+  group.sendFrom(request.signer, { type: 'request', request }, 'r0');
   group.settle();
 }
 
 describe('sessions under PBFT', () => {
   it('does not let a client use another client’s session', () => {
     const group = new TestGroup();
-    tell(group, asked('a', 1, encodeOpenSession('a', 'a')));
+    submit(group, asked('a', 1, encodeOpenSession('a', 'a')));
     expect(lastAnswers(group)).toEqual(['opened']);
-    tell(group, asked('b', 1, put('b', 1, 1, 666)));
+    submit(group, asked('b', 1, put('b', 1, 1, 666)));
     expect(lastAnswers(group)).toEqual(['session-expired']);
-    tell(group, asked('b', 2, put('a', 1, 1, 666)));
-    tell(group, asked('a', 2, put('a', 1, 1, 1), put('a', 1, 2, 2)));
+    submit(group, asked('b', 2, put('a', 1, 1, 666)));
+    submit(group, asked('a', 2, put('a', 1, 1, 1), put('a', 1, 2, 2)));
     expect(lastAnswers(group)).toEqual(['result', 'result']);
     const other = createStore();
     other.apply(1, encodeOpenSession('a', 'a'));
@@ -68,11 +68,11 @@ describe('sessions under PBFT', () => {
       group.replies
         .filter(({ from, message }) => from === 'r2' && message.number === number)
         .map(({ message }) => message.results);
-    tell(group, open);
-    group.say('r3', { type: 'request', request: open }, 'r0');
+    submit(group, open);
+    group.sendFrom('r3', { type: 'request', request: open }, 'r0');
     group.settle();
-    tell(group, write);
-    group.say('r3', { type: 'request', request: write }, 'r0');
+    submit(group, write);
+    group.sendFrom('r3', { type: 'request', request: write }, 'r0');
     group.settle();
     expect(group.executed()).toEqual([4, 4, 4, 4]);
     for (const number of [1, 2]) expect(answers(number)).toEqual([answers(number)[0], answers(number)[0]]);
@@ -81,35 +81,35 @@ describe('sessions under PBFT', () => {
   it('includes sessions in a state transfer', () => {
     const group = new TestGroup();
     const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
-    group.say('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
+    group.sendFrom('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
     group.settle(reaches);
-    group.order(4, 'r0', reaches);
-    group.pass(5_000);
-    tell(group, asked('b', 1, put('b', 1, 1, 666)));
-    tell(group, asked('a', 2, put('a', 1, 1, 1)));
+    group.orderRequests(4, 'r0', reaches);
+    group.advanceTime(5_000);
+    submit(group, asked('b', 1, put('b', 1, 1, 666)));
+    submit(group, asked('a', 2, put('a', 1, 1, 1)));
     expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
   it('evicts only a client’s own sessions when it opens too many', () => {
     const group = new TestGroup();
-    tell(group, asked('honest', 1, encodeOpenSession('honest', 'a')));
+    submit(group, asked('honest', 1, encodeOpenSession('honest', 'a')));
     const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
-    for (let number = 1; number <= 5; number++) tell(group, asked('greedy', number, ...opening));
-    tell(group, asked('honest', 2, put('honest', 1, 1, 1)));
+    for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
+    submit(group, asked('honest', 2, put('honest', 1, 1, 1)));
     expect(lastAnswers(group)).toEqual(['result']);
   });
 
   it('keeps a session when a Byzantine primary replays the client’s old requests', () => {
     const group = new TestGroup();
-    const lives = [1, 2, 3, 4, 5, 6].map((number) => asked('a', number, encodeOpenSession('a', `${number}`)));
-    for (const life of lives) tell(group, life);
-    tell(group, asked('a', 7, put('a', 6, 1, 1)));
-    group.lie('r0');
-    group.say('r0', prePrepare('r0', 0, 8, lives.slice(0, 4)), 'r1', 'r2', 'r3');
-    group.say('r0', { type: 'commit', ...proposal(0, 8, lives.slice(0, 4)) }, 'r1', 'r2', 'r3');
+    const openings = [1, 2, 3, 4, 5, 6].map((number) => asked('a', number, encodeOpenSession('a', `${number}`)));
+    for (const each of openings) submit(group, each);
+    submit(group, asked('a', 7, put('a', 6, 1, 1)));
+    group.markByzantine('r0');
+    group.sendFrom('r0', prePrepare('r0', 0, 8, openings.slice(0, 4)), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', { type: 'commit', ...makeProposal(0, 8, openings.slice(0, 4)) }, 'r1', 'r2', 'r3');
     group.settle();
-    group.say('a', { type: 'request', request: asked('a', 8, put('a', 6, 2, 2)) }, 'r1', 'r2', 'r3');
-    group.pass(3_000);
+    group.sendFrom('a', { type: 'request', request: asked('a', 8, put('a', 6, 2, 2)) }, 'r1', 'r2', 'r3');
+    group.advanceTime(3_000);
     expect(group.state('r1').executed).toBe(9);
     expect(lastAnswers(group)).toEqual(['result']);
   });

@@ -12,7 +12,7 @@ export function isInWindow({ stable, options }: PbftState, sequence: Sequence): 
 }
 
 /** Returns the slot for a sequence number between the watermarks, creating it if necessary. */
-export function slotAt(state: PbftState, sequence: Sequence): Slot {
+export function getOrCreateSlot(state: PbftState, sequence: Sequence): Slot {
   const known = state.slots[sequence];
   if (known !== undefined) return known;
   const slot: Slot = {
@@ -26,7 +26,7 @@ export function slotAt(state: PbftState, sequence: Sequence): Slot {
     prepared: null,
     preparedBatch: null,
     isPreparedDurable: false,
-    kept: [],
+    storedBatches: [],
   };
   state.slots[sequence] = slot;
   return slot;
@@ -92,6 +92,6 @@ export function phaseOf(state: PbftState, slot: Slot | undefined): 0 | 1 | 2 | 3
 }
 
 /** Returns the slot's stored batch with this digest, or null. */
-export function batchIn({ kept }: Slot, digest: Digest): Batch | null {
-  return kept.find((each) => each.digest === digest)?.batch ?? null;
+export function findStoredBatch({ storedBatches }: Slot, digest: Digest): Batch | null {
+  return storedBatches.find((each) => each.digest === digest)?.batch ?? null;
 }

@@ -4,10 +4,10 @@ import {
   type JumpGuard,
   type NodeId,
   type ProcessInit,
-  type Reign,
+  type Epoch,
   type WriteId,
 } from '../../core/index.js';
-import { type Group, groupOf } from './certificates.js';
+import { type ReplicaGroup, createReplicaGroup } from './certificates.js';
 import type {
   Batch,
   Digest,
@@ -27,7 +27,7 @@ import type {
 import type { PbftOptions } from './options.js';
 
 /** A batch with its digest and its position among the batches that its slot stores on disk. */
-export type KeptBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
+export type StoredBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
 
 /** A replica's state for one sequence number between the watermarks (section 4.2). */
 export type Slot = {
@@ -47,7 +47,7 @@ export type Slot = {
    * The latest COMMIT from each replica, for any digest. This replica's own is added once its certificate is
    * durable.
    */
-  commits: { [replica: NodeId]: { readonly view: Reign; readonly digest: Digest } };
+  commits: { [replica: NodeId]: { readonly view: Epoch; readonly digest: Digest } };
   /**
    * The latest prepared certificate and its batch. They are kept even if a later view accepts a different
    * batch.
@@ -60,11 +60,11 @@ export type Slot = {
    * holds can revive one of them, so replicas that voted for it must keep it until the next stable checkpoint
    * (section 4.3).
    */
-  kept: readonly KeptBatch[];
+  storedBatches: readonly StoredBatch[];
 };
 
 /** A request that this replica has received but not yet executed. */
-export type Waiting = {
+export type PendingRequest = {
   readonly request: Request;
   readonly bytes: number;
   /** True if the request is already in a batch proposed in the current view. */
@@ -72,18 +72,18 @@ export type Waiting = {
 };
 
 /** The last reply sent to a client, cached for retransmission. */
-export type KeptReply = {
+export type CachedReply = {
   readonly number: number;
   readonly results: readonly Uint8Array[];
   readonly bytes: number;
   /**
    * The last view in which the primary ordered this request again for replicas that lost the reply, or -1.
    */
-  orderedAgainIn: Reign;
+  orderedAgainIn: Epoch;
 };
 
 /** A committed batch that the store is executing, with its number of log entries and the results so far. */
-export type Executing = {
+export type ExecutingBatch = {
   readonly sequence: Sequence;
   readonly requests: Batch;
   readonly results: Uint8Array[];
@@ -93,20 +93,20 @@ export type Executing = {
 };
 
 /** A batch that has prepared but not committed, and that the store is executing tentatively. */
-export type Tentative = Omit<Executing, 'isAnswered'> & {
-  readonly view: Reign;
+export type TentativeBatch = Omit<ExecutingBatch, 'isAnswered'> & {
+  readonly view: Epoch;
   readonly digest: Digest;
   isAnswered: boolean;
 };
 
 /** The metadata and checkpoint digest of this replica's durable snapshot. */
-export type OwnSnapshot = { readonly meta: StateMeta; readonly digest: Digest };
+export type LocalSnapshot = { readonly meta: StateMeta; readonly digest: Digest };
 
 /** This replica's own vote for a slot, which counts only once the given write is durable. */
-export type DurableMark = {
+export type PendingVote = {
   readonly write: WriteId;
   readonly sequence: Sequence;
-  readonly view: Reign;
+  readonly view: Epoch;
   readonly what: 'accepted' | 'prepared';
 };
 
@@ -114,7 +114,7 @@ export type DurableMark = {
  * The NEW-VIEW that started the current view and its VIEW-CHANGE messages, kept for retransmission to
  * replicas that missed them.
  */
-export type BegunView = {
+export type NewViewRecord = {
   readonly newView: SignedNewView;
   readonly viewChanges: readonly SignedViewChange[];
 };
@@ -122,14 +122,14 @@ export type BegunView = {
 export type PbftState = JumpGuard & {
   readonly self: NodeId;
   readonly options: PbftOptions;
-  readonly group: Group;
-  view: Reign;
+  readonly group: ReplicaGroup;
+  view: Epoch;
   /**
    * False during a view change, from sending VIEW-CHANGE until accepting NEW-VIEW. No pre-prepares are
    * accepted meanwhile.
    */
   isActive: boolean;
-  begun: BegunView | null;
+  newViewRecord: NewViewRecord | null;
   /** Pre-prepares that arrived before the NEW-VIEW of their view. */
   early: readonly PrePrepareMessage[];
   /** The latest stable checkpoint. Its sequence number is the low watermark. */
@@ -145,33 +145,33 @@ export type PbftState = JumpGuard & {
   /** The next sequence number that this replica assigns as primary. */
   nextSequence: Sequence;
   /** The last sequence number passed to the store. `executed` is the last one that the store has finished. */
-  handed: Sequence;
+  lastSubmitted: Sequence;
   executed: Sequence;
-  handedIndex: Index;
+  submittedIndex: Index;
   appliedIndex: Index;
   /** For each run of log entries executed in the same view, the first index and the view. */
-  readonly reigns: [Index, Reign][];
-  readonly executing: Executing[];
+  readonly epochs: [Index, Epoch][];
+  readonly executing: ExecutingBatch[];
   /** The tentatively executed batch, if any. It is always the one after `lastSubmitted`. */
-  tentative: Tentative | null;
+  tentative: TentativeBatch | null;
   /** Each client's latest executed request, with the most recently active client last. */
   newest: NewestRequest[];
-  readonly waiting: Waiting[];
+  readonly waiting: PendingRequest[];
   /** The cached reply to each client's latest request, with the most recently answered client last. */
-  readonly replies: { [client: NodeId]: KeptReply };
+  readonly replies: { [client: NodeId]: CachedReply };
   replyBytes: number;
   /**
    * The request for which the view timer is running. It is null if the timer is stopped or is waiting for a
    * NEW-VIEW.
    */
-  timed: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
+  timedRequest: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
   /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
   /**
    * The time since which another replica has been waiting for a later view. It is tracked only with the
    * read-only optimisation.
    */
-  leftAloneSince: number | null;
+  laterViewSeenAt: number | null;
   timer: 'none' | 'request' | 'new-view';
   /** The latest VIEW-CHANGE from each replica, and one earlier one that a NEW-VIEW may still reference. */
   readonly viewChanges: {
@@ -179,8 +179,8 @@ export type PbftState = JumpGuard & {
   };
   /** The latest CHECKPOINT statements from each replica, in sequence number order. */
   readonly checkpoints: { [replica: NodeId]: SignedCheckpoint[] };
-  snapshot: OwnSnapshot | null;
-  taking: StateMeta | null;
+  snapshot: LocalSnapshot | null;
+  pendingSnapshot: StateMeta | null;
   installing: { readonly checkpoint: StableCheckpoint; readonly meta: StateMeta } | null;
   /** The state transfer in progress, if any. Replicas are asked for the state one after another. */
   fetch: { readonly sequence: Sequence; attempts: number } | null;
@@ -202,7 +202,7 @@ export type PbftState = JumpGuard & {
     durableWrite: WriteId;
     /** The most recent write that persisted the view. */
     viewWrite: WriteId;
-    readonly marks: DurableMark[];
+    readonly marks: PendingVote[];
   };
   statusTicks: number;
   /** True if the current step accepted a pre-prepare whose batch is missing. */
@@ -212,10 +212,10 @@ export type PbftState = JumpGuard & {
   /**
    * For each replica, the last status message that was answered (as JSON) and the local time of the answer.
    */
-  readonly answered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
+  readonly lastStatusAnswered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
 };
 
-export const nothingStable: StableCheckpoint = { sequence: 0, digest: '', proof: [] };
+export const initialCheckpoint: StableCheckpoint = { sequence: 0, digest: '', proof: [] };
 
 export function createState(init: ProcessInit<PbftOptions>): PbftState {
   assert(init.voters.length > 0, 'a group needs at least one replica');
@@ -223,35 +223,35 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     self: init.self,
     rejectedJumps: 0,
     options: init.options,
-    group: groupOf(init.voters),
+    group: createReplicaGroup(init.voters),
     view: 0,
     isActive: true,
-    begun: null,
+    newViewRecord: null,
     early: [],
-    stable: nothingStable,
+    stable: initialCheckpoint,
     ahead: null,
     aheadTicks: 0,
     slots: {},
     nextSequence: 1,
-    handed: 0,
+    lastSubmitted: 0,
     executed: 0,
-    handedIndex: 0,
+    submittedIndex: 0,
     appliedIndex: 0,
-    reigns: [],
+    epochs: [],
     executing: [],
     tentative: null,
     newest: [],
     waiting: [],
     replies: {},
     replyBytes: 0,
-    timed: null,
+    timedRequest: null,
     failedViews: 0,
-    leftAloneSince: null,
+    laterViewSeenAt: null,
     timer: 'none',
     viewChanges: {},
     checkpoints: {},
     snapshot: null,
-    taking: null,
+    pendingSnapshot: null,
     installing: null,
     fetch: null,
     sending: [],
@@ -263,6 +263,6 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     statusTicks: 0,
     lacksBatch: false,
     lastProgress: '',
-    answered: {},
+    lastStatusAnswered: {},
   };
 }

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { batchDigest } from './digests.js';
 import type { StatusMessage } from './messages.js';
-import { statusOf } from './status.js';
+import { createStatusMessage } from './status.js';
 import {
-  type Flight,
+  type InFlightMessage,
   prePrepare,
-  prepare,
-  proposal,
-  request,
+  makePrepare,
+  makeProposal,
+  makeRequest,
   TestGroup,
-  toldInShort,
+  formatEffectsCompactly,
   viewChange,
 } from './testing/index.js';
 
-const withoutR3 = ({ from, to }: Flight): boolean => from !== 'r3' && to !== 'r3';
+const withoutR3 = ({ from, to }: InFlightMessage): boolean => from !== 'r3' && to !== 'r3';
 const status: StatusMessage = {
   type: 'status',
   view: 0,
@@ -29,24 +29,24 @@ const status: StatusMessage = {
 describe('status message contents', () => {
   it('reports the phase of each slot in the current view, starting at the first uncommitted one', () => {
     const group = new TestGroup();
-    expect(statusOf(group.state('r1'))).toEqual(status);
-    group.order(1, 'r0');
-    group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'commit');
-    group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prePrepare');
+    expect(createStatusMessage(group.state('r1'))).toEqual(status);
+    group.orderRequests(1, 'r0');
+    group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'commit');
+    group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prePrepare');
     // For the last request r1 receives only the prepares.
-    group.order(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prepare');
-    expect(statusOf(group.state('r1'))).toEqual({ ...status, executed: 1, open: 2, phases: [2, 1, 0] });
+    group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prepare');
+    expect(createStatusMessage(group.state('r1'))).toEqual({ ...status, executed: 1, open: 2, phases: [2, 1, 0] });
   });
 
   it('lists the received view changes only during a view change', () => {
     const group = new TestGroup(7);
-    group.order(1, 'r0');
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 2) }, 'r5');
-    expect(statusOf(group.state('r5'))).toMatchObject({ phases: [], viewChanges: [] });
-    group.ask('client', 'r5');
+    group.orderRequests(1, 'r0');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 2) }, 'r5');
+    expect(createStatusMessage(group.state('r5'))).toMatchObject({ phases: [], viewChanges: [] });
+    group.sendRequest('client', 'r5');
     group.fire('r5', 'view');
-    group.say('r2', { type: 'viewChange', viewChange: viewChange('r2', 1) }, 'r5');
-    expect(statusOf(group.state('r5'))).toEqual({
+    group.sendFrom('r2', { type: 'viewChange', viewChange: viewChange('r2', 1) }, 'r5');
+    expect(createStatusMessage(group.state('r5'))).toEqual({
       ...status,
       view: 1,
       isActive: false,
@@ -60,62 +60,62 @@ describe('sending status messages', () => {
   /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
   function ticks(group: TestGroup, id: string, count: number): readonly number[] {
     return Array.from({ length: count }, () => {
-      const before = group.underWay('status').length;
+      const before = group.inFlightOfType('status').length;
       group.fire(id, 'status');
-      return group.underWay('status').length - before;
+      return group.inFlightOfType('status').length - before;
     });
   }
   const isNo =
     (...types: readonly string[]) =>
-    ({ message }: Flight): boolean =>
+    ({ message }: InFlightMessage): boolean =>
       !types.includes(message.type);
 
   it('broadcasts the status every eighth tick when idle', () => {
     const group = new TestGroup();
-    group.order(1, 'r0');
+    group.orderRequests(1, 'r0');
     expect(ticks(group, 'r1', 16)).toEqual([0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 3]);
   });
 
   it('sends the status to a newly connected replica but not to a client', () => {
     const group = new TestGroup();
-    const told = ['r2', 'x'].map((peer) => group.step('r1', { type: 'peerUp', peer }));
-    expect(told).toEqual([[{ type: 'send', to: 'r2', message: status }], []]);
+    const sent = ['r2', 'x'].map((peer) => group.step('r1', { type: 'peerUp', peer }));
+    expect(sent).toEqual([[{ type: 'send', to: 'r2', message: status }], []]);
   });
 
   it('broadcasts the status after a tick without progress, but not after one with progress', () => {
     const group = new TestGroup();
     group.fire('r1', 'status');
     // r1 now has the batch but lacks the other replicas' prepares.
-    group.order(1, 'r0', ({ message }) => message.type === 'prePrepare');
+    group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
   it.each<[string, (group: TestGroup) => void]>([
-    ['a request is pending', (group) => group.ask('client', 'r1')],
+    ['a request is pending', (group) => group.sendRequest('client', 'r1')],
     [
       'an accepted batch has not committed',
-      (group) => group.order(1, 'r0', ({ message }) => message.type === 'prePrepare'),
+      (group) => group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare'),
     ],
     [
       'it has a PREPARE for an unknown batch',
       (group) => {
-        const said = prepare('r2', proposal(0, 1, [request('a', 1)]));
-        group.say('r2', { type: 'prepare', prepare: said }, 'r1');
+        const given = makePrepare('r2', makeProposal(0, 1, [makeRequest('a', 1)]));
+        group.sendFrom('r2', { type: 'prepare', prepare: given }, 'r1');
       },
     ],
     [
       'it has a COMMIT for an unknown batch',
-      (group) => group.say('r2', { type: 'commit', ...proposal(0, 1, [request('a', 1)]) }, 'r1'),
+      (group) => group.sendFrom('r2', { type: 'commit', ...makeProposal(0, 1, [makeRequest('a', 1)]) }, 'r1'),
     ],
-    ['its checkpoint is not stable', (group) => group.order(4, 'r0', isNo('checkpoint'))],
+    ['its checkpoint is not stable', (group) => group.orderRequests(4, 'r0', isNo('checkpoint'))],
     [
       'it lags behind a stable checkpoint',
-      (group) => group.order(4, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'checkpoint'),
+      (group) => group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'checkpoint'),
     ],
     [
       'it is waiting for a NEW-VIEW',
       (group) => {
-        group.ask('client', 'r1');
+        group.sendRequest('client', 'r1');
         group.fire('r1', 'view');
         group.state('r1').waiting.length = 0;
       },
@@ -128,7 +128,7 @@ describe('sending status messages', () => {
 
   it('broadcasts the status while waiting for a state transfer', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'checkpoint');
+    group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'checkpoint');
     // The third tick starts the state transfer, which counts as progress.
     expect(ticks(group, 'r3', 4)).toEqual([0, 3, 0, 3]);
     expect(group.state('r3')).toMatchObject({ ahead: null, fetch: { sequence: 4 } });
@@ -136,31 +136,31 @@ describe('sending status messages', () => {
 
   it('does not treat votes from an earlier view as a stall', () => {
     const group = new TestGroup();
-    const said = proposal(0, 5, [request('a', 1)]);
-    group.say('r3', { type: 'prepare', prepare: prepare('r3', said) }, 'r2');
-    group.say('r3', { type: 'commit', ...said }, 'r2');
-    group.ask('client', 'r1', 'r2', 'r3');
+    const given = makeProposal(0, 5, [makeRequest('a', 1)]);
+    group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', given) }, 'r2');
+    group.sendFrom('r3', { type: 'commit', ...given }, 'r2');
+    group.sendRequest('client', 'r1', 'r2', 'r3');
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, executed: 1 });
     expect(ticks(group, 'r2', 3)).toEqual([0, 0, 0]);
     // A vote from the current view does count.
-    group.say('r1', { type: 'commit', ...said, view: 1 }, 'r2');
+    group.sendFrom('r1', { type: 'commit', ...given, view: 1 }, 'r2');
     expect(ticks(group, 'r2', 1)).toEqual([3]);
   });
 
   it('forwards the timed request to the primary again once half of the view timeout has passed', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
-    const told = (): readonly (readonly string[])[] =>
-      group.underWay('request').map(({ from, to }) => [from, to]);
-    group.ask('client', 'r0', 'r1');
+    const sent = (): readonly (readonly string[])[] =>
+      group.inFlightOfType('request').map(({ from, to }) => [from, to]);
+    group.sendRequest('client', 'r0', 'r1');
     group.flights.length = 0;
     group.nowMs += 499;
     for (const id of ['r0', 'r1']) group.fire(id, 'status');
-    expect(told()).toEqual([]);
+    expect(sent()).toEqual([]);
     group.nowMs += 1;
     for (const id of ['r0', 'r1']) group.fire(id, 'status');
-    expect(told()).toEqual([['r1', 'r0']]);
+    expect(sent()).toEqual([['r1', 'r0']]);
   });
 });
 
@@ -169,16 +169,16 @@ describe('answering status messages', () => {
   function answer(
     group: TestGroup,
     id: string,
-    said: Partial<StatusMessage>,
+    given: Partial<StatusMessage>,
     from = 'r3',
   ): readonly string[] {
     group.nowMs += group.options.statusMs;
-    return toldInShort(group.step(id, { type: 'deliver', from, message: { ...status, ...said } }));
+    return formatEffectsCompactly(group.step(id, { type: 'deliver', from, message: { ...status, ...given } }));
   }
 
   it('answers a replica at most four times per status interval', () => {
     const group = new TestGroup(4, { statusMs: 100 });
-    group.order(1, 'r0', withoutR3);
+    group.orderRequests(1, 'r0', withoutR3);
     const answers = [0, 24, 1, 24, 1].map((ms) => {
       group.nowMs += ms;
       return group.step('r1', { type: 'deliver', from: 'r3', message: status }).length > 0;
@@ -188,14 +188,14 @@ describe('answering status messages', () => {
 
   it('ignores a status from a non-replica or from itself', () => {
     const group = new TestGroup();
-    group.order(1, 'r0', withoutR3);
+    group.orderRequests(1, 'r0', withoutR3);
     expect(answer(group, 'r1', {}, 'x')).toEqual([]);
     expect(answer(group, 'r1', {}, 'r1')).toEqual([]);
   });
 
   it('retransmits only the messages that the sender lacks for each slot', () => {
     const group = new TestGroup();
-    group.order(3, 'r0', withoutR3);
+    group.orderRequests(3, 'r0', withoutR3);
     expect(answer(group, 'r0', { phases: [0, 1, 2] })).toEqual([
       'r3 <- prePrepare, prePrepare {r0 pre-prepare 0/1 A}, batch [{client 1}]',
       'r3 <- commit, view 0, sequence 1, digest A',
@@ -212,22 +212,22 @@ describe('answering status messages', () => {
 
   it('does not retransmit votes that are not yet durable', () => {
     const group = new TestGroup();
-    group.lie('r0');
-    group.say('r0', prePrepare('r0', 0, 1, [request('a', 1)]), 'r1');
+    group.markByzantine('r0');
+    group.sendFrom('r0', prePrepare('r0', 0, 1, [makeRequest('a', 1)]), 'r1');
     for (let turn = 0; turn < 4; turn++) expect(answer(group, 'r1', {})).toEqual([]);
   });
 
   it('retransmits a PRE-PREPARE from the primary every time, and from each backup in turn', () => {
     const group = new TestGroup();
-    group.order(1, 'r0', withoutR3);
-    const tells = (id: string): number =>
+    group.orderRequests(1, 'r0', withoutR3);
+    const countRetransmissions = (id: string): number =>
       [0, 1, 2, 3].filter(() => answer(group, id, {}).some((line) => line.includes('prePrepare'))).length;
-    expect(['r0', 'r1', 'r2'].map(tells)).toEqual([4, 1, 1]);
+    expect(['r0', 'r1', 'r2'].map(countRetransmissions)).toEqual([4, 1, 1]);
   });
 
   it('retransmits only one slot when the same status is repeated', () => {
     const group = new TestGroup();
-    group.order(3, 'r0', withoutR3);
+    group.orderRequests(3, 'r0', withoutR3);
     const commits = (phases: readonly number[]): number =>
       answer(group, 'r1', { phases }).filter((line) => line.includes('commit')).length;
     expect([[], [], [], [3], [3]].map(commits)).toEqual([3, 1, 1, 2, 1]);
@@ -235,11 +235,11 @@ describe('answering status messages', () => {
 
   it('sends the stable checkpoint’s proof, or its own CHECKPOINT if that is not stable yet', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', withoutR3);
+    group.orderRequests(4, 'r0', withoutR3);
     const proof = '{r1 checkpoint 4 A} {r0 checkpoint 4 A} {r2 checkpoint 4 A}';
     expect(answer(group, 'r1', {})).toEqual([`r3 <- checkpoint, checkpoints [${proof}]`]);
     expect(answer(group, 'r1', { stable: 4, open: 5 })).toEqual([]);
-    group.order(4, 'r0', (flight) => withoutR3(flight) && flight.message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', (flight) => withoutR3(flight) && flight.message.type !== 'checkpoint');
     const phases = [3, 3, 3, 3];
     expect(answer(group, 'r1', { stable: 4, open: 5, phases })).toEqual([
       'r3 <- checkpoint, checkpoints [{r1 checkpoint 8 A}]',
@@ -249,8 +249,8 @@ describe('answering status messages', () => {
 
   it('sends the missing batches that it has', () => {
     const group = new TestGroup();
-    group.order(2, 'r0', withoutR3);
-    const digests = [2, 9, 1].map((number) => batchDigest([request('client', number)]));
+    group.orderRequests(2, 'r0', withoutR3);
+    const digests = [2, 9, 1].map((number) => batchDigest([makeRequest('client', number)]));
     const [second, first] = [2, 1].map((number) => `r3 <- batch, batch [{client ${number}}]`);
     expect(answer(group, 'r1', { phases: [3, 3], missing: digests })).toEqual([second, first]);
     expect(answer(group, 'r1', { phases: [3, 3], missing: digests })).toEqual([second]);
@@ -258,18 +258,18 @@ describe('answering status messages', () => {
 
   it('stops sending batches once an answer reaches one megabyte', () => {
     const group = new TestGroup();
-    group.lie('r0');
+    group.markByzantine('r0');
     const half = new Uint8Array(512 * 1024);
     const missing = [1, 2, 3].map((number) => {
-      const batch = [{ ...request('a', number), body: { number, operations: [half] } }];
+      const batch = [{ ...makeRequest('a', number), body: { number, operations: [half] } }];
       const message = prePrepare('r0', 0, number, batch);
-      group.say('r0', message, 'r1');
+      group.sendFrom('r0', message, 'r1');
       return message.prePrepare.body.digest;
     });
     group.flush('r1');
-    const kinds = (said: Partial<StatusMessage>): readonly string[] => {
+    const kinds = (given: Partial<StatusMessage>): readonly string[] => {
       group.nowMs += group.options.statusMs;
-      const effects = group.step('r1', { type: 'deliver', from: 'r3', message: { ...status, ...said } });
+      const effects = group.step('r1', { type: 'deliver', from: 'r3', message: { ...status, ...given } });
       return effects.flatMap((effect) => (effect.type === 'send' ? [effect.message.type] : []));
     };
     expect(kinds({ phases: [3, 3, 3], missing })).toEqual(['batch', 'batch']);
@@ -279,29 +279,29 @@ describe('answering status messages', () => {
 
   it('retransmits the NEW-VIEW from the primary every time, and from each backup in turn', () => {
     const group = new TestGroup();
-    group.ask('client', 'r0', 'r1', 'r2');
+    group.sendRequest('client', 'r0', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(withoutR3);
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
-    const told = ['viewChange', 'viewChange', 'viewChange', 'newView'];
+    const sent = ['viewChange', 'viewChange', 'viewChange', 'newView'];
     // View 0 has no NEW-VIEW, even if a Byzantine replica claims to be waiting for one.
     expect(answer(new TestGroup(), 'r0', { isActive: false })).toEqual([]);
-    const tells = (id: string, said: Partial<StatusMessage>): readonly number[] =>
+    const countRetransmissions = (id: string, given: Partial<StatusMessage>): readonly number[] =>
       [0, 1, 2, 3].map(() => {
-        const kinds = answer(group, id, said).map((line) => /<- (\w+)/.exec(line)?.[1]);
-        expect([[], told]).toContainEqual(kinds);
+        const kinds = answer(group, id, given).map((line) => /<- (\w+)/.exec(line)?.[1]);
+        expect([[], sent]).toContainEqual(kinds);
         return kinds.length;
       });
-    expect(tells('r1', {})).toEqual([4, 4, 4, 4]);
-    expect(tells('r1', { view: 1, isActive: false })).toEqual([4, 4, 4, 4]);
-    expect([...tells('r0', {})].sort()).toEqual([0, 0, 0, 4]);
-    expect(tells('r1', { view: 2, isActive: false })).toEqual([0, 0, 0, 0]);
+    expect(countRetransmissions('r1', {})).toEqual([4, 4, 4, 4]);
+    expect(countRetransmissions('r1', { view: 1, isActive: false })).toEqual([4, 4, 4, 4]);
+    expect([...countRetransmissions('r0', {})].sort()).toEqual([0, 0, 0, 4]);
+    expect(countRetransmissions('r1', { view: 2, isActive: false })).toEqual([0, 0, 0, 0]);
   });
 
   it('resends its VIEW-CHANGE during a view change unless the sender already has it', () => {
     const group = new TestGroup();
-    group.order(1, 'r0', withoutR3);
-    group.ask('client', 'r2');
+    group.orderRequests(1, 'r0', withoutR3);
+    group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
     group.flush('r2');
     const waits = { view: 1, isActive: false };

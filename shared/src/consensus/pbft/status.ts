@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
-import { onAheadTick } from './checkpoints.js';
+import { catchUpIfBehind } from './checkpoints.js';
 import type { Batch, Digest, Sequence, StatusMessage } from './messages.js';
 import { missingBatches } from './new-view.js';
-import { isNamed } from './requests.js';
-import { batchIn, isAccepted, isPrepared, phaseOf, slotsOf } from './slots.js';
+import { matchesRequest } from './requests.js';
+import { findStoredBatch, isAccepted, isPrepared, phaseOf, slotsOf } from './slots.js';
 import type { PbftState, Slot } from './state.js';
 import { broadcast, isPrimary, isReplica, type Step, send, statusTimer } from './step.js';
 
@@ -14,7 +14,7 @@ const idleFactor = 8;
  * Limit on the batch bytes retransmitted in response to one status message, although a single batch may be
  * larger. Statements are small in comparison.
  */
-const batchBytesPerAnswerMax = 1024 * 1024;
+const maxBatchBytesPerAnswer = 1024 * 1024;
 
 /**
  * Broadcasts this replica's status if it has stalled, so that others retransmit lost messages (journal
@@ -23,14 +23,14 @@ const batchBytesPerAnswerMax = 1024 * 1024;
  */
 export function onStatusTimeout(step: Step): void {
   const { state } = step;
-  onAheadTick(step);
+  catchUpIfBehind(step);
   const progress = progressOf(state);
-  const isHeldUp = isBusy(state) && progress === state.lastProgress;
+  const isStalled = isBusy(state) && progress === state.lastProgress;
   state.lastProgress = progress;
   state.statusTicks += 1;
-  if (isHeldUp || state.statusTicks >= idleFactor) {
+  if (isStalled || state.statusTicks >= idleFactor) {
     state.statusTicks = 0;
-    broadcast(step, statusOf(state));
+    broadcast(step, createStatusMessage(state));
   }
   remindPrimary(step);
   startStatusTimer(step);
@@ -40,10 +40,10 @@ export function onStatusTimeout(step: Step): void {
  * Immediately requests the batches that a NEW-VIEW references and this replica lacks, because the view may
  * time out before the next status tick.
  */
-export function askForBatches(step: Step): void {
+export function requestMissingBatches(step: Step): void {
   if (!step.state.lacksBatch) return;
   step.state.lacksBatch = false;
-  broadcast(step, statusOf(step.state));
+  broadcast(step, createStatusMessage(step.state));
 }
 
 /**
@@ -51,9 +51,9 @@ export function askForBatches(step: Step): void {
  * may have been full earlier.
  */
 function remindPrimary(step: Step): void {
-  const { timed, waiting, isActive, group, view } = step.state;
-  if (timed === null || step.now < timed.remindAt || !isActive || isPrimary(step.state)) return;
-  const awaited = waiting.find((each) => isNamed(each, timed));
+  const { timedRequest, waiting, isActive, group, view } = step.state;
+  if (timedRequest === null || step.now < timedRequest.remindAt || !isActive || isPrimary(step.state)) return;
+  const awaited = waiting.find((each) => matchesRequest(each, timedRequest));
   if (awaited !== undefined)
     send(step, primaryOf(group, view), { type: 'request', request: awaited.request });
 }
@@ -62,7 +62,7 @@ export function startStatusTimer(step: Step): void {
   step.effects.push({ type: 'setTimer', timer: statusTimer, afterMs: step.state.options.statusMs });
 }
 
-export function statusOf(state: PbftState): StatusMessage {
+export function createStatusMessage(state: PbftState): StatusMessage {
   const { view, isActive, stable, executed, viewChanges } = state;
   const open = firstOpen(state);
   const phases: number[] = [];
@@ -109,10 +109,10 @@ function firstOpen(state: PbftState): Sequence {
  * Returns whether the slot has a pre-prepare or a vote from the current view or a later one, but has not
  * committed.
  */
-function isUnderWay(state: PbftState, slot: Slot): boolean {
+function isInProgress(state: PbftState, slot: Slot): boolean {
   if (phaseOf(state, slot) === 3) return false;
-  const words = [...Object.values(slot.prepares).map(({ body }) => body), ...Object.values(slot.commits)];
-  return isAccepted(state, slot) || words.some(({ view }) => view >= state.view);
+  const votes = [...Object.values(slot.prepares).map(({ body }) => body), ...Object.values(slot.commits)];
+  return isAccepted(state, slot) || votes.some(({ view }) => view >= state.view);
 }
 
 function isBusy(state: PbftState): boolean {
@@ -121,7 +121,7 @@ function isBusy(state: PbftState): boolean {
   return (
     !isActive ||
     waiting.length > 0 ||
-    slotsOf(state).some((slot) => isUnderWay(state, slot)) ||
+    slotsOf(state).some((slot) => isInProgress(state, slot)) ||
     ahead !== null ||
     fetch !== null ||
     isUnstable
@@ -131,20 +131,20 @@ function isBusy(state: PbftState): boolean {
 /** Answers a status message by retransmitting the messages that its sender is missing. */
 export function onStatus(step: Step, from: NodeId, status: StatusMessage): void {
   const { state } = step;
-  const last = state.answered[from];
+  const last = state.lastStatusAnswered[from];
   const isTooSoon = last !== undefined && step.now - last.at < state.options.statusMs / 4;
   // Rate-limit per replica, because each answer consists of many messages.
   if (!isReplica(state, from) || from === state.self || isTooSoon) return;
   const text = JSON.stringify(status);
-  state.answered[from] = { status: text, at: step.now };
+  state.lastStatusAnswered[from] = { status: text, at: step.now };
   // A replica that repeats the same status may be unable to receive (a one-way link failure), so send only
   // one slot. The rest follow once its status changes.
-  const placesMax = last?.status === text ? 1 : state.options.window;
+  const maxSlots = last?.status === text ? 1 : state.options.window;
   resendCheckpoint(step, from, status);
-  resendBatches(step, from, status.missing.slice(0, placesMax));
+  resendBatches(step, from, status.missing.slice(0, maxSlots));
   if (status.view < state.view || (status.view === state.view && !status.isActive))
     resendView(step, from, status);
-  else if (status.view === state.view && state.isActive) resendSlots(step, from, status, placesMax);
+  else if (status.view === state.view && state.isActive) resendSlots(step, from, status, maxSlots);
 }
 
 function resendCheckpoint(step: Step, from: NodeId, { stable }: StatusMessage): void {
@@ -158,9 +158,9 @@ function resendCheckpoint(step: Step, from: NodeId, { stable }: StatusMessage): 
 function resendBatches(step: Step, from: NodeId, missing: readonly Digest[]): void {
   let bytes = 0;
   for (const digest of missing) {
-    if (bytes >= batchBytesPerAnswerMax) return;
+    if (bytes >= maxBatchBytesPerAnswer) return;
     const batch = slotsOf(step.state).reduce<Batch | null>(
-      (found, slot) => found ?? batchIn(slot, digest),
+      (found, slot) => found ?? findStoredBatch(slot, digest),
       null,
     );
     if (batch === null) continue;
@@ -175,12 +175,12 @@ function bytesOf(batch: Batch): number {
 
 function resendView(step: Step, from: NodeId, status: StatusMessage): void {
   const { state } = step;
-  const { begun, durability } = state;
+  const { newViewRecord, durability } = state;
   const after = durability.viewWrite;
   if (state.isActive) {
-    if (begun === null || !isOnTurn(step, state.view)) return;
-    for (const viewChange of begun.viewChanges) send(step, from, { type: 'viewChange', viewChange }, after);
-    send(step, from, { type: 'newView', newView: begun.newView }, after);
+    if (newViewRecord === null || !shouldRetransmit(step, state.view)) return;
+    for (const viewChange of newViewRecord.viewChanges) send(step, from, { type: 'viewChange', viewChange }, after);
+    send(step, from, { type: 'newView', newView: newViewRecord.newView }, after);
     return;
   }
   const own = state.viewChanges[state.self]?.latest;
@@ -192,23 +192,23 @@ function resendView(step: Step, from: NodeId, status: StatusMessage): void {
  * Returns whether this replica should retransmit the primary's messages. The primary always does, and the
  * others take turns by their local clocks in case the primary is ignoring a replica.
  */
-function isOnTurn({ state, now }: Step, about: number): boolean {
+function shouldRetransmit({ state, now }: Step, about: number): boolean {
   const { replicas } = state.group;
   const turn = Math.floor(now / state.options.statusMs);
   return isPrimary(state) || replicas[(about + turn) % replicas.length] === state.self;
 }
 
-function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, placesMax: number): void {
+function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, maxSlots: number): void {
   const { state } = step;
-  let [places, bytes] = [0, 0];
+  let [slotCount, bytes] = [0, 0];
   for (const slot of slotsOf(state)) {
     if (slot.sequence < open || !isAccepted(state, slot)) continue;
     const phase = phases[slot.sequence - open] ?? 0;
     if (phase === 3) continue;
     resendSlot(step, from, slot, phase);
     if (phase < 1) bytes += bytesOf(slot.batch ?? []);
-    places += 1;
-    if (places >= placesMax || bytes >= batchBytesPerAnswerMax) return;
+    slotCount += 1;
+    if (slotCount >= maxSlots || bytes >= maxBatchBytesPerAnswer) return;
   }
 }
 
@@ -219,7 +219,7 @@ function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, 
 function resendSlot(step: Step, from: NodeId, slot: Slot, phase: number): void {
   const { state } = step;
   const { accepted, batch, ownPrepare, isAcceptedDurable, sequence } = slot;
-  if (phase < 1 && accepted !== null && batch !== null && isAcceptedDurable && isOnTurn(step, sequence)) {
+  if (phase < 1 && accepted !== null && batch !== null && isAcceptedDurable && shouldRetransmit(step, sequence)) {
     send(step, from, { type: 'prePrepare', prePrepare: accepted, batch });
   }
   if (phase < 2 && ownPrepare !== null && isAcceptedDurable)

@@ -2,17 +2,17 @@ import {
   clientInstance,
   type DiskOp,
   type NodeId,
-  record,
+  addDiskOp,
   type Signed,
   serverInstance,
   type WriteId,
-  type WritingStepOf,
+  type WritingStepContext,
 } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from './messages.js';
 import type { PbftState } from './state.js';
 
-export type Step = WritingStepOf<PbftState, PbftMessage>;
+export type Step = WritingStepContext<PbftState, PbftMessage>;
 
 /** Name of the timer that runs while the replica waits for a request to be executed or for a NEW-VIEW. */
 export const viewTimer = 'view';
@@ -32,7 +32,7 @@ export function slotKey(state: PbftState, what: SlotKey, sequence: number): stri
 }
 
 /** Creates an unsigned statement from this replica. The runtime signs it when it is sent. */
-export function statementOf<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
+export function createStatement<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
   return { signer: state.self, instance: serverInstance, statement, body, signature: null };
 }
 
@@ -59,10 +59,10 @@ export function broadcast(step: Step, message: PbftMessage, after: WriteId = 0):
  * Persists the current or pending view and its NEW-VIEW. Returns the id of the write, which messages about
  * the view must wait for.
  */
-export function recordView(step: Step): WriteId {
-  const { view, isActive, begun, durability } = step.state;
-  recordValue(step, newViewKey, begun);
-  durability.viewWrite = recordValue(step, viewKey, { view, isActive });
+export function persistView(step: Step): WriteId {
+  const { view, isActive, newViewRecord, durability } = step.state;
+  persistValue(step, newViewKey, newViewRecord);
+  durability.viewWrite = persistValue(step, viewKey, { view, isActive });
   return durability.viewWrite;
 }
 
@@ -70,10 +70,10 @@ export function recordView(step: Step): WriteId {
  * Adds a key and value to this step's disk write, replacing any earlier value for the key. Returns the id of
  * the write.
  */
-export function recordValue(step: Step, key: string, value: unknown): WriteId {
+export function persistValue(step: Step, key: string, value: unknown): WriteId {
   const op: DiskOp = { kind: 'set', key, value };
   const earlier = step.ops?.findIndex((other) => other.kind === 'set' && other.key === key) ?? -1;
-  if (step.ops === null || earlier < 0) return record(step, op);
+  if (step.ops === null || earlier < 0) return addDiskOp(step, op);
   step.ops[earlier] = op;
   return step.state.durability.lastWrite;
 }

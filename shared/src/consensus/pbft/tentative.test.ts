@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnswer, encodeOpenSession } from '../../store/index.js';
 import { batchDigest } from './digests.js';
-import { type Flight, prePrepare, request, TestGroup } from './testing/index.js';
+import { type InFlightMessage, prePrepare, makeRequest, TestGroup } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const noCommit = ({ message }: Flight): boolean => message.type !== 'commit';
+const noCommit = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
 const answersOf = (group: TestGroup, id: string): readonly boolean[] =>
   group.replies.filter(({ from }) => from === id).map(({ message }) => message.tentative);
 
 describe('tentative execution (section 5.1.2)', () => {
   it('replies once a request has prepared, and does not reply again when it commits', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.executed()).toEqual([0, 0, 0, 0]);
     expect(backups.map((id) => answersOf(group, id))).toEqual([[true], [true], [true]]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([1, 1, 1, 1]);
     expect(backups.map((id) => answersOf(group, id))).toEqual([[true], [true], [true]]);
   });
@@ -24,8 +24,8 @@ describe('tentative execution (section 5.1.2)', () => {
     const group = new TestGroup(4, { tentativeExecution: true, requestsPerBatchMax: 4, pipelineMax: 1 });
     for (const client of ['first', 'a', 'b', 'c']) {
       const operations = [encodeOpenSession(client, client)];
-      const asked = { ...request(client, 1), body: { number: 1, operations } };
-      group.say(client, { type: 'request', request: asked }, 'r0');
+      const asked = { ...makeRequest(client, 1), body: { number: 1, operations } };
+      group.sendFrom(client, { type: 'request', request: asked }, 'r0');
     }
     group.settle();
     const sessions = group.replies.flatMap(({ from, to, message }) =>
@@ -40,36 +40,36 @@ describe('tentative execution (section 5.1.2)', () => {
 
   it('sends a final reply when the client repeats a committed request', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle();
-    group.say('client', { type: 'request', request: asked }, 'r2');
+    group.sendFrom('client', { type: 'request', request: asked }, 'r2');
     expect(answersOf(group, 'r2').at(-1)).toBe(false);
   });
 
   it('executes a batch tentatively only after all earlier batches have committed', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.ask('a', 'r0');
-    group.ask('b', 'r0');
+    group.sendRequest('a', 'r0');
+    group.sendRequest('b', 'r0');
     group.settle(noCommit);
     expect(backups.map((id) => group.state(id).tentative?.sequence)).toEqual([1, 1, 1]);
     expect(answersOf(group, 'r1')).toEqual([true]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([2, 2, 2, 2]);
   });
 
   it('rolls back on a view change, after which a different batch may be ordered', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     // Only r3 prepares and executes the request. The others start the next view without it.
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
     expect(answersOf(group, 'r3')).toEqual([true]);
-    group.ask('other', 'r1', 'r2');
+    group.sendRequest('other', 'r1', 'r2');
     for (const id of ['r1', 'r2']) group.fire(id, 'view');
     group.settle(({ from }) => from !== 'r3');
     expect(group.rolledBack).toContain('r3');
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(new Set(group.ids.map((id) => group.store(id).digest())).size).toBe(1);
     const first = group.state('r2').slots[1]?.accepted?.body.digest;
     expect(first).not.toBe(batchDigest([asked]));
@@ -77,7 +77,7 @@ describe('tentative execution (section 5.1.2)', () => {
 
   it('makes a read-only request wait for tentatively answered writes', () => {
     const group = new TestGroup(4, { tentativeExecution: true, readOnlyOptimisation: true });
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(noCommit);
     const effects = group.step('r1', {
       type: 'deliver',
@@ -89,23 +89,23 @@ describe('tentative execution (section 5.1.2)', () => {
 
   it('is off by default', () => {
     const group = new TestGroup();
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.replies).toEqual([]);
   });
 
   it('replies once, and only when the store’s results match the current tentative batch', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    const tells = (id: string, ...indexes: readonly number[]): number => {
+    const deliverResults = (id: string, ...indexes: readonly number[]): number => {
       const outcomes = indexes.map((index) => ({ index, result: Uint8Array.of(1) }));
       return group.step(id, { type: 'executed', outcomes, digest: '', isTentative: true }).length;
     };
-    expect(tells('r1', 1)).toBe(0);
-    group.ask('client', 'r0');
+    expect(deliverResults('r1', 1)).toBe(0);
+    group.sendRequest('client', 'r0');
     group.onStep = (id, event, effects) => {
       const isBegun = effects.some((effect) => effect.type === 'commit' && effect.isTentative === true);
       if (id !== 'r1' || event.type === 'executed' || !isBegun) return;
-      expect([tells('r1', 2), tells('r1', 1, 2), tells('r1', 1), tells('r1', 1)]).toEqual([0, 0, 1, 0]);
+      expect([deliverResults('r1', 2), deliverResults('r1', 1, 2), deliverResults('r1', 1), deliverResults('r1', 1)]).toEqual([0, 0, 1, 0]);
     };
     group.settle(noCommit);
     expect(answersOf(group, 'r1')).toEqual([true]);
@@ -113,22 +113,22 @@ describe('tentative execution (section 5.1.2)', () => {
 
   it('does not execute a stale request tentatively', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.order(2, 'r0');
-    group.lie('r0');
+    group.orderRequests(2, 'r0');
+    group.markByzantine('r0');
     const commands: boolean[] = [];
     group.onStep = (id, _event, effects) => {
       for (const effect of effects)
         if (id === 'r1' && effect.type === 'commit')
           commands.push(...effect.entries.map(({ command }) => command !== null));
     };
-    group.say('r0', prePrepare('r0', 0, 3, [request('client', 1), request('client', 3)]), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]), 'r1', 'r2', 'r3');
     group.settle(noCommit);
     expect(commands).toEqual([false, true]);
   });
 
   it('ignores the store’s tentative results after leaving the view', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.ask('client', ...group.ids);
+    group.sendRequest('client', ...group.ids);
     group.settle(noCommit);
     group.fire('r1', 'view');
     expect(group.rolledBack).toEqual(['r1']);
@@ -139,8 +139,8 @@ describe('tentative execution (section 5.1.2)', () => {
 
   it('does not execute past a checkpoint until its snapshot has been requested', () => {
     const group = new TestGroup(4, { tentativeExecution: true });
-    group.order(3, 'r0');
-    for (let i = 0; i < 2; i++) group.ask('client', 'r0');
+    group.orderRequests(3, 'r0');
+    for (let i = 0; i < 2; i++) group.sendRequest('client', 'r0');
     const done: string[] = [];
     group.onStep = (id, _event, effects) => {
       if (id !== 'r2') return;

@@ -3,78 +3,78 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, it } from 'vitest';
 import { stateDigest } from './digests.js';
 import type { StateMessage } from './messages.js';
-import { type Flight, newView, signed, TestGroup, transcribe, viewChange } from './testing/index.js';
+import { type InFlightMessage, newView, makeStatement, TestGroup, recordTranscript, viewChange } from './testing/index.js';
 
 const without =
   (id: string) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     from !== id && to !== id;
 
 describe('state transfer (section 4.6.2)', () => {
   /** Creates a group in which r3 has missed all messages up to and beyond the stable checkpoint at 4. */
   const behind = (): TestGroup => {
     const group = new TestGroup();
-    group.order(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', without('r3'));
     return group;
   };
 
   it('brings a lagging replica to the stable checkpoint, after which it takes part normally', () => {
     const group = behind();
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(group.executed()).toEqual([5, 5, 5, 5]);
-    expect(group.noted('state-sent')).toHaveLength(1);
+    expect(group.nodesThatNoted('state-sent')).toHaveLength(1);
     expect(group.store('r3').digest()).toBe(group.store('r0').digest());
     group.crash('r0');
-    group.ask('client', 'r1', 'r2', 'r3');
-    group.pass(5_000);
+    group.sendRequest('client', 'r1', 'r2', 'r3');
+    group.advanceTime(5_000);
     expect(group.state('r3').executed).toBe(6);
   });
 
   it('accepts a forwarded checkpoint proof even if one signer sent this replica a different digest', () => {
     const group = new TestGroup();
-    const lie = signed('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    group.say('r2', { type: 'checkpoint', checkpoints: [lie] }, 'r3');
-    group.order(5, 'r0', without('r3'));
+    const falseData = makeStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
+    group.orderRequests(5, 'r0', without('r3'));
     // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
-    const isLied = ({ from, to, message }: Flight): boolean =>
+    const isWithheld = ({ from, to, message }: InFlightMessage): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
-    group.pass(10_000, (flight) => !isLied(flight));
+    group.advanceTime(10_000, (flight) => !isWithheld(flight));
     expect(group.state('r3').executed).toBe(5);
   });
 
   it('trims a padded checkpoint proof to one quorum of statements', () => {
     const group = new TestGroup();
-    const isCheckpoint = ({ message }: Flight): boolean => message.type === 'checkpoint';
-    group.order(4, 'r0', (flight) => !isCheckpoint(flight));
+    const isCheckpoint = ({ message }: InFlightMessage): boolean => message.type === 'checkpoint';
+    group.orderRequests(4, 'r0', (flight) => !isCheckpoint(flight));
     // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
-    const lie = signed('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    group.say('r3', { type: 'checkpoint', checkpoints: [lie] }, 'r1');
+    const falseData = makeStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints: [falseData] }, 'r1');
     const proof = ['r0', 'r1', 'r3'].flatMap((id) => group.state(id).checkpoints[id] ?? []);
     expect(proof).toHaveLength(3);
-    group.say('r3', { type: 'checkpoint', checkpoints: [...proof, ...proof, ...proof] }, 'r1');
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints: [...proof, ...proof, ...proof] }, 'r1');
     expect(group.state('r1').stable.sequence).toBe(4);
     expect(group.state('r1').stable.proof).toEqual(proof);
   });
 
   it('resumes after a restart', () => {
     const group = behind();
-    group.pass(2_000, ({ snapshot }) => snapshot === undefined);
+    group.advanceTime(2_000, ({ snapshot }) => snapshot === undefined);
     expect(group.state('r3').fetch).not.toBeNull();
     group.crash('r3');
     group.restart('r3');
     expect(group.state('r3').fetch).not.toBeNull();
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(group.state('r3').executed).toBe(5);
   });
 
   it('asks the next replica when one does not respond', () => {
     const group = behind();
-    group.pass(20_000, ({ from, snapshot }) => snapshot === undefined || from === 'r2');
+    group.advanceTime(20_000, ({ from, snapshot }) => snapshot === undefined || from === 'r2');
     expect(group.state('r3').executed).toBe(5);
   });
 
-  const forged = (group: TestGroup, change: (message: StateMessage, data: Uint8Array) => Flight): void => {
-    group.pass(4_000, ({ snapshot }) => snapshot === undefined);
+  const expectStateRejected = (group: TestGroup, change: (message: StateMessage, data: Uint8Array) => InFlightMessage): void => {
+    group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
     const { stable } = group.state('r0');
     if (snapshot === null) throw new Error('r0 has no snapshot');
@@ -93,12 +93,12 @@ describe('state transfer (section 4.6.2)', () => {
   };
 
   it('rejects a snapshot that does not match the proof', () => {
-    forged(behind(), (message) => ({ from: 'r1', to: 'r3', message, snapshot: Uint8Array.of(1, 2, 3) }));
+    expectStateRejected(behind(), (message) => ({ from: 'r1', to: 'r3', message, snapshot: Uint8Array.of(1, 2, 3) }));
   });
 
   it('rejects metadata that does not match the proof', () => {
     const owner = { session: 1, client: 'liar', number: 1, at: 0, usedAt: 1 };
-    forged(behind(), (message, snapshot) => ({
+    expectStateRejected(behind(), (message, snapshot) => ({
       from: 'r1',
       to: 'r3',
       message: { ...message, meta: { ...message.meta, sessions: [owner] } },
@@ -107,39 +107,39 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   it('rejects a matching snapshot whose proof has only f signers', () => {
-    const lie = Uint8Array.of(1, 2, 3);
-    forged(behind(), ({ meta }) => {
-      const body = { sequence: 4, digest: stateDigest(bytesToHex(sha256(lie)), meta) };
-      const proof = [signed('r1', 'checkpoint', body), signed('r1', 'checkpoint', body)];
+    const falseData = Uint8Array.of(1, 2, 3);
+    expectStateRejected(behind(), ({ meta }) => {
+      const body = { sequence: 4, digest: stateDigest(bytesToHex(sha256(falseData)), meta) };
+      const proof = [makeStatement('r1', 'checkpoint', body), makeStatement('r1', 'checkpoint', body)];
       return {
         from: 'r1',
         to: 'r3',
         message: { type: 'state', checkpoint: { ...body, proof }, meta },
-        snapshot: lie,
+        snapshot: falseData,
       };
     });
   });
 
   it('accepts a state that f + 1 replicas have signed but that is not stable yet', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     group.crash('r2');
-    const noProof = ({ message }: Flight): boolean =>
+    const noProof = ({ message }: InFlightMessage): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
     // Batches 5 to 8 commit with r3's votes, although r3 has not executed 1 to 4. Checkpoint 8 cannot become
     // stable without r3.
-    for (let i = 0; i < 4; i++) group.ask('client', 'r0');
-    group.pass(10_000, noProof);
-    group.pass(10_000);
+    for (let i = 0; i < 4; i++) group.sendRequest('client', 'r0');
+    group.advanceTime(10_000, noProof);
+    group.advanceTime(10_000);
     expect([group.state('r3').executed, group.state('r3').stable.sequence]).toEqual([8, 8]);
     expect(group.ids.filter((id) => group.state(id).stable.sequence === 8)).toHaveLength(3);
   });
 });
 
 /** Returns the message with a replica's latest state for `r3`, without delivering it. */
-function stateOf(group: TestGroup, from = 'r0'): Flight {
-  group.say('r3', { type: 'fetch', sequence: 1 }, from);
-  const [flight] = group.underWay('state');
+function stateOf(group: TestGroup, from = 'r0'): InFlightMessage {
+  group.sendFrom('r3', { type: 'fetch', sequence: 1 }, from);
+  const [flight] = group.inFlightOfType('state');
   if (flight === undefined) throw new Error(`${from} has no proven state`);
   group.flights.splice(group.flights.indexOf(flight), 1);
   return flight;
@@ -147,20 +147,20 @@ function stateOf(group: TestGroup, from = 'r0'): Flight {
 
 /** Sends `r3` the stable checkpoint's proof and fires its status timer until it starts a state transfer. */
 function overtake(group: TestGroup): void {
-  group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
+  group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
   for (let i = 0; i < 3; i++) group.fire('r3', 'status');
 }
 
 describe('requesting the state', () => {
   it('asks each replica in turn, with a timeout, until the state arrives', () => {
     const group = new TestGroup(4, { fetchMs: 500 });
-    group.order(5, 'r0', without('r3'));
+    group.orderRequests(5, 'r0', without('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
       group.notes.flatMap(({ code, data }) => (code === 'state-asked' ? [data] : []));
     expect(asked()).toEqual([{ from: 'r0', sequence: 4 }]);
     for (let i = 0; i < 3; i++) {
-      expect(group.runsMs('r3', 'fetch')).toBe(500);
+      expect(group.timerRemainingMs('r3', 'fetch')).toBe(500);
       group.fire('r3', 'fetch');
     }
     expect(asked().slice(1)).toEqual(['r1', 'r2', 'r0'].map((from) => ({ from, sequence: 4 })));
@@ -173,40 +173,40 @@ describe('requesting the state', () => {
 });
 
 describe('sending the state', () => {
-  const sentTo = (group: TestGroup): readonly string[] => group.underWay('state').map(({ to }) => to);
+  const sentTo = (group: TestGroup): readonly string[] => group.inFlightOfType('state').map(({ to }) => to);
 
   it('sends the state only to replicas, with one transfer per replica at a time', () => {
     const group = new TestGroup();
-    group.order(4, 'r0');
-    for (const from of ['r3', 'r3', 'r2', 'x', 'r0']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+    group.orderRequests(4, 'r0');
+    for (const from of ['r3', 'r3', 'r2', 'x', 'r0']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual(['r3', 'r2']);
     group.step('r0', { type: 'snapshotSent', to: 'r2', ok: true });
     group.step('r0', { type: 'snapshotSent', to: 'x', ok: true });
-    for (const from of ['r3', 'r2']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+    for (const from of ['r3', 'r2']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual(['r3', 'r2', 'r2']);
   });
 
   it('sends the state only if its snapshot is at the requested checkpoint or later', () => {
     const group = new TestGroup();
-    group.order(4, 'r0');
-    group.say('r3', { type: 'fetch', sequence: 8 }, 'r0');
-    group.order(4, 'r0');
+    group.orderRequests(4, 'r0');
+    group.sendFrom('r3', { type: 'fetch', sequence: 8 }, 'r0');
+    group.orderRequests(4, 'r0');
     expect(sentTo(group)).toEqual([]);
-    group.say('r3', { type: 'fetch', sequence: 4 }, 'r0');
-    expect(group.underWay('state').map(({ message }) => message)).toMatchObject([{ meta: { sequence: 8 } }]);
+    group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
+    expect(group.inFlightOfType('state').map(({ message }) => message)).toMatchObject([{ meta: { sequence: 8 } }]);
   });
 
   it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', ({ message }) => message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', ({ message }) => message.type !== 'checkpoint');
     // A request for a checkpoint that this replica has not reached is not queued.
-    group.say('r1', { type: 'fetch', sequence: 8 }, 'r0');
-    for (const from of ['r3', 'r2', 'r3']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+    group.sendFrom('r1', { type: 'fetch', sequence: 8 }, 'r0');
+    for (const from of ['r3', 'r2', 'r3']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual([]);
     expect(group.state('r0').fetchers.map(({ node }) => node)).toEqual(['r2', 'r3']);
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
     if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
-    group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
+    group.sendFrom('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     expect(sentTo(group)).toEqual(['r2', 'r3']);
   });
 });
@@ -214,9 +214,9 @@ describe('sending the state', () => {
 describe('installing a received state', () => {
   it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
     const group = new TestGroup();
-    group.order(5, 'r0', without('r3'));
-    group.ask('client', 'r3');
-    const lines = transcribe(group, 'r3');
+    group.orderRequests(5, 'r0', without('r3'));
+    group.sendRequest('client', 'r3');
+    const lines = recordTranscript(group, 'r3');
     group.deliver(stateOf(group));
     group.flush('r3');
     const meta = '{sequence 4, index 4, newest [{client client, number 4}]}';
@@ -232,8 +232,8 @@ describe('installing a received state', () => {
     ]);
     expect(group.state('r3')).toMatchObject({
       executed: 4,
-      handed: 4,
-      handedIndex: 4,
+      lastSubmitted: 4,
+      submittedIndex: 4,
       appliedIndex: 4,
       newest: [{ client: 'client', number: 4 }],
       waiting: [],
@@ -244,7 +244,7 @@ describe('installing a received state', () => {
 
   it('does not make the checkpoint stable, or fetch again, if only f + 1 replicas have signed it', () => {
     const group = new TestGroup();
-    group.order(
+    group.orderRequests(
       4,
       'r0',
       (flight) => without('r3')(flight) && (flight.from !== 'r2' || flight.message.type !== 'checkpoint'),
@@ -256,24 +256,24 @@ describe('installing a received state', () => {
 
   it('makes an earlier checkpoint stable after installing a later state that is not stable yet', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;
-    group.order(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
     if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
-    group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
+    group.sendFrom('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     group.deliver(stateOf(group));
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ executed: 8, stable: { sequence: 0 } });
-    group.say('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null, fetch: null });
   });
 
   it('starts another transfer if a later checkpoint became stable during installation', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     group.deliver(early);
     overtake(group);
     // No new transfer starts yet, because the state being installed may be sufficient.
@@ -285,16 +285,16 @@ describe('installing a received state', () => {
 
   it('ignores a state that is already executed, or that arrives during another installation', () => {
     const group = new TestGroup();
-    group.order(4, 'r0');
+    group.orderRequests(4, 'r0');
     const early = stateOf(group);
     group.deliver(early);
     expect(group.state('r3').installing).toBeNull();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     overtake(group);
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 } });
     group.deliver(early);
     expect(group.state('r3').installing).toBeNull();
-    expect(group.noted('state-refused')).toEqual([]);
+    expect(group.nodesThatNoted('state-refused')).toEqual([]);
     group.deliver(stateOf(group));
     const { installing } = group.state('r3');
     expect(installing).not.toBeNull();
@@ -304,9 +304,9 @@ describe('installing a received state', () => {
 
   it('ignores a state older than the stable checkpoint', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     overtake(group);
     group.deliver(early);
     expect(group.state('r3')).toMatchObject({ executed: 0, installing: null, stable: { sequence: 8 } });
@@ -314,24 +314,24 @@ describe('installing a received state', () => {
 
   it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     group.deliver(early);
     const { stable } = group.state('r0');
     const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
-    group.say('r1', newView('r1', 1, viewChanges), 'r3');
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
+    group.sendFrom('r1', newView('r1', 1, viewChanges), 'r3');
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
   it('does not install a state while the store is executing or taking a snapshot', () => {
     const group = new TestGroup();
-    const isFourth = ({ to, message }: Flight): boolean =>
+    const isFourth = ({ to, message }: InFlightMessage): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
-    const late: Flight[] = [];
-    group.order(8, 'r0', (flight) => {
+    const late: InFlightMessage[] = [];
+    group.orderRequests(8, 'r0', (flight) => {
       if (isFourth(flight)) late.push(flight);
       return !isFourth(flight);
     });
@@ -354,8 +354,8 @@ describe('installing a received state', () => {
     'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
       const group = new TestGroup(4, { tentativeExecution: tentative });
-      const late: Flight[] = [];
-      group.order(5, 'r0', (flight) => {
+      const late: InFlightMessage[] = [];
+      group.orderRequests(5, 'r0', (flight) => {
         const isLate = flight.to === 'r3' && flight.message.type === 'commit';
         if (isLate) late.push(flight);
         return !isLate;
@@ -379,7 +379,7 @@ describe('installing a received state', () => {
 
   it('leaves the replica unchanged when the snapshot is missing or corrupt', () => {
     const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     const whole = stateOf(group);
     const effects = group.step('r3', {
       type: 'deliver',

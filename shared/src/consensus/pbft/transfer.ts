@@ -1,5 +1,5 @@
 import { type NodeId, note } from '../../core/index.js';
-import { provenAmong } from './certificates.js';
+import { findCheckpointProof } from './certificates.js';
 import type { FetchMessage, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
 import { fetchTimer, isReplica, type Step, send } from './step.js';
@@ -77,7 +77,7 @@ export function serveFetchers(step: Step): void {
 function provenSnapshot({ snapshot, stable, group, checkpoints }: PbftState): StableCheckpoint | null {
   const sequence = snapshot?.meta.sequence ?? 0;
   if (stable.sequence === sequence) return stable;
-  return provenAmong(group.faults + 1, Object.values(checkpoints).flat(), sequence);
+  return findCheckpointProof(group.maxFaulty + 1, Object.values(checkpoints).flat(), sequence);
 }
 
 export function onSnapshotSent(step: Step, to: NodeId): void {

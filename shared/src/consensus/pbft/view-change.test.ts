@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, jumpMax } from '../../core/index.js';
+import { maxCounter, maxJump } from '../../core/index.js';
 import { batchDigest, nullDigest } from './digests.js';
 import type { Batch } from './messages.js';
 import type { PbftState } from './state.js';
 import {
-  certificate,
-  type Flight,
+  makeCertificate,
+  type InFlightMessage,
   prePrepare,
-  prepare,
-  proposal,
-  request,
-  signed,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeStatement,
   TestGroup,
   viewChange,
 } from './testing/index.js';
@@ -23,8 +23,8 @@ describe('view change (section 4.4)', () => {
   it('replaces a silent primary, and the new primary orders the pending requests', () => {
     const group = new TestGroup();
     group.crash('r0');
-    group.ask('client', ...backups);
-    group.pass(5_000);
+    group.sendRequest('client', ...backups);
+    group.advanceTime(5_000);
     expect(backups.map((id) => group.state(id).view)).toEqual([1, 1, 1]);
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
@@ -34,8 +34,8 @@ describe('view change (section 4.4)', () => {
     group.crash('r0');
     group.crash('r1');
     const others = group.ids.slice(2);
-    group.ask('client', ...others);
-    group.pass(20_000);
+    group.sendRequest('client', ...others);
+    group.advanceTime(20_000);
     expect(others.map((id) => [group.state(id).view, group.state(id).executed])).toEqual(
       others.map(() => [2, 1]),
     );
@@ -44,7 +44,7 @@ describe('view change (section 4.4)', () => {
   it('makes the primary leave its own view when a backup has left and no quorum remains', () => {
     const group = new TestGroup();
     group.crash('r3');
-    group.ask('client', 'r0', 'r1', 'r2');
+    group.sendRequest('client', 'r0', 'r1', 'r2');
     // Only r1 receives commits. Then r2, whose COMMIT r0 would need, leaves the view.
     group.settle(
       ({ message, to }) => message.type === 'prePrepare' || message.type === 'prepare' || to === 'r1',
@@ -52,15 +52,15 @@ describe('view change (section 4.4)', () => {
     group.fire('r2', 'view');
     const others = group.ids.slice(0, 3);
     expect(others.map((id) => group.state(id).executed)).toEqual([0, 1, 0]);
-    group.pass(30_000);
+    group.advanceTime(30_000);
     expect(others.map((id) => group.state(id).executed >= 1)).toEqual([true, true, true]);
     expect(others.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
   });
 
   it('does not make the primary leave its view while no backup has left', () => {
     const group = new TestGroup();
-    group.ask('client', 'r0');
-    group.pass(10_000, () => false);
+    group.sendRequest('client', 'r0');
+    group.advanceTime(10_000, () => false);
     expect([group.state('r0').view, group.state('r0').isActive]).toEqual([0, true]);
     expect(group.timers('r0')).toContain('view');
   });
@@ -68,31 +68,31 @@ describe('view change (section 4.4)', () => {
   it('doubles the timeout after each failed view up to a limit, and resets it after an execution', () => {
     const group = new TestGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
-    const isNoNewView = ({ message }: Flight): boolean => message.type !== 'newView';
+    const isNoNewView = ({ message }: InFlightMessage): boolean => message.type !== 'newView';
     const others = group.ids.slice(1);
     group.crash('r0');
-    group.ask('client', ...others);
+    group.sendRequest('client', ...others);
     for (let view = 0; view <= 3; view++) {
       expect(group.state('r6').view).toBe(view);
-      waits.push(group.runsMs('r6', 'view'));
-      group.pass(group.runsMs('r6', 'view'), isNoNewView);
+      waits.push(group.timerRemainingMs('r6', 'view'));
+      group.advanceTime(group.timerRemainingMs('r6', 'view'), isNoNewView);
     }
     expect(waits).toEqual([100, 200, 300, 300]);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(group.state('r6').executed).toBeGreaterThan(0);
-    group.ask('client', ...others);
-    expect(group.runsMs('r6', 'view')).toBe(100);
+    group.sendRequest('client', ...others);
+    expect(group.timerRemainingMs('r6', 'view')).toBe(100);
   });
 
   it('joins a view change once f + 1 other replicas request one, choosing their lowest view', () => {
     const group = new TestGroup();
-    group.lie('r2');
-    group.lie('r3');
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 9) }, 'r1');
+    group.markByzantine('r2');
+    group.markByzantine('r3');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 9) }, 'r1');
     expect(group.state('r1').view).toBe(0);
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 12) }, 'r1');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 12) }, 'r1');
     expect(group.state('r1').view).toBe(0);
-    group.say('r2', { type: 'viewChange', viewChange: viewChange('r2', 5) }, 'r1');
+    group.sendFrom('r2', { type: 'viewChange', viewChange: viewChange('r2', 5) }, 'r1');
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([5, false]);
   });
 
@@ -101,13 +101,13 @@ describe('view change (section 4.4)', () => {
     ['does not follow a single replica’s view change when the read-only optimisation is off', false, 0],
   ])('%s', (_what, readOnlyOptimisation, view) => {
     const group = new TestGroup(4, { readOnlyOptimisation });
-    group.ask('client', 'r3');
+    group.sendRequest('client', 'r3');
     group.settle(({ to }) => to === 'r3');
     group.fire('r3', 'view');
     expect(group.state('r3').view).toBe(1);
-    group.pass(group.options.viewTimeoutMaxMs - 1_000);
+    group.advanceTime(group.options.viewTimeoutMaxMs - 1_000);
     expect(group.state('r0').view).toBe(0);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([view, view, view, 1]);
     expect(group.state('r3').isActive).toBe(readOnlyOptimisation);
   });
@@ -118,7 +118,7 @@ describe('view change (section 4.4)', () => {
       ['r5', 4],
       ['r6', 3],
     ] as const)
-      group.say(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r0');
+      group.sendFrom(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r0');
     const views = [0, group.options.viewTimeoutMaxMs - 1, 1].map((ms) => {
       group.nowMs += ms;
       group.fire('r0', 'status');
@@ -129,60 +129,60 @@ describe('view change (section 4.4)', () => {
 
   it('does not follow a Byzantine replica to the maximum view number', () => {
     const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.lie('r3');
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', counterMax) }, 'r0', 'r1', 'r2');
-    group.pass(2 * group.options.viewTimeoutMaxMs);
+    group.markByzantine('r3');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', maxCounter) }, 'r0', 'r1', 'r2');
+    group.advanceTime(2 * group.options.viewTimeoutMaxMs);
     expect(group.ids.map((id) => group.state(id).view)).toEqual([0, 0, 0, 0]);
   });
 
   it('joins a far higher view once f + 1 replicas have repeated their VIEW-CHANGE', () => {
     const group = new TestGroup();
-    const view = 2 * jumpMax + 1;
+    const view = 2 * maxJump + 1;
     for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
-      group.say(replica, { type: 'viewChange', viewChange: viewChange(replica, view) }, 'r0');
+      group.sendFrom(replica, { type: 'viewChange', viewChange: viewChange(replica, view) }, 'r0');
     expect(group.state('r0').view).toBe(view);
   });
 
   it('persists the view before sending VIEW-CHANGE, and resends it and ignores the old view after a restart', () => {
     const group = new TestGroup();
-    group.order(1, 'r0');
-    group.ask('client', 'r1');
+    group.orderRequests(1, 'r0');
+    group.sendRequest('client', 'r1');
     group.flights.length = 0;
     group.fire('r1', 'view');
-    expect(group.underWay('viewChange')).toEqual([]);
+    expect(group.inFlightOfType('viewChange')).toEqual([]);
     group.flush('r1');
-    expect(group.underWay('viewChange')).toHaveLength(3);
+    expect(group.inFlightOfType('viewChange')).toHaveLength(3);
     group.flights.length = 0;
     group.crash('r1');
     group.restart('r1');
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([1, false]);
-    expect(group.underWay('viewChange')).toHaveLength(3);
+    expect(group.inFlightOfType('viewChange')).toHaveLength(3);
     group.flights.length = 0;
-    group.say('r0', prePrepare('r0', 0, 2, [request('b', 1)]), 'r1');
+    group.sendFrom('r0', prePrepare('r0', 0, 2, [makeRequest('b', 1)]), 'r1');
     group.flush('r1');
-    expect(group.underWay('prepare')).toEqual([]);
+    expect(group.inFlightOfType('prepare')).toEqual([]);
   });
 
   it('does not start the NEW-VIEW timer until a quorum has reached the view', () => {
     const group = new TestGroup();
-    group.ask('client', 'r2');
+    group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
-    group.pass(20_000, ({ from }) => from !== 'r2');
+    group.advanceTime(20_000, ({ from }) => from !== 'r2');
     expect(group.state('r2').view).toBe(1);
     expect(group.timers('r2')).not.toContain('view');
   });
 
   it('preserves a batch that prepared at only one replica', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     // Only r3 receives enough prepares, no replica receives a commit, and then the primary crashes.
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
     expect(backups.map((id) => group.state(id).slots[1]?.prepared !== null)).toEqual([false, false, true]);
     group.crash('r0');
-    group.ask('other', ...backups);
-    group.pass(10_000);
+    group.sendRequest('other', ...backups);
+    group.advanceTime(10_000);
     expect(backups.map((id) => digestAt(group.state(id), 1))).toEqual(
       backups.map(() => batchDigest([asked])),
     );
@@ -191,13 +191,13 @@ describe('view change (section 4.4)', () => {
 
   it('keeps a certificate’s batch across a restart even if a later view accepted another batch', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
     // r3's messages are lost, so view 1 starts without its certificate and proposes another batch. r3
     // receives no prepares for that batch.
-    group.ask('other', 'r1', 'r2');
+    group.sendRequest('other', 'r1', 'r2');
     for (const id of ['r1', 'r2']) group.fire(id, 'view');
     group.settle(({ from, to, message }) => from !== 'r3' && !(to === 'r3' && message.type === 'prepare'));
     const prepared = group.state('r3').slots[1]?.prepared?.prePrepare.body;
@@ -211,9 +211,9 @@ describe('view change (section 4.4)', () => {
   it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
     const group = new TestGroup();
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
-    const late: Flight[] = [];
+    const late: InFlightMessage[] = [];
     group.settle((flight) => {
       const isLate = flight.to === 'r3' && flight.message.type === 'newView';
       if (isLate) late.push(flight);
@@ -229,8 +229,8 @@ describe('view change (section 4.4)', () => {
 
   it('does not write a stored batch to disk again in a new view', () => {
     const group = new TestGroup();
-    const isAgreed = ({ message }: Flight): boolean => message.type !== 'commit';
-    for (let i = 0; i < 8; i++) group.ask('client', ...group.ids);
+    const isAgreed = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
+    for (let i = 0; i < 8; i++) group.sendRequest('client', ...group.ids);
     group.settle(isAgreed);
     for (const id of backups) group.fire(id, 'view');
     group.settle(isAgreed);
@@ -242,82 +242,82 @@ describe('view change (section 4.4)', () => {
 
   it('re-proposes a batch from a withheld certificate even if the certificate’s holder withholds the batch', () => {
     const group = new TestGroup();
-    const asked = group.ask('client', 'r0');
+    const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
     );
     // View 1 starts without r3's certificate, and the others accept another batch, which does not prepare.
-    group.ask('other', 'r1', 'r2');
+    group.sendRequest('other', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(
       ({ from, to, message }) =>
         from !== 'r3' && to !== 'r3' && message.type !== 'prepare' && message.type !== 'request',
     );
-    const honest = ['r0', 'r1', 'r2'];
-    expect(honest.map((id) => group.state(id).view)).toEqual([1, 1, 1]);
-    expect(honest.map((id) => digestAt(group.state(id), 1) === batchDigest([asked]))).toEqual([
+    const correct = ['r0', 'r1', 'r2'];
+    expect(correct.map((id) => group.state(id).view)).toEqual([1, 1, 1]);
+    expect(correct.map((id) => digestAt(group.state(id), 1) === batchDigest([asked]))).toEqual([
       false,
       false,
       false,
     ]);
-    const isKeptBack = ({ from, to, message }: Flight): boolean =>
+    const isWithheld = ({ from, to, message }: InFlightMessage): boolean =>
       (to === 'r2' && message.type === 'viewChange' && message.viewChange.signer === 'r0') ||
       (from === 'r3' && (message.type === 'batch' || message.type === 'prePrepare'));
     for (const id of ['r0', 'r2']) group.fire(id, 'view');
-    group.settle((flight) => flight.to !== 'r3' && !isKeptBack(flight));
+    group.settle((flight) => flight.to !== 'r3' && !isWithheld(flight));
     // The restart also clears their pending requests, so the batch itself must have been persisted.
-    for (const id of honest) {
+    for (const id of correct) {
       group.crash(id);
       group.restart(id);
     }
-    group.pass(10_000, (flight) => !isKeptBack(flight));
-    expect(honest.map((id) => digestAt(group.state(id), 1))).toEqual(honest.map(() => batchDigest([asked])));
-    expect(honest.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
+    group.advanceTime(10_000, (flight) => !isWithheld(flight));
+    expect(correct.map((id) => digestAt(group.state(id), 1))).toEqual(correct.map(() => batchDigest([asked])));
+    expect(correct.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
   it('fills a gap in the sequence numbers with the null request', () => {
     const group = new TestGroup();
-    group.ask('a', 'r0');
-    group.ask('b', 'r0');
-    const isFirst = ({ message }: Flight): boolean =>
+    group.sendRequest('a', 'r0');
+    group.sendRequest('b', 'r0');
+    const isFirst = ({ message }: InFlightMessage): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     group.settle((flight) => !isFirst(flight));
     expect(backups.map((id) => group.state(id).executed)).toEqual([0, 0, 0]);
     group.crash('r0');
-    group.ask('c', ...backups);
-    group.pass(10_000);
+    group.sendRequest('c', ...backups);
+    group.advanceTime(10_000);
     expect(digestAt(group.state('r2'), 1)).toBe(nullDigest);
     expect(backups.map((id) => group.state(id).executed)).toEqual([3, 3, 3]);
   });
 
   it('recovers from a primary that sent conflicting proposals to two sides of a partition', () => {
     const group = new TestGroup(7);
-    group.lie('r0');
-    const honest = group.ids.slice(1);
-    const [a, b]: Batch[] = [[request('a', 1)], [request('b', 1)]];
-    group.say('r0', prePrepare('r0', 0, 1, a ?? []), 'r1', 'r2', 'r3');
-    group.say('r0', prePrepare('r0', 0, 1, b ?? []), 'r4', 'r5', 'r6');
+    group.markByzantine('r0');
+    const correct = group.ids.slice(1);
+    const [a, b]: Batch[] = [[makeRequest('a', 1)], [makeRequest('b', 1)]];
+    group.sendFrom('r0', prePrepare('r0', 0, 1, a ?? []), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', prePrepare('r0', 0, 1, b ?? []), 'r4', 'r5', 'r6');
     const side = (id: string): boolean => ['r1', 'r2', 'r3'].includes(id);
     group.settle(({ from, to }) => side(from) === side(to));
-    expect(honest.map((id) => group.state(id).executed)).toEqual([0, 0, 0, 0, 0, 0]);
-    group.ask('client', ...honest);
-    group.pass(20_000);
-    const stores = new Set(honest.map((id) => group.store(id).digest()));
+    expect(correct.map((id) => group.state(id).executed)).toEqual([0, 0, 0, 0, 0, 0]);
+    group.sendRequest('client', ...correct);
+    group.advanceTime(20_000);
+    const stores = new Set(correct.map((id) => group.store(id).digest()));
     expect(stores.size).toBe(1);
-    expect(honest.every((id) => group.state(id).executed >= 1)).toBe(true);
+    expect(correct.every((id) => group.state(id).executed >= 1)).toBe(true);
   });
 
   it('recovers lost votes for a batch executed in an earlier view, so that others can commit it in this view', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
-    group.ask('client', 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(({ to, message }) => !(to === 'r2' && message.type === 'commit'));
     expect(group.executed()).toEqual([1, 1, 0, 1]);
     group.crash('r0');
-    group.ask('other', ...backups);
+    group.sendRequest('other', ...backups);
     for (const id of ['r1', 'r2']) group.fire(id, 'view');
     group.settle(({ from, to, message }) => !(from === 'r2' && to === 'r3' && message.type === 'prepare'));
     expect(group.state('r2').executed).toBe(0);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(backups.map((id) => [group.state(id).view, group.state(id).executed])).toEqual(
       backups.map(() => [1, 2]),
     );
@@ -325,15 +325,15 @@ describe('view change (section 4.4)', () => {
 
   it('completes a view change after all replicas restart in the middle of it', () => {
     const group = new TestGroup();
-    group.order(2, 'r0');
+    group.orderRequests(2, 'r0');
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.flush();
     for (const id of backups) group.crash(id);
     group.flights.length = 0;
     for (const id of backups) group.restart(id);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(backups.map((id) => [group.state(id).view, group.state(id).isActive])).toEqual(
       backups.map(() => [1, true]),
     );
@@ -343,9 +343,9 @@ describe('view change (section 4.4)', () => {
   it('lets a restarted replica enter a view whose NEW-VIEW references its VIEW-CHANGE from before the restart', () => {
     const group = new TestGroup();
     // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
-    group.order(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     expect(group.state('r3').stable.sequence).toBe(0);
     group.settle(({ to, message }) => to !== 'r3' || message.type !== 'newView');
@@ -355,13 +355,13 @@ describe('view change (section 4.4)', () => {
     const before = own()?.latest;
     group.crash('r3');
     group.restart('r3');
-    const anew = own()?.latest;
-    expect([before, anew].map((each) => each?.body.stable.sequence)).toEqual([0, 4]);
+    const afterRestart = own()?.latest;
+    expect([before, afterRestart].map((each) => each?.body.stable.sequence)).toEqual([0, 4]);
     // Other replicas may forward either VIEW-CHANGE.
-    for (const each of [before, anew])
-      if (each !== undefined) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
-    expect(own()).toEqual({ latest: anew, earlier: before });
-    group.pass(1_000);
+    for (const each of [before, afterRestart])
+      if (each !== undefined) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
+    expect(own()).toEqual({ latest: afterRestart, earlier: before });
+    group.advanceTime(1_000);
     expect(backups.map((id) => [group.state(id).view, group.state(id).isActive])).toEqual(
       backups.map(() => [1, true]),
     );
@@ -371,36 +371,36 @@ describe('view change (section 4.4)', () => {
     const group = new TestGroup(7);
     group.crash('r0');
     const others = group.ids.slice(1);
-    group.ask('client', ...others);
-    group.pass(4_000, ({ to }) => to !== 'r6');
+    group.sendRequest('client', ...others);
+    group.advanceTime(4_000, ({ to }) => to !== 'r6');
     expect(group.state('r5').view).toBe(1);
     group.crash('r1');
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect([group.state('r6').view, group.state('r6').isActive]).toEqual([1, true]);
   });
 });
 
 describe('a VIEW-CHANGE from a Byzantine replica', () => {
-  const body = proposal(0, 1, [request('a', 1)]);
+  const body = makeProposal(0, 1, [makeRequest('a', 1)]);
   it.each([
-    ['too few prepares', certificate('r0', ['r2'], body)],
-    ['the same backup twice', certificate('r0', ['r2', 'r2'], body)],
-    ['the primary as a backup', certificate('r0', ['r0', 'r2'], body)],
-    ['prepares from non-replicas', certificate('r0', ['x', 'r2'], body)],
-    ['a pre-prepare from a backup', certificate('r2', ['r1', 'r3'], body)],
+    ['too few prepares', makeCertificate('r0', ['r2'], body)],
+    ['the same backup twice', makeCertificate('r0', ['r2', 'r2'], body)],
+    ['the primary as a backup', makeCertificate('r0', ['r0', 'r2'], body)],
+    ['prepares from non-replicas', makeCertificate('r0', ['x', 'r2'], body)],
+    ['a pre-prepare from a backup', makeCertificate('r2', ['r1', 'r3'], body)],
     [
       'prepares for another batch',
       {
-        ...certificate('r0', ['r1'], body),
-        prepares: [prepare('r1', body), prepare('r2', proposal(0, 1, []))],
+        ...makeCertificate('r0', ['r1'], body),
+        prepares: [makePrepare('r1', body), makePrepare('r2', makeProposal(0, 1, []))],
       },
     ],
-    ['a certificate from the view that it requests', certificate('r1', ['r2', 'r3'], { ...body, view: 1 })],
-    ['a sequence number above the window', certificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
+    ['a certificate from the view that it requests', makeCertificate('r1', ['r2', 'r3'], { ...body, view: 1 })],
+    ['a sequence number above the window', makeCertificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
   ])('is rejected if it has %s', (_what, fabricated) => {
     const group = new TestGroup();
-    group.lie('r3');
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', 1, [fabricated]) }, 'r1');
+    group.markByzantine('r3');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', 1, [fabricated]) }, 'r1');
     expect(group.notes).toMatchObject([
       { node: 'r1', code: 'view-change-refused', data: { from: 'r3', view: 1, fault: expect.any(String) } },
     ]);
@@ -414,22 +414,22 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ['a sequence number that is not a checkpoint', ['r1', 'r2', 'r3'], 3],
   ])('is rejected if its checkpoint proof has %s', (_what, signers, sequence) => {
     const group = new TestGroup();
-    group.lie('r3');
+    group.markByzantine('r3');
     const checkpoint = { sequence, digest: 'd'.repeat(64) };
-    const proof = signers.map((signer) => signed(signer, 'checkpoint', checkpoint));
-    group.say(
+    const proof = signers.map((signer) => makeStatement(signer, 'checkpoint', checkpoint));
+    group.sendFrom(
       'r3',
       { type: 'viewChange', viewChange: viewChange('r3', 1, [], { ...checkpoint, proof }) },
       'r1',
     );
-    expect(group.noted('view-change-refused')).toEqual(['r1']);
+    expect(group.nodesThatNoted('view-change-refused')).toEqual(['r1']);
   });
 
   it('uses bounded memory however many are sent', () => {
     const group = new TestGroup();
-    group.lie('r3');
+    group.markByzantine('r3');
     for (let view = 1; view <= 500; view++) {
-      group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
+      group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
     }
     expect(group.state('r1').view).toBe(0);
     expect(Object.keys(group.state('r1').viewChanges)).toEqual(['r3']);
@@ -439,7 +439,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
   it('is stored together with one earlier VIEW-CHANGE from the same replica', () => {
     const group = new TestGroup(7);
     const views = [3, 2, 6, 4, 6].map((view) => {
-      group.say('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
+      group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r3', view) }, 'r1');
       const { latest, earlier } = group.state('r1').viewChanges['r3'] ?? {};
       return [latest?.body.view, earlier?.body.view];
     });
@@ -454,16 +454,16 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
 
   it('is ignored if its view has already started or it is in the receiver’s own name', () => {
     const group = new TestGroup();
-    group.say('r3', { type: 'viewChange', viewChange: viewChange('r1', 2) }, 'r1');
+    group.sendFrom('r3', { type: 'viewChange', viewChange: viewChange('r1', 2) }, 'r1');
     expect(group.state('r1').viewChanges).toEqual({});
-    group.ask('client', ...group.ids);
+    group.sendRequest('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
     group.settle();
     const latest = (): unknown => group.state('r2').viewChanges['r3']?.latest;
     const before = latest();
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
-    const again = viewChange('r3', 1, [certificate('r0', ['r1', 'r2'], body)]);
-    group.say('r3', { type: 'viewChange', viewChange: again }, 'r2');
+    const again = viewChange('r3', 1, [makeCertificate('r0', ['r1', 'r2'], body)]);
+    group.sendFrom('r3', { type: 'viewChange', viewChange: again }, 'r2');
     expect(latest()).toBe(before);
   });
 });
@@ -471,21 +471,21 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
 describe('the view timer', () => {
   it('runs for one request at a time, and restarts for the next when that request is executed', () => {
     const group = new TestGroup(4, { viewTimeoutMs: 1_000 });
-    group.order(1, 'r0');
+    group.orderRequests(1, 'r0');
     expect(group.timers('r1')).not.toContain('view');
-    group.ask('a', 'r1');
+    group.sendRequest('a', 'r1');
     group.nowMs += 400;
-    group.ask('b', 'r1');
-    expect(group.runsMs('r1', 'view')).toBe(600);
-    expect(group.state('r1').timed).toEqual({ client: 'a', number: 2, remindAt: 1_500 });
+    group.sendRequest('b', 'r1');
+    expect(group.timerRemainingMs('r1', 'view')).toBe(600);
+    expect(group.state('r1').timedRequest).toEqual({ client: 'a', number: 2, remindAt: 1_500 });
     group.settle(({ message }) => message.type !== 'request' || message.request.signer === 'a');
-    expect(group.state('r1').timed).toMatchObject({ client: 'b', number: 3 });
-    expect(group.runsMs('r1', 'view')).toBe(1_000);
+    expect(group.state('r1').timedRequest).toMatchObject({ client: 'b', number: 3 });
+    expect(group.timerRemainingMs('r1', 'view')).toBe(1_000);
   });
 
   it('has no effect when it fires after its view has ended', () => {
     const group = new TestGroup();
-    group.ask('client', ...group.ids);
+    group.sendRequest('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
     group.settle();
     for (const id of group.ids) group.fire(id, 'view');
@@ -493,7 +493,7 @@ describe('the view timer', () => {
       group.ids.map(() => [1, true]),
     );
     // No other replica is waiting for the next view.
-    group.ask('client', 'r2');
+    group.sendRequest('client', 'r2');
     for (let i = 0; i < 2; i++) group.fire('r2', 'view');
     expect(group.state('r2')).toMatchObject({ view: 2, isActive: false });
   });

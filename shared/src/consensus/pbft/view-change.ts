@@ -1,32 +1,32 @@
-import { admitJump, note, type Reign } from '../../core/index.js';
-import { viewChangeFault } from './certificates.js';
-import { noteStable } from './checkpoints.js';
+import { admitJump, note, type Epoch } from '../../core/index.js';
+import { validateViewChange } from './certificates.js';
+import { onCheckpointProven } from './checkpoints.js';
 import { viewChangeDigest } from './digests.js';
 import { rollBack } from './execution.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
-import { beginViewIfAgreed, onNewView as judgeNewView } from './new-view.js';
-import { isNamed } from './requests.js';
+import { sendNewViewIfReady, onNewView as judgeNewView } from './new-view.js';
+import { matchesRequest } from './requests.js';
 import { slotsOf } from './slots.js';
 import type { PbftState } from './state.js';
-import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
+import { broadcast, isPrimary, persistView, type Step, createStatement, viewTimer } from './step.js';
 
 /** The reason why a replica starts a view change. */
-type Reason = 'request-not-executed' | 'no-new-view' | 'others-left' | 'one-left-alone' | 'new-view-refused';
+type ViewChangeReason = 'request-not-executed' | 'no-new-view' | 'others-left' | 'one-left-alone' | 'new-view-refused';
 
 /**
  * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
  * accepts no messages of earlier views, even after a restart.
  */
-export function startViewChange(step: Step, view: Reign, reason: Reason): void {
+export function startViewChange(step: Step, view: Epoch, reason: ViewChangeReason): void {
   const { state } = step;
   state.view = view;
   state.isActive = false;
   rollBack(step);
-  state.begun = null;
+  state.newViewRecord = null;
   state.failedViews += 1;
   stopTimer(step);
-  const write = recordView(step);
-  const viewChange = ownViewChange(state);
+  const write = persistView(step);
+  const viewChange = createOwnViewChange(state);
   broadcast(step, { type: 'viewChange', viewChange }, write);
   note(step, 'view-change', { view, reason });
   afterViewChanges(step);
@@ -36,13 +36,13 @@ export function startViewChange(step: Step, view: Reign, reason: Reason): void {
  * Creates and stores this replica's VIEW-CHANGE for the pending view, with all prepared certificates above
  * the stable checkpoint.
  */
-export function ownViewChange(state: PbftState): SignedViewChange {
+export function createOwnViewChange(state: PbftState): SignedViewChange {
   const { view, stable, self } = state;
   const prepared: PreparedCertificate[] = [];
   for (const slot of slotsOf(state)) {
     if (slot.prepared !== null && slot.prepared.prePrepare.body.view < view) prepared.push(slot.prepared);
   }
-  const viewChange = statementOf(state, 'view-change', { view, stable, prepared });
+  const viewChange = createStatement(state, 'view-change', { view, stable, prepared });
   state.viewChanges[self] = { latest: viewChange, earlier: null };
   return viewChange;
 }
@@ -55,10 +55,10 @@ export function onViewChange(step: Step, viewChange: SignedViewChange): void {
   if (signer === state.self && body.view !== state.view) return;
   if (!admitJump(state, body.view, state.view)) return;
   const { checkpointInterval: interval, window } = state.options;
-  const fault = viewChangeFault(state.group, viewChange, { interval, window });
+  const fault = validateViewChange(state.group, viewChange, { interval, window });
   if (fault !== null) return note(step, 'view-change-refused', { from: signer, view: body.view, fault });
-  keepViewChange(state, viewChange);
-  noteStable(step, body.stable);
+  storeViewChange(state, viewChange);
+  onCheckpointProven(step, body.stable);
   afterViewChanges(step);
 }
 
@@ -66,7 +66,7 @@ export function onViewChange(step: Step, viewChange: SignedViewChange): void {
  * Stores a VIEW-CHANGE. For each replica, the latest is kept along with one earlier one, which a NEW-VIEW may
  * still reference.
  */
-function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
+function storeViewChange(state: PbftState, viewChange: SignedViewChange): void {
   const { signer, body } = viewChange;
   const known = state.viewChanges[signer];
   if (known === undefined) {
@@ -76,36 +76,36 @@ function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
   const { latest } = known;
   // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
   // before the restart.
-  const isOwnOfBefore = signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
-  if (body.view < latest.body.view || isOwnOfBefore) known.earlier = viewChange;
+  const isOwnFromBeforeRestart = signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
+  if (body.view < latest.body.view || isOwnFromBeforeRestart) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
   else state.viewChanges[signer] = { latest: viewChange, earlier: latest };
 }
 
 function afterViewChanges(step: Step): void {
-  if (join(step)) return;
-  beginViewIfAgreed(step);
+  if (joinViewChange(step)) return;
+  sendNewViewIfReady(step);
   const { state } = step;
   if (state.isActive || state.timer === 'new-view') return;
   // Section 4.5.2: start the timer only once a quorum has reached this view. Otherwise this replica would run
   // ahead of the others.
-  if (countFrom(state, state.view) >= state.group.quorum) startTimer(step, 'new-view');
+  if (countViewChanges(state, state.view) >= state.group.quorum) startTimer(step, 'new-view');
 }
 
 /**
  * Joins a view change once f + 1 replicas have moved to later views, because at least one of them is correct
  * (section 4.5.2). Moves to the lowest of their views, and returns whether it did.
  */
-function join(step: Step): boolean {
+function joinViewChange(step: Step): boolean {
   const { state } = step;
   const later = laterViews(state);
-  if (later.length < state.group.faults + 1) return false;
+  if (later.length < state.group.maxFaulty + 1) return false;
   startViewChange(step, Math.min(...later), 'others-left');
   return true;
 }
 
 /** Returns the views later than the current one for which other replicas have sent VIEW-CHANGE. */
-function laterViews({ viewChanges, view, group, self }: PbftState): readonly Reign[] {
+function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epoch[] {
   return group.replicas.flatMap((replica) => {
     const asked = viewChanges[replica]?.latest.body.view ?? 0;
     return replica !== self && asked > view ? [asked] : [];
@@ -117,26 +117,26 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Rei
  * quorum of replies (section 5.1.3), and that replica executes nothing. The others wait for the maximum view
  * timeout first, which limits how often a Byzantine replica can force view changes.
  */
-export function followWhoLeftAlone(step: Step): void {
+export function followLoneViewChange(step: Step): void {
   const { state, now } = step;
   const { options, isActive } = state;
   const later = options.readOnlyOptimisation && isActive ? laterViews(state) : [];
-  if (later.length === 0) state.leftAloneSince = null;
-  else state.leftAloneSince ??= now;
-  if (state.leftAloneSince === null || now - state.leftAloneSince < options.viewTimeoutMaxMs) return;
-  state.leftAloneSince = null;
+  if (later.length === 0) state.laterViewSeenAt = null;
+  else state.laterViewSeenAt ??= now;
+  if (state.laterViewSeenAt === null || now - state.laterViewSeenAt < options.viewTimeoutMaxMs) return;
+  state.laterViewSeenAt = null;
   startViewChange(step, Math.min(...later), 'one-left-alone');
 }
 
 /** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */
-function countFrom({ viewChanges, group }: PbftState, view: Reign): number {
+function countViewChanges({ viewChanges, group }: PbftState, view: Epoch): number {
   return group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view).length;
 }
 
 export function onNewView(step: Step, newView: SignedNewView): void {
   const { state } = step;
-  const verdict = judgeNewView(step, newView);
-  if (verdict !== 'refused' || newView.body.view !== state.view) return;
+  const outcome = judgeNewView(step, newView);
+  if (outcome !== 'refused' || newView.body.view !== state.view) return;
   // The primary has signed an invalid NEW-VIEW, so it is faulty. Move to the next view immediately.
   startViewChange(step, state.view + 1, 'new-view-refused');
 }
@@ -149,8 +149,8 @@ export function onViewTimeout(step: Step): void {
   const { state } = step;
   const { timer } = state;
   state.timer = 'none';
-  state.timed = null;
-  if (timer === 'request' && state.isActive && mayLeave(state))
+  state.timedRequest = null;
+  if (timer === 'request' && state.isActive && mayStartViewChange(state))
     startViewChange(step, state.view + 1, 'request-not-executed');
   else if (timer === 'new-view' && !state.isActive) startViewChange(step, state.view + 1, 'no-new-view');
 }
@@ -160,7 +160,7 @@ export function onViewTimeout(step: Step): void {
  * own view only if a backup has already left, because the rest may no longer form a quorum and replicas that
  * have executed the request will not time out.
  */
-function mayLeave(state: PbftState): boolean {
+function mayStartViewChange(state: PbftState): boolean {
   return !isPrimary(state) || laterViews(state).length > 0;
 }
 
@@ -168,17 +168,17 @@ function mayLeave(state: PbftState): boolean {
  * Keeps the view timer running for one pending request at a time (section 4.4). The primary runs the timer
  * too; see `mayStartViewChange`.
  */
-export function watchRequests(step: Step): void {
+export function updateRequestTimer(step: Step): void {
   const { state } = step;
   if (!state.isActive) return;
-  const { timed, waiting } = state;
-  if (timed !== null && waiting.some((each) => isNamed(each, timed))) return;
+  const { timedRequest, waiting } = state;
+  if (timedRequest !== null && waiting.some((each) => matchesRequest(each, timedRequest))) return;
   if (state.timer !== 'none') stopTimer(step);
   const [next] = waiting;
   if (next === undefined) return;
   const afterMs = startTimer(step, 'request');
   const { signer: client, body } = next.request;
-  state.timed = { client, number: body.number, remindAt: step.now + afterMs / 2 };
+  state.timedRequest = { client, number: body.number, remindAt: step.now + afterMs / 2 };
 }
 
 /** Starts the view timer with exponential backoff, and returns the timeout in milliseconds. */
@@ -193,6 +193,6 @@ function startTimer(step: Step, timer: 'request' | 'new-view'): number {
 
 function stopTimer(step: Step): void {
   step.state.timer = 'none';
-  step.state.timed = null;
+  step.state.timedRequest = null;
   step.effects.push({ type: 'cancelTimer', timer: viewTimer });
 }

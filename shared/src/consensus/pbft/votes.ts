@@ -1,8 +1,8 @@
-import { equalBytes, type NodeId, type Reign } from '../../core/index.js';
-import type { Group } from './certificates.js';
-import type { Sent } from './client-state.js';
+import { equalBytes, type NodeId, type Epoch } from '../../core/index.js';
+import type { ReplicaGroup } from './certificates.js';
+import type { InFlightRequest } from './client-state.js';
 
-type Votes = Sent['votes'][number];
+type Votes = InFlightRequest['votes'][number];
 
 /**
  * Returns the result that enough replicas agree on, or null. Normally f + 1 matching replies suffice, because
@@ -12,12 +12,12 @@ type Votes = Sent['votes'][number];
  * replies need a quorum, because a read could otherwise miss a write that only f + 1 replicas have executed
  * (section 5.1.3).
  */
-export function agreedOn(group: Group, votes: Votes, needsQuorum: boolean): Uint8Array | null {
+export function agreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boolean): Uint8Array | null {
   const all = Object.values(votes);
   for (const { result, tentativeIn } of all) {
     const equal = all.filter((vote) => equalBytes(vote.result, result));
-    const firm = equal.filter((vote) => vote.tentativeIn === null);
-    if (!needsQuorum && firm.length > group.faults) return result;
+    const finalVotes = equal.filter((vote) => vote.tentativeIn === null);
+    if (!needsQuorum && finalVotes.length > group.maxFaulty) return result;
     const ofView = equal.filter((vote) => vote.tentativeIn === null || vote.tentativeIn === tentativeIn);
     if (ofView.length >= group.quorum) return result;
   }
@@ -28,7 +28,7 @@ export function agreedOn(group: Group, votes: Votes, needsQuorum: boolean): Uint
  * Returns the highest view that at least f + 1 replicas have reported, so that Byzantine replicas alone
  * cannot redirect the client.
  */
-export function viewOf(group: Group, views: { readonly [replica: NodeId]: Reign }): Reign {
+export function highestConfirmedView(group: ReplicaGroup, views: { readonly [replica: NodeId]: Epoch }): Epoch {
   const known = Object.values(views).sort((a, b) => b - a);
-  return known[group.faults] ?? 0;
+  return known[group.maxFaulty] ?? 0;
 }

@@ -1,6 +1,6 @@
-import { assert, type Index, type NodeId, type Reign } from '../../core/index.js';
+import { assert, type Index, type NodeId, type Epoch } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
-import { type Configuration, type ConfigurationAt, isVoter, votersOf } from './configuration.js';
+import { type Configuration, type ConfigurationEntry, isVoter, votersOf } from './configuration.js';
 import type { RaftState } from './state.js';
 
 /**
@@ -8,13 +8,13 @@ import type { RaftState } from './state.js';
  * configuration in its log, regardless of whether the entry is committed". Earlier ones stay in
  * `configurations`, so that truncating the log can restore them.
  */
-export function enterConfiguration(
+export function addConfiguration(
   state: RaftState,
-  term: Reign,
+  term: Epoch,
   index: Index,
   configuration: Configuration,
 ): void {
-  forgetBefore(state, state.appliedIndex);
+  pruneBefore(state, state.appliedIndex);
   state.configurations.push({ term, index, configuration });
   state.configuration = configuration;
 }
@@ -23,7 +23,7 @@ export function enterConfiguration(
  * Drops the configurations at or after `index` when the log is truncated. Returns true if the current
  * configuration changed.
  */
-export function rollBackTo(state: RaftState, index: Index): boolean {
+export function rollBackConfigurations(state: RaftState, index: Index): boolean {
   const { configurations } = state;
   const before = configurations.length;
   while (latestOf(configurations).index >= index) configurations.pop();
@@ -35,20 +35,20 @@ export function rollBackTo(state: RaftState, index: Index): boolean {
  * Resets the configuration history to that of a snapshot at `index`. Later configurations are retained if
  * `keepSuffix` is true.
  */
-export function startFrom(state: RaftState, base: ConfigurationAt, index: Index, keepSuffix: boolean): void {
+export function restoreConfigurations(state: RaftState, base: ConfigurationEntry, index: Index, keepSuffix: boolean): void {
   const later = keepSuffix ? state.configurations.filter((entered) => entered.index > index) : [];
   state.configurations.splice(0, Number.POSITIVE_INFINITY, base, ...later);
   state.configuration = latestOf(state.configurations).configuration;
 }
 
 /** Returns the configuration in effect at `index`, which a snapshot at that index must include. */
-export function inForceAt({ configurations }: RaftState, index: Index): ConfigurationAt {
+export function configurationAt({ configurations }: RaftState, index: Index): ConfigurationEntry {
   const found = configurations.findLast((entered) => entered.index <= index);
   assert(found !== undefined, 'the configuration at a committed index is known');
   return found;
 }
 
-export function latestConfiguration({ configurations }: RaftState): ConfigurationAt {
+export function latestConfiguration({ configurations }: RaftState): ConfigurationEntry {
   return latestOf(configurations);
 }
 
@@ -58,7 +58,7 @@ export function latestConfiguration({ configurations }: RaftState): Configuratio
  * one with that entry (dissertation 4.2.2).
  */
 export function mayBeCandidate(state: RaftState): boolean {
-  const committed = inForceAt(state, state.commitIndex).index;
+  const committed = configurationAt(state, state.commitIndex).index;
   return state.configurations.some(
     ({ index, configuration }) => index >= committed && isVoter(configuration, state.self),
   );
@@ -73,14 +73,14 @@ export function serversOf(state: RaftState): {
   return { configuration: { term, index }, servers: votersOf(configuration) };
 }
 
-function forgetBefore({ configurations }: RaftState, index: Index): void {
+function pruneBefore({ configurations }: RaftState, index: Index): void {
   configurations.splice(
     0,
     configurations.findLastIndex((entered) => entered.index <= index),
   );
 }
 
-function latestOf(configurations: readonly ConfigurationAt[]): ConfigurationAt {
+function latestOf(configurations: readonly ConfigurationEntry[]): ConfigurationEntry {
   const latest = configurations.at(-1);
   assert(latest !== undefined, 'the configuration history is not empty');
   return latest;

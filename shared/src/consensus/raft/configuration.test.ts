@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isQuorum, othersOf, reachedByQuorum } from './configuration.js';
+import { isQuorum, replicationTargets, quorumValue } from './configuration.js';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 const some = fc.subarray(nodes, { minLength: 1 });
@@ -13,7 +13,7 @@ const valuesOf = fc.array(fc.nat(6), { minLength: nodes.length, maxLength: nodes
 
 it('lists a server that is in both halves of a joint configuration only once', () => {
   const configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
-  expect(othersOf(configuration, 'b')).toEqual(['a', 'c', 'd']);
+  expect(replicationTargets(configuration, 'b')).toEqual(['a', 'c', 'd']);
 });
 
 describe('configuration quorums', () => {
@@ -34,7 +34,7 @@ describe('configuration quorums', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;
-        const reached = reachedByQuorum(configuration, valueAt);
+        const reached = quorumValue(configuration, valueAt);
         expect(isQuorum(configuration, (node) => valueAt(node) >= reached)).toBe(true);
         expect(isQuorum(configuration, (node) => valueAt(node) > reached)).toBe(false);
       }),

@@ -1,4 +1,4 @@
-import { majority, type NodeId, reachedBy } from '../../core/index.js';
+import { majority, type NodeId, kthLargest } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
 
 /**
@@ -14,7 +14,7 @@ export type Configuration = {
   readonly learners: readonly NodeId[];
 };
 
-export type ConfigurationAt = ConfigurationId & { readonly configuration: Configuration };
+export type ConfigurationEntry = ConfigurationId & { readonly configuration: Configuration };
 
 export function configurationOf(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };
@@ -36,22 +36,22 @@ export function otherVoters(configuration: Configuration, self: NodeId): readonl
 }
 
 /** Returns the servers to which a leader replicates its log: the other voters and the learners. */
-export function othersOf(configuration: Configuration, self: NodeId): readonly NodeId[] {
+export function replicationTargets(configuration: Configuration, self: NodeId): readonly NodeId[] {
   return [...votersOf(configuration), ...configuration.learners].filter((node) => node !== self);
 }
 
 /** Returns whether the nodes that satisfy `predicate` form a quorum. */
-export function isQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
-  return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));
+export function isQuorum({ voters, incoming }: Configuration, predicate: (node: NodeId) => boolean): boolean {
+  return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));
 }
 
 /** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
-export function reachedByQuorum(
+export function quorumValue(
   { voters, incoming }: Configuration,
   value: (node: NodeId) => number,
 ): number {
-  const reached = reachedByMajority(voters, value);
-  return incoming === null ? reached : Math.min(reached, reachedByMajority(incoming, value));
+  const reached = majorityValue(voters, value);
+  return incoming === null ? reached : Math.min(reached, majorityValue(incoming, value));
 }
 
 /** Returns whether two lists contain the same nodes, in any order. */
@@ -59,12 +59,12 @@ export function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolea
   return a.length === b.length && a.every((node) => b.includes(node));
 }
 
-function isMajority(nodes: readonly NodeId[], holds: (node: NodeId) => boolean): boolean {
+function isMajority(nodes: readonly NodeId[], predicate: (node: NodeId) => boolean): boolean {
   let count = 0;
-  for (const node of nodes) if (holds(node)) count += 1;
+  for (const node of nodes) if (predicate(node)) count += 1;
   return count >= majority(nodes.length);
 }
 
-function reachedByMajority(nodes: readonly NodeId[], value: (node: NodeId) => number): number {
-  return reachedBy(nodes.map(value), majority(nodes.length));
+function majorityValue(nodes: readonly NodeId[], value: (node: NodeId) => number): number {
+  return kthLargest(nodes.map(value), majority(nodes.length));
 }

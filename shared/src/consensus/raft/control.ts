@@ -1,9 +1,9 @@
 import { clientInstance, type NodeId } from '../../core/index.js';
-import { type ConfigurationId, type ControlRequest, hopsMax, isNewer } from '../client/index.js';
+import { type ConfigurationId, type ControlRequest, maxHops, isNewerConfiguration } from '../client/index.js';
 import { isVoter } from './configuration.js';
 import { latestConfiguration, serversOf } from './configuration-history.js';
 import { onReconfigure } from './membership.js';
-import { answerControl } from './requests.js';
+import { respondToControl } from './requests.js';
 import type { LeaderRole, RaftState } from './state.js';
 import { type Step, send } from './step.js';
 import { onTransferLeadership } from './transfer.js';
@@ -12,10 +12,10 @@ import { onTransferLeadership } from './transfer.js';
 export function onControlRequest(step: Step, message: ControlRequest): void {
   const { role } = step.state;
   const { client, hops, request, configuration } = message;
-  tellServers(step, client, configuration);
+  sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onControl(step, role, message);
-  const leader = passesOnTo(step.state, hops);
-  if (leader === null) return answerControl(step, [{ client, request }], 'retry');
+  const leader = forwardingTarget(step.state, hops);
+  if (leader === null) return respondToControl(step, [{ client, request }], 'retry');
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
@@ -23,18 +23,18 @@ export function onControlRequest(step: Step, message: ControlRequest): void {
  * Returns the leader to forward a request to, or null if the client must retry by itself. Only voters
  * forward, because the leader accepts forwarded requests only from voters.
  */
-export function passesOnTo({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
-  return hops < hopsMax && isVoter(configuration, self) ? leader : null;
+export function forwardingTarget({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
+  return hops < maxHops && isVoter(configuration, self) ? leader : null;
 }
 
 function onControl(step: Step, leader: LeaderRole, message: ControlRequest): void {
   const { client, request, action, configuration } = message;
-  const asker = { client, request };
+  const requester = { client, request };
   switch (action.kind) {
     case 'reconfigure':
-      return onReconfigure(step, leader, asker, action.voters, configuration);
+      return onReconfigure(step, leader, requester, action.voters, configuration);
     case 'transferLeadership':
-      return onTransferLeadership(step, leader, asker, action.to);
+      return onTransferLeadership(step, leader, requester, action.to);
   }
 }
 
@@ -42,9 +42,9 @@ function onControl(step: Step, leader: LeaderRole, message: ControlRequest): voi
  * Sends the current servers to a client whose configuration is out of date, so that it knows whose responses
  * to accept (dissertation 6.1).
  */
-export function tellServers(step: Step, client: NodeId, known: ConfigurationId): void {
+export function sendClusterServers(step: Step, client: NodeId, known: ConfigurationId): void {
   const { state } = step;
-  if (!isNewer(latestConfiguration(state), known)) return;
+  if (!isNewerConfiguration(latestConfiguration(state), known)) return;
   const message = { type: 'clusterServers', ...serversOf(state) } as const;
   step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
 }

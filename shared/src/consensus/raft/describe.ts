@@ -10,33 +10,33 @@ export function describe(message: RaftMessage): MessageInfo {
     case 'requestPreVote':
     case 'requestVote': {
       const { lastLogIndex, lastLogTerm } = message;
-      return { kind, reign: message.term, entries: 0, summary: { lastLogIndex, lastLogTerm } };
+      return { kind, epoch: message.term, entries: 0, summary: { lastLogIndex, lastLogTerm } };
     }
     case 'requestPreVoteResponse':
     case 'requestVoteResponse':
       return {
         kind,
-        reign: message.term,
+        epoch: message.term,
         entries: 0,
         answer: message.voteGranted ? 'yes' : 'no',
         summary: {},
       };
     case 'timeoutNow':
-      return { kind, reign: message.term, entries: 0, summary: {} };
+      return { kind, epoch: message.term, entries: 0, summary: {} };
     case 'appendEntries': {
       const { prevLogIndex, prevLogTerm, leaderCommit } = message;
       const summary = { prevLogIndex, prevLogTerm, leaderCommit };
-      return { kind, reign: message.term, entries: message.entries.length, summary };
+      return { kind, epoch: message.term, entries: message.entries.length, summary };
     }
     case 'appendEntriesResponse': {
       if (message.success) {
         const { matchIndex } = message;
-        return { kind, reign: message.term, entries: 0, answer: 'yes', summary: { matchIndex } };
+        return { kind, epoch: message.term, entries: 0, answer: 'yes', summary: { matchIndex } };
       }
       const { conflictTerm, conflictIndex } = message;
       return {
         kind,
-        reign: message.term,
+        epoch: message.term,
         entries: 0,
         answer: 'no',
         summary: { conflictTerm, conflictIndex },
@@ -44,10 +44,10 @@ export function describe(message: RaftMessage): MessageInfo {
     }
     case 'installSnapshot': {
       const { lastIncludedIndex, lastIncludedTerm } = message;
-      return { kind, reign: message.term, entries: 0, summary: { lastIncludedIndex, lastIncludedTerm } };
+      return { kind, epoch: message.term, entries: 0, summary: { lastIncludedIndex, lastIncludedTerm } };
     }
     case 'installSnapshotResponse':
-      return { kind, reign: message.term, entries: 0, summary: { matchIndex: message.matchIndex } };
+      return { kind, epoch: message.term, entries: 0, summary: { matchIndex: message.matchIndex } };
     case 'clientRequests':
     case 'controlRequest':
     case 'clusterServers':

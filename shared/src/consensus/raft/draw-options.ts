@@ -1,13 +1,13 @@
 import { nextChance, nextInt, pick, type RandomState } from '../../core/index.js';
-import { drawClientOptions } from '../client/index.js';
-import { parseOptions, type RaftOptions, ranges } from './options.js';
+import { sampleClientOptions } from '../client/index.js';
+import { parseOptions, type RaftOptions, optionSpecs } from './options.js';
 
 /**
  * Probability that each option below is set to its minimum or maximum. About half of all seeds have at least
  * one such option.
  */
-const endChance = 0.05;
-const drawnToTheirEnds = [
+const extremeChance = 0.05;
+const optionsWithExtremes = [
   'clockDriftPercent',
   'commitNoticeMs',
   'entriesPerMessageMax',
@@ -29,9 +29,9 @@ const drawnToTheirEnds = [
  * Timeouts are capped, since longer ones give the same run more slowly. The election timeout range is never
  * empty, since split votes could then repeat for ever (section 5.2).
  */
-export function drawOptions(random: RandomState): RaftOptions {
+export function sampleOptions(random: RandomState): RaftOptions {
   const leaseReads = nextChance(random, 0.4);
-  const times = drawTimes(random, leaseReads);
+  const times = sampleTimeouts(random, leaseReads);
   const usual = {
     clockDriftPercent: pick(random, [0, 10, 50]),
     commitNoticeMs: nextInt(random, 0, 10),
@@ -46,21 +46,21 @@ export function drawOptions(random: RandomState): RaftOptions {
     uncommittedBytesMax: pick(random, [1_024, 1024 * 1024]),
     catchUpRoundsMax: pick(random, [1, 3, 10]),
   };
-  for (const name of drawnToTheirEnds) {
-    const { min, max } = ranges[name];
-    if (nextChance(random, endChance)) usual[name] = pick(random, [min, max]);
+  for (const name of optionsWithExtremes) {
+    const { min, max } = optionSpecs[name];
+    if (nextChance(random, extremeChance)) usual[name] = pick(random, [min, max]);
   }
   const checkQuorum = nextChance(random, 0.8) || leaseReads;
   const preVote = nextChance(random, 0.7);
-  return parseOptions({ ...times, ...usual, ...drawClientOptions(random), preVote, checkQuorum, leaseReads });
+  return parseOptions({ ...times, ...usual, ...sampleClientOptions(random), preVote, checkQuorum, leaseReads });
 }
 
-function drawTimes(random: RandomState, leaseReads: boolean): Partial<RaftOptions> {
+function sampleTimeouts(random: RandomState, leaseReads: boolean): Partial<RaftOptions> {
   // Long leases give a new leader time to commit while the old leader still serves reads, which exposes stale
   // reads.
   const isLong = !nextChance(random, leaseReads ? 0.5 : 0.8);
   const usualMs = isLong ? nextInt(random, 300, 1_500) : nextInt(random, 100, 300);
-  const electionTimeoutMinMs = nextChance(random, endChance) ? ranges.electionTimeoutMinMs.min : usualMs;
+  const electionTimeoutMinMs = nextChance(random, extremeChance) ? optionSpecs.electionTimeoutMinMs.min : usualMs;
   // With a wide timeout range, a partitioned leader stays in its role long after it is replaced. Only the
   // lease then prevents stale reads.
   const isWide = nextChance(random, leaseReads ? 0.7 : 0.2);
@@ -71,12 +71,12 @@ function drawTimes(random: RandomState, leaseReads: boolean): Partial<RaftOption
     electionTimeoutMaxMs: electionTimeoutMinMs + spreadMs,
     heartbeatMs: nextChance(random, 0.2)
       ? heartbeatMaxMs
-      : nextInt(random, Math.max(ranges.heartbeatMs.min, Math.ceil(heartbeatMaxMs / 5)), heartbeatMaxMs),
-    snapshotInstallTimeoutMs: nextChance(random, endChance)
-      ? ranges.snapshotInstallTimeoutMs.min
+      : nextInt(random, Math.max(optionSpecs.heartbeatMs.min, Math.ceil(heartbeatMaxMs / 5)), heartbeatMaxMs),
+    snapshotInstallTimeoutMs: nextChance(random, extremeChance)
+      ? optionSpecs.snapshotInstallTimeoutMs.min
       : nextInt(random, 200, 2_000),
-    catchUpTimeoutMs: nextChance(random, endChance)
-      ? ranges.catchUpTimeoutMs.min
+    catchUpTimeoutMs: nextChance(random, extremeChance)
+      ? optionSpecs.catchUpTimeoutMs.min
       : nextInt(random, 500, 30_000),
   };
 }

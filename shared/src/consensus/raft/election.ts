@@ -1,5 +1,5 @@
 import { type NodeId, note, type WriteId } from '../../core/index.js';
-import { isGuardedFrom, noGuard, promise, waitOutLease } from '../log/index.js';
+import { isBlockedByGrant, noGrant, sendWhenDurable, waitOutLease } from '../log/index.js';
 import { isQuorum, isVoter, otherVoters } from './configuration.js';
 import { mayBeCandidate } from './configuration-history.js';
 import { becomeFollower } from './follower.js';
@@ -25,14 +25,14 @@ export function onElectionTimeout(step: Step): void {
   // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
   if (state.installing !== null) return resetElectionTimer(step);
   if (!mayBeCandidate(state)) return;
-  if (refusesItself(step)) return resetElectionTimer(step);
-  noteFailed(step, state.role);
+  if (isOwnElectionBlocked(step)) return resetElectionTimer(step);
+  noteFailedElection(step, state.role);
   state.leader = null;
   if (state.options.preVote) startPreVote(step);
   else startElection(step);
 }
 
-function noteFailed(step: Step, role: Role): void {
+function noteFailedElection(step: Step, role: Role): void {
   if (role.name !== 'candidate' && role.name !== 'pre-candidate') return;
   const answers = Object.values(role.votes);
   const yes = answers.filter((answer) => answer === 'yes').length;
@@ -53,7 +53,7 @@ function startPreVote(step: Step): void {
   for (const node of otherVoters(state.configuration, state.self)) {
     send(step, node, { type: 'requestPreVote', term, ...lastLogOf(log) });
   }
-  if (wins(step, votes)) startElection(step);
+  if (hasVoteQuorum(step, votes)) startElection(step);
 }
 
 /**
@@ -72,7 +72,7 @@ function startElection(step: Step, leadershipTransfer = false): void {
   state.role = { name: 'candidate', votes: {}, ownVote };
   const { currentTerm: term, log } = state;
   for (const node of otherVoters(state.configuration, state.self)) {
-    promise(step, node, { type: 'requestVote', term, ...lastLogOf(log), leadershipTransfer });
+    sendWhenDurable(step, node, { type: 'requestVote', term, ...lastLogOf(log), leadershipTransfer });
   }
 }
 
@@ -95,21 +95,21 @@ export function onTimeoutNow(step: Step, from: NodeId): void {
 export function onOwnVote(step: Step, { votes, ownVote }: CandidateRole, write: WriteId): void {
   if (write < ownVote) return;
   votes[step.state.self] = 'yes';
-  if (wins(step, votes)) becomeLeader(step);
+  if (hasVoteQuorum(step, votes)) becomeLeader(step);
 }
 
-function wins(step: Step, votes: Votes): boolean {
+function hasVoteQuorum(step: Step, votes: Votes): boolean {
   return isQuorum(step.state.configuration, (node) => votes[node] === 'yes');
 }
 
 /** Handles a PreVote request of any term. It does not change this node's term or vote. */
 export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVote): void {
   const { state } = step;
-  const refusal = refusalOf(step, from, message);
+  const refusal = voteRejectionReason(step, from, message);
   noteVote(step, 'pre-vote', from, message.term + 1, refusal);
   const { currentTerm: term } = state;
   const voteGranted = refusal === null;
-  promise(step, from, { type: 'requestPreVoteResponse', term, requestTerm: message.term, voteGranted });
+  sendWhenDurable(step, from, { type: 'requestPreVoteResponse', term, requestTerm: message.term, voteGranted });
 }
 
 export function onRequestPreVoteResponse(step: Step, from: NodeId, message: RequestPreVoteResponse): void {
@@ -117,14 +117,14 @@ export function onRequestPreVoteResponse(step: Step, from: NodeId, message: Requ
   if (role.name !== 'pre-candidate' || message.requestTerm !== currentTerm) return;
   if (!isVoter(step.state.configuration, from)) return;
   role.votes[from] = message.voteGranted ? 'yes' : 'no';
-  if (wins(step, role.votes)) startElection(step);
+  if (hasVoteQuorum(step, role.votes)) startElection(step);
 }
 
 /** Handles a RequestVote RPC (Figure 2). The caller has already brought this node's term up to date. */
 export function onRequestVote(step: Step, from: NodeId, message: RequestVote): void {
   const { state } = step;
   const { votedFor, currentTerm: term } = state;
-  const refusal = refusalOf(step, from, message);
+  const refusal = voteRejectionReason(step, from, message);
   noteVote(step, 'vote', from, term, refusal);
   if (refusal === null) {
     if (votedFor === null) {
@@ -133,29 +133,29 @@ export function onRequestVote(step: Step, from: NodeId, message: RequestVote): v
     }
     resetElectionTimer(step);
   }
-  promise(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
+  sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
 }
 
 export function onRequestVoteResponse(step: Step, from: NodeId, message: RequestVoteResponse): void {
   const { role } = step.state;
   if (role.name !== 'candidate' || !isVoter(step.state.configuration, from)) return;
   role.votes[from] = message.voteGranted ? 'yes' : 'no';
-  if (wins(step, role.votes)) becomeLeader(step);
+  if (hasVoteQuorum(step, role.votes)) becomeLeader(step);
 }
 
-type Refusal = 'older-term' | 'already-voted' | 'leader-heard' | 'log-older' | 'log-shorter';
+type VoteRejection = 'older-term' | 'already-voted' | 'leader-active' | 'log-older' | 'log-shorter';
 
 /**
  * Returns the reason to reject `candidate`, or null to grant the vote. It applies to pre-votes, votes and
  * this node's own elections. An active leader takes precedence over a higher term (dissertation 4.2.3), which
  * leases depend on, except during a leadership transfer.
  */
-function refusalOf(step: Step, candidate: NodeId, request: RequestPreVote | RequestVote): Refusal | null {
+function voteRejectionReason(step: Step, candidate: NodeId, request: RequestPreVote | RequestVote): VoteRejection | null {
   const { currentTerm, votedFor, log } = step.state;
   const { term, lastLogTerm, lastLogIndex } = request;
   if (term < currentTerm) return 'older-term';
   const isVote = request.type === 'requestVote';
-  if (hearsLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-heard';
+  if (hasActiveLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-active';
   // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
   // Section 5.4.1: a log that is as up to date as a quorum's contains every committed entry.
@@ -163,9 +163,9 @@ function refusalOf(step: Step, candidate: NodeId, request: RequestPreVote | Requ
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';
 }
 
-function hearsLeader({ state, now }: Step, candidate: NodeId): boolean {
+function hasActiveLeader({ state, now }: Step, candidate: NodeId): boolean {
   return (
-    state.options.checkQuorum && (state.role.name === 'leader' || isGuardedFrom(candidate, state.guard, now))
+    state.options.checkQuorum && (state.role.name === 'leader' || isBlockedByGrant(candidate, state.grant, now))
   );
 }
 
@@ -174,10 +174,10 @@ function hearsLeader({ state, now }: Step, candidate: NodeId): boolean {
  * outlasts the grant, but a user can fire it by hand in a paused cluster. Without leases the election
  * proceeds and the other servers reject it.
  */
-function refusesItself(step: Step): boolean {
+function isOwnElectionBlocked(step: Step): boolean {
   const { options, self, currentTerm: term, log } = step.state;
   if (!options.leaseReads) return false;
-  const refusal = refusalOf(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
+  const refusal = voteRejectionReason(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
   if (refusal !== null) noteVote(step, 'pre-vote', self, term + 1, refusal);
   return refusal !== null;
 }
@@ -188,8 +188,8 @@ function refusesItself(step: Step): boolean {
  */
 export function isDisruptive(step: Step, from: NodeId, message: ServerMessage): boolean {
   if (message.type !== 'requestVote' || message.term <= step.state.currentTerm) return false;
-  const isRefused = refusalOf(step, from, message) === 'leader-heard';
-  if (isRefused) noteVote(step, 'vote', from, message.term, 'leader-heard');
+  const isRefused = voteRejectionReason(step, from, message) === 'leader-active';
+  if (isRefused) noteVote(step, 'vote', from, message.term, 'leader-active');
   return isRefused;
 }
 
@@ -198,7 +198,7 @@ function noteVote(
   kind: 'vote' | 'pre-vote',
   to: NodeId,
   term: number,
-  refusal: Refusal | null,
+  refusal: VoteRejection | null,
 ): void {
   if (refusal === null) note(step, `${kind}-granted`, { to, term });
   else note(step, `${kind}-refused`, { to, term, reason: refusal });
@@ -210,7 +210,7 @@ function noteVote(
  */
 export function forgetLeader(step: Step): void {
   const { state, now } = step;
-  state.guard = noGuard;
+  state.grant = noGrant;
   waitOutLease(state, now, null);
   if (state.role.name !== 'follower') becomeFollower(step, null);
   else resetElectionTimer(step);

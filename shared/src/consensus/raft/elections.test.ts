@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from './messages.js';
 import {
-  acts,
+  essentialEffects,
   deliver,
-  lead,
+  electAsLeader,
   notes,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  server,
+  createServer,
   TestCluster,
   timeout,
 } from './testing/index.js';
@@ -39,8 +39,8 @@ const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 
 describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
   it('a follower persists a higher term and clears its vote before it responds', () => {
-    const state = server({ currentTerm: 1, votedFor: 'c' });
-    expect(acts(deliver(state, 'b', heartbeat(3)))).toEqual([
+    const state = createServer({ currentTerm: 1, votedFor: 'c' });
+    expect(essentialEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, null)] },
       electionTimer,
       {
@@ -54,15 +54,15 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('a candidate that sees a higher term becomes a follower', () => {
-    const state = server({ currentTerm: 1 }, { preVote: false });
+    const state = createServer({ currentTerm: 1 }, { preVote: false });
     timeout(state, 'election');
     const effects = deliver(state, 'b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
-    expect(acts(effects)).toEqual([{ type: 'persist', write: 2, ops: [hardState(7, null)] }]);
+    expect(essentialEffects(effects)).toEqual([{ type: 'persist', write: 2, ops: [hardState(7, null)] }]);
     expect(state.role).toEqual({ name: 'follower' });
   });
 
   it('a leader that sees a higher term becomes a follower and restarts its election timer', () => {
-    const state = lead(server({ currentTerm: 1 }));
+    const state = electAsLeader(createServer({ currentTerm: 1 }));
     const effects = deliver(state, 'b', {
       type: 'appendEntriesResponse',
       success: false,
@@ -72,7 +72,7 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       conflictIndex: 1,
       round: 0,
     });
-    expect(acts(effects)).toEqual([
+    expect(essentialEffects(effects)).toEqual([
       { type: 'persist', write: 3, ops: [hardState(9, null)] },
       { type: 'cancelTimer', timer: 'heartbeat' },
       electionTimer,
@@ -84,8 +84,8 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('rejects a request with a stale term and includes the current term in the response', () => {
-    const state = server({ currentTerm: 5 });
-    expect(acts(deliver(state, 'b', heartbeat(4)))).toEqual([
+    const state = createServer({ currentTerm: 5 });
+    expect(essentialEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
       {
         type: 'send',
         to: 'b',
@@ -107,25 +107,25 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
   });
 
   it('ignores a vote response from an earlier term', () => {
-    const state = server({ currentTerm: 5 }, { preVote: false });
+    const state = createServer({ currentTerm: 5 }, { preVote: false });
     timeout(state, 'election');
     expect(deliver(state, 'b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
 
   it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
-    const state = server({ currentTerm: 1 });
+    const state = createServer({ currentTerm: 1 });
     deliver(state, 'newcomer', vote(9));
     expect(state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
   });
 
   it('does not count votes or pre-votes from non-voters', () => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
     timeout(state, 'election');
     persisted(state, 1);
     deliver(state, 'stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     expect(state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
-    const asking = server({ voters: ['a', 'b', 'c'] });
+    const asking = createServer({ voters: ['a', 'b', 'c'] });
     timeout(asking, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(deliver(asking, 'stranger', yes)).toEqual([]);
@@ -135,9 +135,9 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
 
 describe('starting an election (5.2)', () => {
   it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
-    const state = server({ currentTerm: 2, terms: [1, 2] });
+    const state = createServer({ currentTerm: 2, terms: [1, 2] });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
-    expect(acts(timeout(state, 'election'))).toEqual([
+    expect(essentialEffects(timeout(state, 'election'))).toEqual([
       electionTimer,
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
     ]);
@@ -145,7 +145,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
-    const state = server({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
+    const state = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
     const message = {
       type: 'requestVote',
       term: 3,
@@ -153,7 +153,7 @@ describe('starting an election (5.2)', () => {
       lastLogTerm: 2,
       leadershipTransfer: false,
     };
-    expect(acts(timeout(state, 'election'))).toEqual([
+    expect(essentialEffects(timeout(state, 'election'))).toEqual([
       electionTimer,
       { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message, after: 1 })),
@@ -161,7 +161,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('holds RequestVote until the last log entry that it reports is durable', () => {
-    const state = server({ currentTerm: 1 }, { preVote: false });
+    const state = createServer({ currentTerm: 1 }, { preVote: false });
     deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
     const { lastWrite } = state.durability;
     const effects = timeout(state, 'election');
@@ -170,7 +170,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
-    const state = server({ currentTerm: 2 });
+    const state = createServer({ currentTerm: 2 });
     timeout(state, 'election');
     const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
       deliver(state, from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
@@ -183,7 +183,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('does not start an election if the term is the largest safe integer', () => {
-    const state = server({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
+    const state = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
     const effects = timeout(state, 'election');
     expect(sent(effects)).toEqual([]);
     expect(notes(effects).map(({ code }) => code)).toContain('no-term-left');
@@ -191,7 +191,7 @@ describe('starting an election (5.2)', () => {
   });
 
   it('counts the candidate’s own vote only once it is durable', () => {
-    const state = server({ voters: ['a'] });
+    const state = createServer({ voters: ['a'] });
     timeout(state, 'election');
     expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
     persisted(state, 1);
@@ -199,18 +199,18 @@ describe('starting an election (5.2)', () => {
   });
 
   it('restarts the election timer after winning the PreVote (Figure 2)', () => {
-    const state = server({ voters: ['a', 'b', 'c'] });
+    const state = createServer({ voters: ['a', 'b', 'c'] });
     timeout(state, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(deliver(state, 'b', yes)).toContainEqual(electionTimer);
     const cluster = new TestCluster(3);
     const begunAt = cluster.nowMs;
-    new SlowLinks(cluster, 70).pass(10_000, () => cluster.leader() !== null);
+    new SlowLinks(cluster, 70).advance(10_000, () => cluster.leader() !== null);
     expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
   });
 
   it('records the vote counts of a failed PreVote at the next timeout', () => {
-    const state = server({ currentTerm: 2 });
+    const state = createServer({ currentTerm: 2 });
     timeout(state, 'election');
     deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
     expect(notes(timeout(state, 'election'))).toEqual([
@@ -219,20 +219,20 @@ describe('starting an election (5.2)', () => {
   });
 
   it('samples each election timeout from the whole configured range', () => {
-    const state = server({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
-    const drawn = new Set<number>();
+    const state = createServer({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
+    const sampled = new Set<number>();
     for (let i = 0; i < 300; i++) {
       for (const effect of timeout(state, 'election'))
-        if (effect.type === 'setTimer') drawn.add(effect.afterMs);
+        if (effect.type === 'setTimer') sampled.add(effect.afterMs);
     }
-    expect([...drawn].sort((x, y) => x - y)).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
+    expect([...sampled].sort((x, y) => x - y)).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
   });
 });
 
 describe('voting (5.2, 5.4.1)', () => {
   it('persists a vote for the first candidate before it responds', () => {
-    const state = server({ currentTerm: 3 });
-    expect(acts(deliver(state, 'b', vote(3)))).toEqual([
+    const state = createServer({ currentTerm: 3 });
+    expect(essentialEffects(deliver(state, 'b', vote(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
       electionTimer,
       {
@@ -245,7 +245,7 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('rejects a second candidate in the same term', () => {
-    const state = server({ currentTerm: 3 });
+    const state = createServer({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     const effects = deliver(state, 'c', vote(3));
     expect(sent(effects)).toEqual([
@@ -258,16 +258,16 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('remembers its vote across a restart', () => {
-    const state = server({ currentTerm: 3, votedFor: 'b' });
+    const state = createServer({ currentTerm: 3, votedFor: 'b' });
     expect(sent(deliver(state, 'c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
     expect(sent(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
   });
 
   it('grants a repeated request from the same candidate without another disk write', () => {
-    const state = server({ currentTerm: 3 });
+    const state = createServer({ currentTerm: 3 });
     deliver(state, 'b', vote(3));
     persisted(state, 1);
-    expect(acts(deliver(state, 'b', vote(3)))).toEqual([
+    expect(essentialEffects(deliver(state, 'b', vote(3)))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
     ]);
@@ -280,7 +280,7 @@ describe('voting (5.2, 5.4.1)', () => {
     ['the same last term and a longer log', [1, 3], vote(4, 3, 3), null],
     ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
   ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
-    const effects = deliver(server({ currentTerm: 3, terms }), 'b', message);
+    const effects = deliver(createServer({ currentTerm: 3, terms }), 'b', message);
     expect(sent(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
     expect(notes(effects)[0]).toMatchObject(
       refusal === null ? { code: 'vote-granted' } : { code: 'vote-refused', data: { reason: refusal } },
@@ -288,10 +288,10 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('grants pre-votes to several candidates with higher terms without persisting anything', () => {
-    const state = server({ currentTerm: 2 });
+    const state = createServer({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
-        acts(deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 })),
+        essentialEffects(deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 })),
       ).toEqual([
         {
           type: 'send',
@@ -304,11 +304,11 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('rejects pre-votes and ignores vote requests while a leader is active (dissertation 4.2.3)', () => {
-    const state = server({ currentTerm: 2 });
+    const state = createServer({ currentTerm: 2 });
     deliver(state, 'e', heartbeat(2));
     const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
     expect(sent(deliver(state, 'b', ask, nowMs + 149))[0]?.message).toMatchObject({ voteGranted: false });
-    expect(acts(deliver(state, 'b', vote(3, 5, 2), nowMs + 149))).toEqual([]);
+    expect(essentialEffects(deliver(state, 'b', vote(3, 5, 2), nowMs + 149))).toEqual([]);
     expect(state.currentTerm).toBe(2);
     expect(sent(deliver(state, 'b', ask, nowMs + 150))[0]?.message).toMatchObject({ voteGranted: true });
     expect(sent(deliver(state, 'b', vote(3, 5, 2), nowMs + 150))[0]?.message).toMatchObject({
@@ -319,7 +319,7 @@ describe('voting (5.2, 5.4.1)', () => {
 
 describe('the outcome of an election (5.2)', () => {
   const candidate = () => {
-    const state = server({ currentTerm: 1, terms: [1] }, { preVote: false });
+    const state = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
     timeout(state, 'election');
     persisted(state, 1);
     return state;
@@ -338,7 +338,7 @@ describe('the outcome of an election (5.2)', () => {
       leaderCommit: 0,
       round: 0,
     };
-    expect(acts(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }))).toEqual([
+    expect(essentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }))).toEqual([
       { type: 'cancelTimer', timer: 'election' },
       { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },
       { type: 'persist', write: 2, ops: [{ kind: 'append', index: 2, value: entry }] },
@@ -355,14 +355,14 @@ describe('the outcome of an election (5.2)', () => {
 
   it('(b) a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
     const state = candidate();
-    const news = {
+    const notification = {
       type: 'send',
       to: 'a',
       message: { type: 'clientResponses', applied: 0, leader: 'd', responses: [] },
     };
-    expect(deliver(state, 'd', heartbeat(2))).toContainEqual(expect.objectContaining(news));
+    expect(deliver(state, 'd', heartbeat(2))).toContainEqual(expect.objectContaining(notification));
     expect(state).toMatchObject({ role: { name: 'follower' }, leader: 'd', currentTerm: 2, votedFor: 'a' });
-    expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(news));
+    expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(notification));
   });
 
   it('(b) a candidate stays a candidate on AppendEntries from an earlier term', () => {
@@ -387,43 +387,43 @@ describe('the outcome of an election (5.2)', () => {
     const cluster = new TestCluster(4, { preVote: false });
     for (const id of cluster.ids) cluster.fire(id, 'election');
     cluster.settle();
-    cluster.pass(5_000);
+    cluster.advance(5_000);
     expect(cluster.ids.filter((id) => cluster.state(id).role.name === 'leader')).toHaveLength(1);
   });
 });
 
 describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
   it('a leader keeps sending heartbeats to all followers, so that none starts an election', () => {
-    const state = lead(server({ currentTerm: 1 }));
+    const state = electAsLeader(createServer({ currentTerm: 1 }));
     const beats = sent(timeout(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
     expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
     const cluster = new TestCluster(5);
     cluster.elect('s2');
     const { currentTerm } = cluster.state('s2');
-    cluster.pass(10_000);
+    cluster.advance(10_000);
     for (const id of cluster.ids) expect(cluster.state(id)).toMatchObject({ currentTerm, leader: 's2' });
   });
 });
 
 describe('a disruptive server', () => {
-  const cutOff = (preVote: boolean) => {
+  const partitionAndHeal = (preVote: boolean) => {
     const cluster = new TestCluster(3, { preVote });
     cluster.elect('s1');
     const reaches = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
-    cluster.pass(3_000, reaches);
+    cluster.advance(3_000, reaches);
     const termBefore = cluster.state('s1').currentTerm;
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     return { cluster, termBefore };
   };
 
   it('with PreVote, a partitioned server rejoins without deposing the leader', () => {
-    const { cluster, termBefore } = cutOff(true);
+    const { cluster, termBefore } = partitionAndHeal(true);
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm: termBefore });
     expect(cluster.state('s3')).toMatchObject({ leader: 's1', currentTerm: termBefore });
   });
 
   it('without PreVote, a partitioned server rejoins with a higher term and deposes the leader', () => {
-    const { cluster, termBefore } = cutOff(false);
+    const { cluster, termBefore } = partitionAndHeal(false);
     expect(cluster.state('s1').currentTerm).toBeGreaterThan(termBefore + 3);
   });
 });
@@ -434,10 +434,10 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     cluster.elect('s1');
     const [request] = cluster.propose('s1', 'lost');
     const isolated = ({ from, to }: { from: string; to: string }) => from !== 's1' && to !== 's1';
-    cluster.pass(400, isolated);
+    cluster.advance(400, isolated);
     expect(cluster.state('s1').role.name).not.toBe('leader');
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
-    expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 
   it('a leader steps down exactly when no quorum has responded for the maximum election timeout', () => {
@@ -446,7 +446,7 @@ describe('CheckQuorum (dissertation 6.2)', () => {
       [300, 'leader'],
       [301, 'follower'],
     ] as const) {
-      const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
+      const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
       timeout(state, 'heartbeat', nowMs + ms);
       expect(state.role.name).toBe(role);
     }
@@ -456,7 +456,7 @@ describe('CheckQuorum (dissertation 6.2)', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');
-    cluster.pass(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
+    cluster.advance(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
@@ -470,8 +470,8 @@ describe('CheckQuorum (dissertation 6.2)', () => {
   it('a follower stops treating the leader as active after its clock jumps', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
-    expect(cluster.state('s2').guard.until).toBeGreaterThan(cluster.nowMs);
+    expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
-    expect(cluster.state('s2').guard.until).toBe(0);
+    expect(cluster.state('s2').grant.until).toBe(0);
   });
 });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
-import { hopsMax } from '../client/index.js';
+import { maxHops } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 import {
-  accepted,
+  appendAccepted,
   append,
   deliver,
-  lead,
+  electAsLeader,
   nowMs,
   persisted,
   sent,
-  server,
+  createServer,
   step,
   timeout,
 } from './testing/index.js';
@@ -18,13 +18,13 @@ import {
 type Event = ProcessEvent<RaftMessage>;
 const voters = ['a', 'b', 'c'];
 const follower = () => {
-  const state = server({ currentTerm: 1, voters });
+  const state = createServer({ currentTerm: 1, voters });
   deliver(state, 'b', append([]));
   return state;
 };
 const leader = () => {
-  const state = lead(server({ voters }));
-  deliver(state, 'b', accepted(1, 1));
+  const state = electAsLeader(createServer({ voters }));
+  deliver(state, 'b', appendAccepted(1, 1));
   return state;
 };
 const from = (node: string, message: RaftMessage): Event => ({
@@ -37,7 +37,7 @@ const operation = new Uint8Array();
 const configuration = { term: 0, index: 0 };
 const installed: RaftMessage = { type: 'installSnapshotResponse', term: 1, matchIndex: 1 };
 
-const forNobody: readonly [string, Event][] = [
+const ignoredByAll: readonly [string, Event][] = [
   ['an unknown timer', { type: 'timeout', now: nowMs, timer: 'retry' }],
   ['a proposal meant for the client Process', { type: 'propose', now: nowMs, request: 1, operation }],
   ['a read meant for the client Process', { type: 'read', now: nowMs, request: 1, operation }],
@@ -50,7 +50,7 @@ const forNobody: readonly [string, Event][] = [
   ],
   ['responses meant for the client Process', from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] })],
   ['a server list meant for the client Process', from('b', { type: 'clusterServers', configuration, servers: voters })],
-  ['an AppendEntries response from a non-member', from('stranger', accepted(1, 1))],
+  ['an AppendEntries response from a non-member', from('stranger', appendAccepted(1, 1))],
   ['an InstallSnapshot response from a non-member', from('stranger', installed)],
   [
     'InstallSnapshot without snapshot data',
@@ -63,24 +63,24 @@ const forNobody: readonly [string, Event][] = [
     }),
   ],
 ];
-const forLeaders: readonly [string, Event][] = [
+const leaderOnlyEvents: readonly [string, Event][] = [
   ['a leader’s heartbeat timer', { type: 'timeout', now: nowMs, timer: 'heartbeat' }],
   ['a leader’s commit timer', { type: 'timeout', now: nowMs, timer: 'commit' }],
   ['a query result from the store', { type: 'queried', now: nowMs, query: 1, index: 0, result: operation }],
   ['the end of a snapshot transfer', { type: 'snapshotSent', now: nowMs, to: 'b', ok: false }],
-  ['an acknowledgement', from('b', accepted(0, 1))],
+  ['an acknowledgement', from('b', appendAccepted(0, 1))],
   ['an InstallSnapshot response', from('b', installed)],
 ];
 
 describe('events that a Raft server ignores', () => {
-  it.each(forNobody)('leaders and followers ignore %s', (_what, event) => {
+  it.each(ignoredByAll)('leaders and followers ignore %s', (_what, event) => {
     for (const state of [follower(), leader()]) {
       expect(step(state, event)).toEqual([]);
       expect(state.currentTerm).toBe(1);
     }
   });
 
-  it.each(forLeaders)('a follower ignores %s', (_what, event) => {
+  it.each(leaderOnlyEvents)('a follower ignores %s', (_what, event) => {
     expect(step(follower(), event)).toEqual([]);
   });
 });
@@ -120,10 +120,10 @@ describe('request forwarding (dissertation 6.2)', () => {
   ])('a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader', (_whose, ask) => {
     expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
     const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
-    expect(sent(deliver(follower(), 'c', ask(hopsMax)))).toMatchObject(retry);
-    expect(sent(deliver(server({ voters }), 'z', ask(0)))).toMatchObject(retry);
+    expect(sent(deliver(follower(), 'c', ask(maxHops)))).toMatchObject(retry);
+    expect(sent(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
     // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
-    const removed = server({ voters: ['b', 'c', 'd'] });
+    const removed = createServer({ voters: ['b', 'c', 'd'] });
     deliver(removed, 'b', append([]));
     expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
   });
@@ -155,11 +155,11 @@ it('a follower only resets its election timer after its clock jumps', () => {
 
 describe('a speed change', () => {
   it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
-    const paced = { type: 'clockJumped', now: nowMs, byMs: 0 } as const;
+    const speedChange = { type: 'clockJumped', now: nowMs, byMs: 0 } as const;
     const state = leader();
-    expect(step(state, paced)).toEqual([]);
+    expect(step(state, speedChange)).toEqual([]);
     expect(state.role.name).toBe('leader');
-    expect(step(follower(), paced)).toEqual([]);
+    expect(step(follower(), speedChange)).toEqual([]);
     persisted(state, state.durability.lastWrite);
     expect(timeout(state, 'heartbeat')).not.toEqual([]);
   });

@@ -1,26 +1,26 @@
-import { type ProtocolFacts, strategiesWhereTrusted } from '../../core/index.js';
-import { votersMax } from '../client/index.js';
-import { leaseRules } from '../log/index.js';
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../client/index.js';
+import { leaseInvariants } from '../log/index.js';
 import type { RaftMessage } from './messages.js';
 import { parseOptions, type RaftOptions } from './options.js';
-import { reportRules } from './report-rules.js';
-import { sayings } from './sayings.js';
+import { traceInvariants } from './report-rules.js';
+import { claims } from './sayings.js';
 
 /** Raft's manifest: the metadata that pages need without loading the implementation. */
-export const facts = {
+export const manifest = {
   name: 'raft',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: {
     // Two voters tolerate no crash. The room still allows a single tab to run Raft alone.
     min: 3,
-    max: votersMax,
+    max: maxVoters,
     canChange: true,
-    changeAskedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
+    changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
   },
   parseOptions,
-  forgery: { strategies: strategiesWhereTrusted },
-  bears: {},
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
   // Raft trusts its servers, so no message is signed.
-  rules: { ofReports: (options) => [...reportRules, ...leaseRules(options)], sayings },
-} satisfies ProtocolFacts<RaftMessage, RaftOptions>;
+  invariants: { traceInvariants: (options) => [...traceInvariants, ...leaseInvariants(options)], claims },
+} satisfies ProtocolManifest<RaftMessage, RaftOptions>;

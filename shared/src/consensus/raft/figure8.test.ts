@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Flight, TestCluster } from './testing/index.js';
+import { type InFlightMessage, TestCluster } from './testing/index.js';
 
 const only =
   (...ids: readonly string[]) =>
-  ({ from, to }: Flight) =>
+  ({ from, to }: InFlightMessage) =>
     ids.includes(from) && ids.includes(to);
 
-const isAppend = ({ message }: Flight) =>
+const isAppend = ({ message }: InFlightMessage) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
 /**
@@ -15,7 +15,7 @@ const isAppend = ({ message }: Flight) =>
  */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
-  (flight: Flight): boolean =>
+  (flight: InFlightMessage): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
 /**
@@ -26,7 +26,7 @@ const electIn = (
   cluster: TestCluster,
   term: number,
   id: string,
-  reaches: (flight: Flight) => boolean,
+  reaches: (flight: InFlightMessage) => boolean,
 ): void => {
   while (cluster.state(id).currentTerm < term - 1) {
     cluster.fire(id, 'election');
@@ -44,7 +44,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
    * S3 and S4, and appends a different entry at index 2. (c) S1 restarts, wins term 4 and resumes
    * replication, subject to the filter `copies`.
    */
-  const upToC = (copies: (flight: Flight) => boolean) => {
+  const upToC = (copies: (flight: InFlightMessage) => boolean) => {
     const cluster = new TestCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
     electIn(cluster, 1, 's1', () => true);
     cluster.crash('s1');
@@ -55,7 +55,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.crash('s5');
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2], [1, 2], [1], [1], [1, 3]]);
     cluster.restart('s1');
-    const reaches = (flight: Flight) =>
+    const reaches = (flight: InFlightMessage) =>
       only('s1', 's2', 's3', 's4')(flight) && (!isAppend(flight) || copies(flight));
     electIn(cluster, 4, 's1', reaches);
     // A heartbeat detects the entries that were dropped earlier.
@@ -63,7 +63,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.settle(reaches);
     return cluster;
   };
-  const old = (flight: Flight) =>
+  const old = (flight: InFlightMessage) =>
     only('s1', 's2', 's3')(flight) &&
     (flight.message.type !== 'appendEntries' || flight.message.entries.every(({ term }) => term < 4));
 
@@ -81,7 +81,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.restart('s5');
     electIn(cluster, 5, 's5', () => true);
     cluster.restart('s1');
-    cluster.pass(200);
+    cluster.advance(200);
     for (const id of cluster.ids) expect(termsOf(cluster, id)).toEqual([1, 3, 5]);
   });
 
@@ -93,7 +93,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     for (let attempts = 0; attempts < 5; attempts++) {
       expect(() => cluster.elect('s5')).toThrow('s5 was not elected');
     }
-    cluster.pass(3_000);
+    cluster.advance(3_000);
     expect(termsOf(cluster, 's5').slice(0, 3)).toEqual([1, 2, 4]);
   });
 });
@@ -113,8 +113,8 @@ describe('Figure 8 with random crashes and lost, delayed and reordered messages'
     for (let round = 0; round < 1_000; round++) {
       const leaders = cluster.ids.filter((id) => cluster.state(id).role.name === 'leader');
       for (const id of leaders) if (cluster.isUp(id)) cluster.propose(id, `${round}`);
-      cluster.disorder(10);
-      cluster.pass(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
+      cluster.deliverOutOfOrder(10);
+      cluster.advance(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
       const [victim] = leaders;
       if (victim !== undefined && cluster.isUp(victim) && cluster.random(1, 10) <= 2) cluster.crash(victim);
       const down = cluster.ids.filter((id) => !cluster.isUp(id));
@@ -122,12 +122,12 @@ describe('Figure 8 with random crashes and lost, delayed and reordered messages'
       if (first !== undefined && (down.length > 2 || cluster.random(1, 10) <= 3)) cluster.restart(first);
     }
     for (const id of cluster.ids) if (!cluster.isUp(id)) cluster.restart(id);
-    cluster.pass(3_000);
+    cluster.advance(3_000);
     const leader = cluster.ids.find((id) => cluster.state(id).role.name === 'leader');
     if (leader === undefined) throw new Error('a healed cluster has a leader');
     const [request] = cluster.propose(leader, 'last');
-    cluster.pass(500);
-    expect(cluster.answers).toContainEqual(expect.objectContaining({ request, status: 'ok' }));
+    cluster.advance(500);
+    expect(cluster.responses).toContainEqual(expect.objectContaining({ request, status: 'ok' }));
     for (const id of cluster.ids)
       expect(cluster.state(id).commitIndex).toBe(cluster.state(leader).commitIndex);
     expect(cluster.state(leader).commitIndex).toBeGreaterThan(100);

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
 import type { RaftMessage } from './messages.js';
 import {
-  accepted,
+  appendAccepted,
   deliver,
-  lead,
+  electAsLeader,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  server,
+  createServer,
   step,
   TestCluster,
   timeout,
-  without,
+  excludingNodes,
 } from './testing/index.js';
 
 const write = (request: number, bytes = 1): RaftMessage => ({
@@ -34,9 +34,9 @@ describe('leader flow control', () => {
     const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
     cluster.elect('s1');
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
-    cluster.settle(without('s1'));
-    cluster.pass(250);
-    expect(requests.map((request) => cluster.answered(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
+    cluster.settle(excludingNodes('s1'));
+    cluster.advance(250);
+    expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
 
   it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
@@ -50,15 +50,15 @@ describe('leader flow control', () => {
     const links = new SlowLinks(cluster, ({ to }) => (to === 's3' ? 40 : 1));
     for (let i = 0; i < 30; i++) {
       cluster.propose('s1', `${i}`);
-      links.pass(4);
+      links.advance(4);
     }
-    expect(links.pass(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
+    expect(links.advance(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
   });
 
   it('responds busy beyond the uncommitted byte limit, and accepts writes again after a commit', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
+    deliver(state, 'b', appendAccepted(1, 1));
     const ask = (...numbers: readonly number[]) => {
       const requests = numbers.map((request) => ({
         request,
@@ -83,7 +83,7 @@ describe('leader flow control', () => {
     ]);
     expect(ask(5)).toEqual([[5, 'busy']]);
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(3, 1));
+    deliver(state, 'b', appendAccepted(3, 1));
     const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
     step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
     expect(ask(6)).toEqual([]);
@@ -91,43 +91,43 @@ describe('leader flow control', () => {
   });
 
   it('batches commit notices and sends none to an unresponsive follower', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
     const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
-    expect(isNoticeSet(deliver(state, 'b', accepted(1, 1)))).toBe(true);
+    expect(isNoticeSet(deliver(state, 'b', appendAccepted(1, 1)))).toBe(true);
     deliver(state, 'z', write(1));
     persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', accepted(2, 1)))).toBe(false);
+    expect(isNoticeSet(deliver(state, 'b', appendAccepted(2, 1)))).toBe(false);
     expect(isNoticeSet(timeout(state, 'commit'))).toBe(true);
     expect(sent(timeout(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
     deliver(state, 'z', write(2));
     persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', accepted(3, 1)))).toBe(true);
+    expect(isNoticeSet(deliver(state, 'b', appendAccepted(3, 1)))).toBe(true);
   });
 
   it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
-    const state = lead(
-      server(
+    const state = electAsLeader(
+      createServer(
         { currentTerm: 1, terms: Array.from({ length: 66 }, () => 1), voters: ['a', 'b', 'c'] },
         { uncommittedEntriesMax: 64 },
       ),
     );
     expect(isBusy(deliver(state, 'z', write(1)))).toBe(true);
-    deliver(state, 'b', accepted(67, 2));
+    deliver(state, 'b', appendAccepted(67, 2));
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(false);
     expect(lastIndex(state.log)).toBe(68);
   });
 
   it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
     const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+    deliver(state, 'b', appendAccepted(1, 1));
     expect(sent(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
       { to: 'b', message: { type: 'appendEntries', prevLogIndex: 1, entries: [{ kind: 'command' }] } },
     ]);
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(true);
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(2, 1));
+    deliver(state, 'b', appendAccepted(2, 1));
     expect(isBusy(deliver(state, 'z', write(3)))).toBe(false);
   });
 });

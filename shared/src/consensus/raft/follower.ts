@@ -1,9 +1,9 @@
-import { assert, type Index, type NodeId, note, type Reign } from '../../core/index.js';
-import { tellLeader } from '../client/index.js';
-import { grantLease, promise, recordLeaderSpeed, type Speed } from '../log/index.js';
+import { assert, type Index, type NodeId, note, type Epoch } from '../../core/index.js';
+import { notifyLocalClientOfLeader } from '../client/index.js';
+import { grantLease, sendWhenDurable, recordLeaderSpeed, type Speed } from '../log/index.js';
 import * as logs from './log.js';
 import type { AppendEntries, AppendEntriesRejected } from './messages.js';
-import { answerHanding, dismissAll } from './requests.js';
+import { respondToTransfer, rejectPendingRequests } from './requests.js';
 import {
   appendToLog,
   commitTimer,
@@ -16,7 +16,7 @@ import {
 } from './step.js';
 
 /** Adopts a higher term, clears the vote and converts to follower (section 5.1). */
-export function adoptTerm(step: Step, term: Reign, from: NodeId): void {
+export function adoptTerm(step: Step, term: Epoch, from: NodeId): void {
   const { state } = step;
   assert(term > state.currentTerm, 'an adopted term is higher than the current term');
   const { role, leader } = state;
@@ -37,11 +37,11 @@ export function becomeFollower(step: Step, leader: NodeId | null): void {
   const { state } = step;
   const { role } = state;
   state.role = { name: 'follower' };
-  const isNews = leader !== null && leader !== state.leader;
+  const isNewLeader = leader !== null && leader !== state.leader;
   state.leader = leader;
-  if (isNews) tellLeader(step);
+  if (isNewLeader) notifyLocalClientOfLeader(step);
   if (role.name !== 'leader') return;
-  dismissAll(step, role);
+  rejectPendingRequests(step, role);
   step.effects.push({ type: 'cancelTimer', timer: heartbeatTimer });
   if (role.noticeIndex !== null) step.effects.push({ type: 'cancelTimer', timer: commitTimer });
   resetElectionTimer(step);
@@ -58,14 +58,14 @@ export function stepDown(step: Step, reason: 'no-quorum' | 'clock-jumped' | 'rem
  * election timer. Returns false if this node is itself the leader of that term, which only a Byzantine node
  * can cause.
  */
-export function hearLeader(step: Step, from: NodeId, speed?: Speed): boolean {
+export function acceptLeader(step: Step, from: NodeId, speed?: Speed): boolean {
   const { state } = step;
   if (state.role.name === 'leader') {
     note(step, 'second-leader', { from, term: state.currentTerm });
     return false;
   }
   becomeFollower(step, from);
-  answerHanding(step);
+  respondToTransfer(step);
   recordLeaderSpeed(step, state.currentTerm, speed);
   grantLease(state, step.now, null);
   resetElectionTimer(step);
@@ -75,12 +75,12 @@ export function hearLeader(step: Step, from: NodeId, speed?: Speed): boolean {
 /** Handles an AppendEntries RPC (Figure 2). */
 export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries): void {
   const { state } = step;
-  if (!hearLeader(step, from, message.speed)) return;
+  if (!acceptLeader(step, from, message.speed)) return;
   const { prevLogIndex, entries, leaderCommit, round } = message;
-  const conflict = state.installing === null ? conflictAt(step, message) : afterEnd(step);
+  const conflict = state.installing === null ? findConflict(step, message) : conflictAtLogEnd(step);
   if (conflict !== null) {
     const { currentTerm: term } = state;
-    promise(step, from, {
+    sendWhenDurable(step, from, {
       type: 'appendEntriesResponse',
       success: false,
       term,
@@ -98,7 +98,7 @@ export function onAppendEntries(step: Step, from: NodeId, message: AppendEntries
   // current durable index.
   const matchIndex = write > 0 ? matched : Math.min(matched, state.durability.durableIndex);
   const response = { type: 'appendEntriesResponse', success: true, matchIndex, round } as const;
-  promise(step, from, { ...response, term: state.currentTerm }, write);
+  sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);
 }
 
 type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
@@ -107,18 +107,18 @@ type Conflict = Pick<AppendEntriesRejected, 'conflictTerm' | 'conflictIndex'>;
  * Performs the consistency check (AppendEntries rule 2). Returns null if the log has `prevLogTerm` at
  * `prevLogIndex`, and otherwise the backtracking hint from the end of section 5.3.
  */
-function conflictAt(step: Step, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
+function findConflict(step: Step, { prevLogIndex, prevLogTerm }: AppendEntries): Conflict | null {
   const { log, commitIndex } = step.state;
   // Committed entries, including compacted ones, always match the leader's log.
   if (prevLogIndex <= commitIndex) return null;
-  if (prevLogIndex > logs.lastIndex(log)) return afterEnd(step);
+  if (prevLogIndex > logs.lastIndex(log)) return conflictAtLogEnd(step);
   const conflictTerm = logs.termAt(log, prevLogIndex);
   if (conflictTerm === prevLogTerm) return null;
   const conflictIndex = Math.max(logs.firstIndexOfTermAt(log, prevLogIndex), commitIndex + 1);
   return { conflictTerm, conflictIndex };
 }
 
-function afterEnd(step: Step): Conflict {
+function conflictAtLogEnd(step: Step): Conflict {
   return { conflictTerm: null, conflictIndex: logs.lastIndex(step.state.log) + 1 };
 }
 
@@ -129,7 +129,7 @@ function afterEnd(step: Step): Conflict {
  */
 function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): number {
   const { log, commitIndex } = step.state;
-  const known = knownCount(log, prevLogIndex, entries);
+  const known = countExistingEntries(log, prevLogIndex, entries);
   if (known === entries.length) return 0;
   const firstNew: Index = prevLogIndex + known + 1;
   const last = logs.lastIndex(log);
@@ -143,7 +143,7 @@ function storeEntries(step: Step, { prevLogIndex, entries }: AppendEntries): num
 }
 
 /** Returns how many leading `entries` are already in the log or its snapshot. */
-function knownCount(log: logs.Log, prevLogIndex: Index, entries: readonly logs.LogEntry[]): number {
+function countExistingEntries(log: logs.Log, prevLogIndex: Index, entries: readonly logs.LogEntry[]): number {
   let known = Math.min(entries.length, Math.max(0, log.offset - prevLogIndex));
   while (logs.termAt(log, prevLogIndex + known + 1) === entries[known]?.term) known += 1;
   return known;

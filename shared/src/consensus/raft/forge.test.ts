@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { type LiarContext, seedRandom } from '../../core/index.js';
-import { forgery } from './forge.js';
+import { type MutationContext, seedRandom } from '../../core/index.js';
+import { mutator } from './forge.js';
 import { parseMessage, type RaftMessage } from './messages.js';
 import { command } from './testing/index.js';
 
-const context = (): LiarContext => ({
+const context = (): MutationContext => ({
   self: 'a',
   voters: ['a', 'b', 'c'],
   random: seedRandom(1),
-  otherOrders: new Map(),
-  kept: new Map<string, never>(),
+  reorderedDigests: new Map(),
+  savedMessages: new Map<string, never>(),
 });
 const append = (...texts: readonly string[]): RaftMessage => ({
   type: 'appendEntries',
@@ -23,11 +23,11 @@ const append = (...texts: readonly string[]): RaftMessage => ({
 
 describe('the Raft message mutator', () => {
   it('replaces commands while keeping their terms and indexes', () => {
-    const swapped = forgery.forge(append('x', 'y'), 'other-order', context());
+    const swapped = mutator.mutate(append('x', 'y'), 'other-order', context());
     expect(swapped).toEqual(append('y', 'x'));
-    const alone = forgery.forge(append('x'), 'other-order', context());
+    const alone = mutator.mutate(append('x'), 'other-order', context());
     expect(alone).toMatchObject({ entries: [{ kind: 'noop' }, { term: 2, kind: 'noop' }] });
-    expect(forgery.forge(append('x'), 'other-digest', context())).not.toEqual(append('x'));
+    expect(mutator.mutate(append('x'), 'other-digest', context())).not.toEqual(append('x'));
   });
 
   it('inflates the match index and inverts votes', () => {
@@ -38,55 +38,55 @@ describe('the Raft message mutator', () => {
       matchIndex: 5,
       round: 0,
     };
-    const claimed = forgery.forge(copies, 'other-digest', context());
+    const claimed = mutator.mutate(copies, 'other-digest', context());
     expect(
       claimed?.type === 'appendEntriesResponse' && claimed.success ? claimed.matchIndex : 0,
     ).toBeGreaterThan(5);
     const vote: RaftMessage = { type: 'requestVoteResponse', term: 2, voteGranted: false };
-    expect(forgery.forge(vote, 'other-digest', context())).toEqual({ ...vote, voteGranted: true });
+    expect(mutator.mutate(vote, 'other-digest', context())).toEqual({ ...vote, voteGranted: true });
   });
 
   it('makes a candidate claim a longer and newer log', () => {
     const asked = { term: 9, lastLogIndex: 4, lastLogTerm: 2, leadershipTransfer: false };
-    const truth: RaftMessage = { type: 'requestVote', ...asked };
-    expect(forgery.wordOf(truth, [])).toMatchObject({ kind: 'view-change' });
-    expect(forgery.forge(truth, 'left-out', context())).toEqual({
-      ...truth,
+    const original: RaftMessage = { type: 'requestVote', ...asked };
+    expect(mutator.classify(original, [])).toMatchObject({ kind: 'view-change' });
+    expect(mutator.mutate(original, 'left-out', context())).toEqual({
+      ...original,
       lastLogIndex: 1_004,
       lastLogTerm: 8,
     });
   });
 
   it('falsifies the results sent to clients', () => {
-    const truth: RaftMessage = {
+    const original: RaftMessage = {
       type: 'clientResponses',
       applied: 0,
       leader: 'a',
       responses: [{ request: 1, status: 'ok', result: Uint8Array.of(4) }],
     };
-    const lie = forgery.forge(truth, 'other-result', context());
-    expect(lie).toMatchObject({ responses: [{ request: 1, status: 'ok' }] });
-    expect(lie).not.toEqual(truth);
+    const mutation = mutator.mutate(original, 'other-result', context());
+    expect(mutation).toMatchObject({ responses: [{ request: 1, status: 'ok' }] });
+    expect(mutation).not.toEqual(original);
   });
 
   it('grants every vote and acknowledges every entry', () => {
     expect(
-      forgery.agree(
+      mutator.voteFor(
         { type: 'requestVote', term: 3, lastLogIndex: 0, lastLogTerm: 0, leadershipTransfer: false },
         context(),
       ),
     ).toEqual([{ type: 'requestVoteResponse', term: 3, voteGranted: true }]);
-    expect(forgery.agree(append('x'), context())).toMatchObject([{ success: true, matchIndex: 6 }]);
+    expect(mutator.voteFor(append('x'), context())).toMatchObject([{ success: true, matchIndex: 6 }]);
   });
 
   it('produces messages that pass validation, and cannot impersonate other nodes', () => {
-    for (const [truth, lie] of [
+    for (const [original, mutation] of [
       [append('x', 'y'), 'other-order'],
       [append('x'), 'other-digest'],
     ] as const) {
-      const lied = forgery.forge(truth, lie, context());
-      expect(parseMessage(structuredClone(lied))).toEqual(lied);
+      const mutated = mutator.mutate(original, mutation, context());
+      expect(parseMessage(structuredClone(mutated))).toEqual(mutated);
     }
-    expect(forgery.impersonate(append('x'), 'b', context())).toBeNull();
+    expect(mutator.impersonate(append('x'), 'b', context())).toBeNull();
   });
 });

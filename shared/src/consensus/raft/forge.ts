@@ -1,13 +1,13 @@
 import {
-  type Forgery,
-  type LiarContext,
-  type Lie,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
   nextInt,
-  otherBytes,
+  corruptBytes,
   type RandomState,
-  type Word,
+  type MessageClass,
 } from '../../core/index.js';
-import { forgeResponses } from '../client/index.js';
+import { corruptResponses } from '../client/index.js';
 import type { LogEntry } from './log.js';
 import type { AppendEntries, RaftMessage, RequestPreVote, RequestVote } from './messages.js';
 
@@ -16,15 +16,15 @@ import type { AppendEntries, RaftMessage, RequestPreVote, RequestVote } from './
  * and its equivocation can be detected but not proved. Impersonation is impossible because the link
  * identifies the sender. Raft has no checkpoints to falsify.
  */
-export const forgery: Forgery<RaftMessage> = {
-  wordOf,
-  learn: () => undefined,
-  forge,
-  agree,
+export const mutator: MessageMutator<RaftMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
   impersonate: () => null,
 };
 
-function wordOf(message: RaftMessage): Word {
+function classify(message: RaftMessage): MessageClass {
   switch (message.type) {
     case 'appendEntries':
       return { kind: message.entries.length > 0 ? 'proposal' : 'other', leader: null };
@@ -42,22 +42,22 @@ function wordOf(message: RaftMessage): Word {
   }
 }
 
-function forge(message: RaftMessage, lie: Lie, { random }: LiarContext): RaftMessage | null {
+function mutate(message: RaftMessage, mutation: MutationKind, { random }: MutationContext): RaftMessage | null {
   switch (message.type) {
     case 'appendEntries':
-      return forgeEntries(message, lie, random);
+      return mutateEntries(message, mutation, random);
     case 'appendEntriesResponse': {
-      if (lie !== 'other-digest' || !message.success) return null;
+      if (mutation !== 'other-digest' || !message.success) return null;
       return { ...message, matchIndex: message.matchIndex + nextInt(random, 1, 3) };
     }
     case 'requestVoteResponse':
     case 'requestPreVoteResponse':
-      return lie === 'other-digest' ? { ...message, voteGranted: !message.voteGranted } : null;
+      return mutation === 'other-digest' ? { ...message, voteGranted: !message.voteGranted } : null;
     case 'requestVote':
     case 'requestPreVote':
-      return lie === 'left-out' ? withoutGaps(message) : null;
+      return mutation === 'left-out' ? withInflatedLog(message) : null;
     case 'clientResponses':
-      return lie === 'other-result' ? forgeResponses(message, random) : null;
+      return mutation === 'other-result' ? corruptResponses(message, random) : null;
     default:
       return null;
   }
@@ -67,24 +67,24 @@ function forge(message: RaftMessage, lie: Lie, { random }: LiarContext): RaftMes
  * Makes a vote request claim a longer and newer log than the candidate has. Electing it may lose committed
  * entries (section 5.4.1).
  */
-function withoutGaps<Request extends RequestVote | RequestPreVote>(message: Request): Request {
+function withInflatedLog<Request extends RequestVote | RequestPreVote>(message: Request): Request {
   const { term, lastLogTerm, lastLogIndex } = message;
   return { ...message, lastLogTerm: Math.max(lastLogTerm, term - 1), lastLogIndex: lastLogIndex + 1_000 };
 }
 
 /** Returns an AppendEntries with the same terms and indexes, but with reordered or corrupted commands. */
-function forgeEntries(message: AppendEntries, lie: Lie, random: RandomState): RaftMessage | null {
+function mutateEntries(message: AppendEntries, mutation: MutationKind, random: RandomState): RaftMessage | null {
   const { entries } = message;
   if (entries.length === 0) return null;
-  if (lie === 'other-digest')
+  if (mutation === 'other-digest')
     return { ...message, entries: entries.map((entry) => corrupted(entry, random)) };
-  return lie === 'other-order' ? { ...message, entries: inOtherOrder(entries) } : null;
+  return mutation === 'other-order' ? { ...message, entries: reorderCommands(entries) } : null;
 }
 
 /**
  * Reverses the order of the commands and keeps the terms in place. A single command is replaced with a no-op.
  */
-function inOtherOrder(entries: readonly LogEntry[]): readonly LogEntry[] {
+function reorderCommands(entries: readonly LogEntry[]): readonly LogEntry[] {
   const commands = entries.flatMap((entry) => (entry.kind === 'command' ? [entry.command] : []));
   const isAlone = commands.length === 1;
   return entries.map((entry): LogEntry => {
@@ -95,11 +95,11 @@ function inOtherOrder(entries: readonly LogEntry[]): readonly LogEntry[] {
 }
 
 function corrupted(entry: LogEntry, random: RandomState): LogEntry {
-  return entry.kind === 'command' ? { ...entry, command: otherBytes(entry.command, random) } : entry;
+  return entry.kind === 'command' ? { ...entry, command: corruptBytes(entry.command, random) } : entry;
 }
 
 /** Grants every vote request and acknowledges every AppendEntries without checking it. */
-function agree(message: RaftMessage): readonly RaftMessage[] {
+function voteFor(message: RaftMessage): readonly RaftMessage[] {
   switch (message.type) {
     case 'requestVote':
       return [{ type: 'requestVoteResponse', term: message.term, voteGranted: true }];

@@ -1,81 +1,81 @@
 import {
   beginWrites,
   completeWrites,
-  createMirror,
+  createDiskMirror,
   type DiskMirror,
   type Effect,
   equalBytes,
-  forgetOldest,
+  evictOldest,
   type Index,
   type InvariantChecker,
-  lastIndexHeldBy,
+  durableLastIndexAfter,
   type NodeId,
   type ProcessEvent,
-  type Reign,
+  type Epoch,
   type Violation,
 } from '../../core/index.js';
 import { type LogEntry, lastIndex, lastTerm, termAt } from './log.js';
 import type { RaftMessage } from './messages.js';
-import { hardStateHeldBy, hardStateOf, holdsDurably } from './mirror.js';
-import { type RuleName, rules } from './rules.js';
+import { durableHardStateAfter, durableHardState, hasDurableEntry } from './mirror.js';
+import { type InvariantName, invariants } from './rules.js';
 import {
-  createSeen,
-  type EnteredNow,
-  followStep,
-  holdsQuorum,
-  isNextOf,
-  newestSeen,
-  type SeenConfigurations,
+  createConfigurationTracker,
+  type ConfigurationTransition,
+  trackStep,
+  hasQuorum,
+  isValidTransition,
+  latestTracked,
+  type ConfigurationTracker,
   sameConfiguration,
-  seenAt,
+  trackedAt,
 } from './seen-configurations.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 
-type NodeMemory = {
+type NodeHistory = {
   readonly mirror: DiskMirror;
-  readonly seen: SeenConfigurations;
-  term: Reign;
+  readonly seen: ConfigurationTracker;
+  term: Epoch;
   votedFor: NodeId | null;
   isLeader: boolean;
   lastIndex: Index;
   offset: Index;
   commitIndex: Index;
   appliedIndex: Index;
-  handedIndex: Index;
+  dispatchedIndex: Index;
 };
 
-type Logged = { readonly term: Reign; readonly prevTerm: Reign; readonly command: Uint8Array | null };
-type Committed = { readonly term: Reign; readonly command: Uint8Array | null };
-type Found = readonly [rule: RuleName, why: string];
+type LoggedEntry = { readonly term: Epoch; readonly prevTerm: Epoch; readonly command: Uint8Array | null };
+type Committed = { readonly term: Epoch; readonly command: Uint8Array | null };
+type Finding = readonly [rule: InvariantName, why: string];
 
 /**
  * Checks Raft's safety invariants after each step. The cost depends on the entries that the step appends or
  * commits, not on the log's length.
  */
 export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
-  readonly rules = rules;
+  readonly invariants = invariants;
   readonly #voters: readonly NodeId[];
-  readonly #nodes = new Map<NodeId, NodeMemory>();
-  readonly #leaders = new Map<Reign, NodeId>();
+  readonly #nodes = new Map<NodeId, NodeHistory>();
+  readonly #leaders = new Map<Epoch, NodeId>();
   /**
    * Every entry that has appeared in any log, by index. An index is pruned once all nodes have compacted it.
    */
-  readonly #logged = new Map<Index, Logged[]>();
+  readonly #logged = new Map<Index, LoggedEntry[]>();
   readonly #committed = new Map<Index, Committed>();
   /** The highest index that any leader has committed, and the term in which it was committed. */
-  #counted: Counted = { index: 0, term: 0 };
+  #highestCommit: CommitPoint = { index: 0, term: 0 };
   /**
    * The current leaders and their logs at election time, so that commits observed later can be checked
    * against those logs.
    */
-  readonly #leading = new Map<NodeId, Elected>();
+  readonly #currentLeaders = new Map<NodeId, ElectedLog>();
   /** The durable votes of the most recent terms, by term and voter. */
-  readonly #votes = new Map<Reign, Map<NodeId, NodeId>>();
-  #forgotten: Index = 0;
+  readonly #votes = new Map<Epoch, Map<NodeId, NodeId>>();
+  #prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
-    for (const node of voters) this.#memoryOf(node);
+    for (const node of voters) this.#historyOf(node);
   }
 
   afterStep(
@@ -84,103 +84,103 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     event: ProcessEvent<RaftMessage>,
     effects: readonly Effect<RaftMessage>[],
   ): Violation | null {
-    const memory = this.#memoryOf(node);
-    completeWrites(memory.mirror, event);
-    this.#rememberVote(node, memory.mirror);
-    if (event.type === 'start') forgetVolatile(memory, state);
-    if (event.type === 'snapshotInstalled') memory.handedIndex = event.index;
-    beginWrites(memory.mirror, effects);
-    const entered = followStep(memory.seen, this.#voters, event, effects);
+    const history = this.#historyOf(node);
+    completeWrites(history.mirror, event);
+    this.#rememberVote(node, history.mirror);
+    if (event.type === 'start') resetAfterRestart(history, state);
+    if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
+    beginWrites(history.mirror, effects);
+    const entered = trackStep(history.seen, this.#voters, event, effects);
     const found =
-      checkTermAndVote(memory, state) ??
+      checkTermAndVote(history, state) ??
       checkVote(state, event, effects) ??
-      this.#checkElection(node, memory, state) ??
+      this.#checkElection(node, history, state) ??
       checkChanges(state, entered) ??
-      checkInForce(memory.seen, state, effects) ??
-      checkAppendOnly(memory, state, effects) ??
-      checkPromises(memory.mirror, effects) ??
-      checkDurable(memory.mirror, state) ??
+      checkCurrentConfiguration(history.seen, state, effects) ??
+      checkAppendOnly(history, state, effects) ??
+      checkPromises(history.mirror, effects) ??
+      checkDurable(history.mirror, state) ??
       this.#checkAppends(state, effects) ??
-      this.#checkCommit(node, memory, state, entered) ??
-      this.#checkApplied(memory, effects) ??
-      checkIndexes(memory, state);
-    remember(memory, state);
-    if (memory.offset > this.#forgotten) this.#forget();
+      this.#checkCommit(node, history, state, entered) ??
+      this.#checkApplied(history, effects) ??
+      checkIndexes(history, state);
+    remember(history, state);
+    if (history.offset > this.#prunedIndex) this.#prune();
     return found === null ? null : { rule: found[0], node, why: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#nodes.get(node);
-    if (memory === undefined) return;
+    const history = this.#nodes.get(node);
+    if (history === undefined) return;
     // A write in progress may or may not survive. The next `start` event shows which did.
-    memory.mirror.pending.length = 0;
-    memory.isLeader = false;
-    this.#leading.delete(node);
+    history.mirror.pending.length = 0;
+    history.isLeader = false;
+    this.#currentLeaders.delete(node);
   }
 
-  #memoryOf(node: NodeId): NodeMemory {
-    let memory = this.#nodes.get(node);
-    if (memory === undefined) {
-      memory = freshMemory(this.#voters);
-      this.#nodes.set(node, memory);
+  #historyOf(node: NodeId): NodeHistory {
+    let history = this.#nodes.get(node);
+    if (history === undefined) {
+      history = createHistory(this.#voters);
+      this.#nodes.set(node, history);
     }
-    return memory;
+    return history;
   }
 
   #rememberVote(node: NodeId, mirror: DiskMirror): void {
-    const { currentTerm, votedFor } = hardStateOf(mirror);
+    const { currentTerm, votedFor } = durableHardState(mirror);
     if (votedFor === null) return;
     let votes = this.#votes.get(currentTerm);
     if (votes === undefined) {
       votes = new Map();
       this.#votes.set(currentTerm, votes);
-      forgetOldest(this.#votes, votedTermsMax);
+      evictOldest(this.#votes, maxVoteTerms);
     }
     votes.set(node, votedFor);
   }
 
-  #checkElection(node: NodeId, memory: NodeMemory, state: RaftState): Found | null {
+  #checkElection(node: NodeId, history: NodeHistory, state: RaftState): Finding | null {
     if (state.role.name !== 'leader') {
-      this.#leading.delete(node);
+      this.#currentLeaders.delete(node);
       return null;
     }
     const term = state.currentTerm;
-    if (memory.isLeader && memory.term === term) return null;
-    const { offset, runs } = state.log;
-    this.#leading.set(node, { term, offset, runs: runs.map(([first, runTerm]) => [first, runTerm]) });
+    if (history.isLeader && history.term === term) return null;
+    const { offset, epochRuns } = state.log;
+    this.#currentLeaders.set(node, { term, offset, epochRuns: epochRuns.map(([first, runTerm]) => [first, runTerm]) });
     const other = this.#leaders.get(term);
     if (other !== undefined) return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
     this.#leaders.set(term, node);
     const votes = this.#votes.get(term);
-    if (!holdsQuorum(newestSeen(memory.seen).configuration, (voter) => votes?.get(voter) === node)) {
+    if (!hasQuorum(latestTracked(history.seen).configuration, (voter) => votes?.get(voter) === node)) {
       const voters = [...(votes ?? [])].filter(([, votedFor]) => votedFor === node).map(([voter]) => voter);
       return ['election-needs-quorum', `${node} became leader of term ${term} with votes from only (${voters.join(', ')})`];
     }
     return this.#checkComplete(node);
   }
 
-  #checkComplete(node: NodeId): Found | null {
-    const elected = this.#leading.get(node);
-    const { index, term } = this.#counted;
+  #checkComplete(node: NodeId): Finding | null {
+    const elected = this.#currentLeaders.get(node);
+    const { index, term } = this.#highestCommit;
     // Compacted entries are already committed, and a leader need not have entries that are committed in later
     // terms.
     if (elected === undefined || index <= elected.offset || elected.term <= term) return null;
     // By Log Matching, a log that has the last committed entry also has all earlier ones.
-    if (elected.runs.findLast(([first]) => first <= index)?.[1] === term) return null;
+    if (elected.epochRuns.findLast(([first]) => first <= index)?.[1] === term) return null;
     return [
       'leader-completeness',
       `${node} is leader of term ${elected.term} without entry ${index}, which was committed in term ${term}`,
     ];
   }
 
-  #checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): Found | null {
+  #checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
-      let previous: Reign | null = null;
+      let previous: Epoch | null = null;
       for (const op of effect.ops) {
         if (op.kind !== 'append') continue;
         const entry = op.value as LogEntry;
-        const prevTerm: Reign | null = previous ?? termAt(state.log, op.index - 1);
+        const prevTerm: Epoch | null = previous ?? termAt(state.log, op.index - 1);
         previous = entry.term;
         const found = this.#checkMatching(op.index, entry, prevTerm ?? 0);
         if (found !== null) return found;
@@ -193,7 +193,7 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
    * Checks Log Matching by induction: entries with the same index and term must have the same command and the
    * same preceding term.
    */
-  #checkMatching(index: Index, entry: LogEntry, prevTerm: Reign): Found | null {
+  #checkMatching(index: Index, entry: LogEntry, prevTerm: Epoch): Finding | null {
     const command = entry.kind === 'command' ? entry.command : null;
     let logged = this.#logged.get(index);
     if (logged === undefined) {
@@ -211,15 +211,15 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
 
   #checkCommit(
     node: NodeId,
-    memory: NodeMemory,
+    history: NodeHistory,
     state: RaftState,
-    entered: readonly EnteredNow[],
-  ): Found | null {
+    entered: readonly ConfigurationTransition[],
+  ): Finding | null {
     const { commitIndex, log, role } = state;
-    if (commitIndex <= memory.commitIndex) return null;
+    if (commitIndex <= history.commitIndex) return null;
     const term = termAt(log, commitIndex);
     if (role.name !== 'leader') {
-      if (commitIndex <= this.#counted.index) return null;
+      if (commitIndex <= this.#highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
     if (term !== state.currentTerm) {
@@ -230,30 +230,30 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     }
     const holds = (voter: NodeId): boolean => {
       const mirror = this.#nodes.get(voter)?.mirror;
-      return mirror !== undefined && holdsDurably(mirror, commitIndex, term);
+      return mirror !== undefined && hasDurableEntry(mirror, commitIndex, term);
     };
     // Use the configuration from before this step, because the commit itself may have triggered a new one.
-    const { configuration } = entered[0]?.before ?? newestSeen(memory.seen);
-    if (!holdsQuorum(configuration, holds)) {
+    const { configuration } = entered[0]?.before ?? latestTracked(history.seen);
+    if (!hasQuorum(configuration, holds)) {
       const holders = [...this.#nodes.keys()].filter(holds).join(', ');
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable only on (${holders})`];
     }
-    if (commitIndex > this.#counted.index) this.#counted = { index: commitIndex, term };
-    for (const other of this.#leading.keys()) {
+    if (commitIndex > this.#highestCommit.index) this.#highestCommit = { index: commitIndex, term };
+    for (const other of this.#currentLeaders.keys()) {
       const found = this.#checkComplete(other);
       if (found !== null) return found;
     }
     return null;
   }
 
-  #checkApplied(memory: NodeMemory, effects: readonly Effect<RaftMessage>[]): Found | null {
+  #checkApplied(history: NodeHistory, effects: readonly Effect<RaftMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
-      for (const { index, reign: term, command } of effect.entries) {
-        if (index !== memory.handedIndex + 1) {
-          return ['state-machine-safety', `entry ${index} is applied after ${memory.handedIndex}`];
+      for (const { index, epoch: term, command } of effect.entries) {
+        if (index !== history.dispatchedIndex + 1) {
+          return ['state-machine-safety', `entry ${index} is applied after ${history.dispatchedIndex}`];
         }
-        memory.handedIndex = index;
+        history.dispatchedIndex = index;
         const before = this.#committed.get(index);
         if (before === undefined) {
           this.#committed.set(index, { term, command });
@@ -268,34 +268,34 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     return null;
   }
 
-  #forget(): void {
+  #prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const { offset, lastIndex: last, mirror } of this.#nodes.values()) {
       // Skip nodes with empty logs, such as those waiting to be added, which would otherwise block pruning.
       if (last > 0) lowest = Math.min(lowest, offset, mirror.offset);
     }
-    for (let index = this.#forgotten + 1; index <= lowest; index++) {
+    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
       this.#logged.delete(index);
       this.#committed.delete(index);
     }
-    this.#forgotten = Math.max(this.#forgotten, lowest);
+    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
   }
 }
 
 /** Number of terms for which votes are retained. Any election ends long before its votes are evicted. */
-const votedTermsMax = 256;
+const maxVoteTerms = 256;
 
-type Counted = { readonly index: Index; readonly term: Reign };
-type Elected = {
-  readonly term: Reign;
+type CommitPoint = { readonly index: Index; readonly term: Epoch };
+type ElectedLog = {
+  readonly term: Epoch;
   readonly offset: Index;
-  readonly runs: readonly (readonly [Index, Reign])[];
+  readonly epochRuns: readonly (readonly [Index, Epoch])[];
 };
 
-function freshMemory(voters: readonly NodeId[]): NodeMemory {
+function createHistory(voters: readonly NodeId[]): NodeHistory {
   return {
-    mirror: createMirror(),
-    seen: createSeen(voters),
+    mirror: createDiskMirror(),
+    seen: createConfigurationTracker(voters),
     term: 0,
     votedFor: null,
     isLeader: false,
@@ -303,26 +303,26 @@ function freshMemory(voters: readonly NodeId[]): NodeMemory {
     offset: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    handedIndex: 0,
+    dispatchedIndex: 0,
   };
 }
 
 /** Resets a node's history after a restart. Monotonicity is then checked against the durable state only. */
-function forgetVolatile(memory: NodeMemory, state: RaftState): void {
-  const { currentTerm, votedFor } = hardStateOf(memory.mirror);
-  memory.term = currentTerm;
-  memory.votedFor = votedFor;
-  memory.isLeader = false;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
-  memory.handedIndex = state.handedIndex;
+function resetAfterRestart(history: NodeHistory, state: RaftState): void {
+  const { currentTerm, votedFor } = durableHardState(history.mirror);
+  history.term = currentTerm;
+  history.votedFor = votedFor;
+  history.isLeader = false;
+  history.commitIndex = state.commitIndex;
+  history.appliedIndex = state.appliedIndex;
+  history.dispatchedIndex = state.dispatchedIndex;
 }
 
-function checkTermAndVote(memory: NodeMemory, state: RaftState): Found | null {
+function checkTermAndVote(history: NodeHistory, state: RaftState): Finding | null {
   const { currentTerm, votedFor } = state;
-  if (currentTerm < memory.term) return ['term-never-back', `from term ${memory.term} to ${currentTerm}`];
-  if (currentTerm === memory.term && memory.votedFor !== null && votedFor !== memory.votedFor) {
-    return ['one-vote-a-term', `voted for ${memory.votedFor} and ${votedFor} in term ${currentTerm}`];
+  if (currentTerm < history.term) return ['term-monotonic', `from term ${history.term} to ${currentTerm}`];
+  if (currentTerm === history.term && history.votedFor !== null && votedFor !== history.votedFor) {
+    return ['one-vote-a-term', `voted for ${history.votedFor} and ${votedFor} in term ${currentTerm}`];
   }
   return null;
 }
@@ -335,7 +335,7 @@ function checkVote(
   { log }: RaftState,
   event: ProcessEvent<RaftMessage>,
   effects: readonly Effect<RaftMessage>[],
-): Found | null {
+): Finding | null {
   if (event.type !== 'deliver' || event.message.type !== 'requestVote') return null;
   const { lastLogTerm, lastLogIndex } = event.message;
   const [term, index] = [lastTerm(log), lastIndex(log)];
@@ -350,7 +350,7 @@ function checkVote(
 }
 
 /** Checks the configuration entries that a leader appends. Followers only copy them. */
-function checkChanges(state: RaftState, entered: readonly EnteredNow[]): Found | null {
+function checkChanges(state: RaftState, entered: readonly ConfigurationTransition[]): Finding | null {
   const { role, commitIndex, currentTerm, log } = state;
   if (role.name !== 'leader') return null;
   for (const { before, now } of entered) {
@@ -362,26 +362,26 @@ function checkChanges(state: RaftState, entered: readonly EnteredNow[]): Found |
       const why = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${termAt(log, commitIndex)}`;
       return ['change-needs-own-commit', why];
     }
-    if (!isNextOf(before.configuration, now.configuration)) {
+    if (!isValidTransition(before.configuration, now.configuration)) {
       return ['joint-first', `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`];
     }
   }
   return null;
 }
 
-function checkInForce(
-  seen: SeenConfigurations,
+function checkCurrentConfiguration(
+  seen: ConfigurationTracker,
   state: RaftState,
   effects: readonly Effect<RaftMessage>[],
-): Found | null {
-  const { index, configuration } = newestSeen(seen);
+): Finding | null {
+  const { index, configuration } = latestTracked(seen);
   if (configuration !== state.configuration && !sameConfiguration(configuration, state.configuration)) {
     return ['configuration-in-force', `uses a configuration other than the latest one, at entry ${index}`];
   }
   for (const effect of effects) {
     if (effect.type !== 'takeSnapshot') continue;
     const meta = effect.meta as SnapshotMeta;
-    const held = seenAt(seen, effect.index);
+    const held = trackedAt(seen, effect.index);
     const { index: carried, configuration: shown } = meta.configuration;
     if (held === null || (held.index === carried && sameConfiguration(held.configuration, shown))) continue;
     const why = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
@@ -391,18 +391,18 @@ function checkInForce(
 }
 
 function checkAppendOnly(
-  memory: NodeMemory,
+  history: NodeHistory,
   state: RaftState,
   effects: readonly Effect<RaftMessage>[],
-): Found | null {
-  if (!memory.isLeader || state.role.name !== 'leader' || memory.term !== state.currentTerm) return null;
+): Finding | null {
+  if (!history.isLeader || state.role.name !== 'leader' || history.term !== state.currentTerm) return null;
   const cut = effects.some(
     (effect) => effect.type === 'persist' && effect.ops.some(({ kind }) => kind === 'truncateFrom'),
   );
-  if (!cut && lastIndex(state.log) >= memory.lastIndex) return null;
+  if (!cut && lastIndex(state.log) >= history.lastIndex) return null;
   return [
     'leader-append-only',
-    `a leader's log of ${memory.lastIndex} entries was truncated to ${lastIndex(state.log)}`,
+    `a leader's log of ${history.lastIndex} entries was truncated to ${lastIndex(state.log)}`,
   ];
 }
 
@@ -410,13 +410,13 @@ function checkAppendOnly(
  * Checks that the term, vote and entries behind each message are durable when it is sent. PreVote requests
  * are exempt.
  */
-function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>[]): Found | null {
+function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>[]): Finding | null {
   for (const effect of effects) {
     if (effect.type !== 'send' || !('term' in effect.message) || effect.message.type === 'requestPreVote')
       continue;
     const { message, to, after = 0 } = effect;
-    const { currentTerm: held, votedFor } = hardStateHeldBy(mirror, after);
-    const heldIndex = lastIndexHeldBy(mirror, after);
+    const { currentTerm: held, votedFor } = durableHardStateAfter(mirror, after);
+    const heldIndex = durableLastIndexAfter(mirror, after);
     if (message.term > held)
       return ['promise-needs-disk', `${message.type} of term ${message.term} is sent with term ${held} on disk`];
     const isVote = message.type === 'requestVoteResponse' && message.voteGranted;
@@ -435,14 +435,14 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
  * Checks that the entry at `durableIndex` is really on disk, since the node acknowledges it and counts it
  * towards a commit.
  */
-function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Found | null {
+function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Finding | null {
   const { durableIndex } = durability;
   const term = termAt(log, durableIndex);
-  if (term === null || durableIndex === 0 || holdsDurably(mirror, durableIndex, term)) return null;
+  if (term === null || durableIndex === 0 || hasDurableEntry(mirror, durableIndex, term)) return null;
   return ['promise-needs-disk', `treats entry ${durableIndex} of term ${term} as durable, but it is not on disk`];
 }
 
-function checkIndexes(memory: NodeMemory, state: RaftState): Found | null {
+function checkIndexes(history: NodeHistory, state: RaftState): Finding | null {
   const { appliedIndex, commitIndex, log } = state;
   const snapshotIndex = state.snapshot?.index ?? 0;
   const last = lastIndex(log);
@@ -452,22 +452,22 @@ function checkIndexes(memory: NodeMemory, state: RaftState): Found | null {
       `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
     ];
   }
-  if (commitIndex < memory.commitIndex || appliedIndex < memory.appliedIndex) {
-    const before = `committed ${memory.commitIndex}, applied ${memory.appliedIndex}`;
-    return ['commit-never-back', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
+  if (commitIndex < history.commitIndex || appliedIndex < history.appliedIndex) {
+    const before = `committed ${history.commitIndex}, applied ${history.appliedIndex}`;
+    return ['commit-monotonic', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
   }
   return null;
 }
 
-function remember(memory: NodeMemory, state: RaftState): void {
-  memory.term = state.currentTerm;
-  memory.votedFor = state.votedFor;
-  memory.isLeader = state.role.name === 'leader';
-  memory.lastIndex = lastIndex(state.log);
-  memory.offset = state.log.offset;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
-  memory.handedIndex = state.handedIndex;
+function remember(history: NodeHistory, state: RaftState): void {
+  history.term = state.currentTerm;
+  history.votedFor = state.votedFor;
+  history.isLeader = state.role.name === 'leader';
+  history.lastIndex = lastIndex(state.log);
+  history.offset = state.log.offset;
+  history.commitIndex = state.commitIndex;
+  history.appliedIndex = state.appliedIndex;
+  history.dispatchedIndex = state.dispatchedIndex;
 }
 
 function areEqual(a: Uint8Array | null, b: Uint8Array | null): boolean {

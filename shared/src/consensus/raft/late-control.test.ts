@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstConfiguration } from '../client/index.js';
+import { initialConfigurationId } from '../client/index.js';
 import { configurationOf } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import { TestCluster } from './testing/index.js';
@@ -9,7 +9,7 @@ describe('a delayed or duplicate reconfiguration request', () => {
     type: 'controlRequest',
     client: 'z',
     hops: 0,
-    configuration: firstConfiguration,
+    configuration: initialConfigurationId,
     request: 7,
     action: { kind: 'reconfigure', voters: ['s1', 's2', 's4'] },
   };
@@ -18,15 +18,15 @@ describe('a delayed or duplicate reconfiguration request', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     expect(cluster.state('s1').configuration).toEqual(configurationOf(['s1', 's2', 's4']));
     cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const agreed = configurationOf(['s1', 's2', 's3']);
     expect(cluster.state('s1').configuration).toEqual(agreed);
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
-    expect(cluster.answers.at(-1)).toEqual({ request: 7, status: 'retry' });
-    cluster.pass(1_000);
+    expect(cluster.responses.at(-1)).toEqual({ request: 7, status: 'retry' });
+    cluster.advance(1_000);
     expect(cluster.state('s1').configuration).toEqual(agreed);
   });
 });

@@ -2,34 +2,34 @@ import { type NodeId, note } from '../../core/index.js';
 import {
   type ClientRequest,
   type ClientRequests,
-  type Room,
-  takeRequests,
-  tellLeader,
-  track,
+  type LeaderCapacity,
+  acceptClientRequests,
+  notifyLocalClientOfLeader,
+  trackWrites,
 } from '../client/index.js';
-import { createLease, createRequests, recordLeaderSpeed, timeRound } from '../log/index.js';
-import { isQuorum, reachedByQuorum, votersOf } from './configuration.js';
+import { createLease, createLeaderRequests, recordLeaderSpeed, recordRoundStart } from '../log/index.js';
+import { isQuorum, quorumValue, votersOf } from './configuration.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { advanceChange, onCatchUp, tendChange } from './membership.js';
+import { advanceChange, advanceCatchUp, tickReconfiguration } from './membership.js';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './messages.js';
-import { becomeProbe, isHeard, pause, progressOf } from './progress.js';
+import { becomeProbe, isRecentlyActive, pauseReplication, progressOf } from './progress.js';
 import { addReads, confirmRound, startRound } from './reads.js';
 import {
   appendAsLeader,
-  followConfiguration,
+  syncProgressWithConfiguration,
   needsHeartbeat,
-  noticeSilence,
+  pauseIfUnresponsive,
   onMatch,
   onRejected,
   replicate,
   replicateTo,
   sendHeartbeat,
 } from './replication.js';
-import { answerHanding } from './requests.js';
+import { respondToTransfer } from './requests.js';
 import type { LeaderRole } from './state.js';
 import { commitTimer, commitUpTo, electionTimer, heartbeatTimer, type Step } from './step.js';
-import { pursueTransfer, tendTransfer } from './transfer.js';
+import { advanceTransfer, tickTransfer } from './transfer.js';
 
 /**
  * Converts to leader (section 5.2) and appends a no-op. A new leader knows the commit index only after
@@ -42,7 +42,7 @@ export function becomeLeader(step: Step): void {
     name: 'leader',
     others: [],
     progress: {},
-    ...createRequests(),
+    ...createLeaderRequests(),
     lease: createLease(),
     noticeIndex: null,
     uncommittedBytes: logs.bytesBetween(log, commitIndex, logs.lastIndex(log)),
@@ -53,11 +53,11 @@ export function becomeLeader(step: Step): void {
   state.role = leader;
   state.leader = self;
   recordLeaderSpeed(step, term);
-  tellLeader(step);
-  answerHanding(step);
+  notifyLocalClientOfLeader(step);
+  respondToTransfer(step);
   step.effects.push({ type: 'cancelTimer', timer: electionTimer });
   step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: state.options.heartbeatMs });
-  followConfiguration(step, leader);
+  syncProgressWithConfiguration(step, leader);
   appendAsLeader(step, leader, [{ term, kind: 'noop' }]);
   replicate(step, leader);
 }
@@ -68,20 +68,20 @@ export function becomeLeader(step: Step): void {
  */
 export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
   const { configuration, options } = step.state;
-  if (options.checkQuorum && !isQuorum(configuration, (node) => isHeard(step, leader, node))) {
+  if (options.checkQuorum && !isQuorum(configuration, (node) => isRecentlyActive(step, leader, node))) {
     return stepDown(step, 'no-quorum');
   }
   step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: options.heartbeatMs });
   if (options.leaseReads) {
     leader.round += 1;
-    timeRound(leader.lease, leader.round, step.now);
+    recordRoundStart(leader.lease, leader.round, step.now);
   }
   for (const node of leader.others) {
-    noticeSilence(step, progressOf(leader, node));
+    pauseIfUnresponsive(step, progressOf(leader, node));
     if (needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
   }
-  tendTransfer(step, leader);
-  tendChange(step, leader);
+  tickTransfer(step, leader);
+  tickReconfiguration(step, leader);
 }
 
 /**
@@ -90,7 +90,7 @@ export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
  */
 export function onClientRequests(step: Step, leader: LeaderRole, message: ClientRequests): void {
   const { client, requests } = message;
-  const { writes, reads } = takeRequests(step, leader, client, requests, roomIn(step, leader));
+  const { writes, reads } = acceptClientRequests(step, leader, client, requests, remainingCapacity(step, leader));
   propose(step, leader, client, writes);
   addReads(step, leader, reads);
 }
@@ -98,12 +98,12 @@ export function onClientRequests(step: Step, leader: LeaderRole, message: Client
 /**
  * Returns how many more requests the leader can accept. It accepts no writes during a leadership transfer.
  */
-function roomIn({ state }: Step, { uncommittedBytes, transfer }: LeaderRole): Room {
+function remainingCapacity({ state }: Step, { uncommittedBytes, transfer }: LeaderRole): LeaderCapacity {
   const { log, commitIndex, options } = state;
-  const { pendingRequestsMax: pendingMax, uncommittedEntriesMax, uncommittedBytesMax } = options;
+  const { pendingRequestsMax: maxPending, uncommittedEntriesMax, uncommittedBytesMax } = options;
   const uncommitted = logs.lastIndex(log) - commitIndex;
   return {
-    pendingMax,
+    maxPending,
     writes: transfer === null ? uncommittedEntriesMax - uncommitted : 0,
     bytes: uncommittedBytesMax - uncommittedBytes,
     commitIndex,
@@ -113,7 +113,7 @@ function roomIn({ state }: Step, { uncommittedBytes, transfer }: LeaderRole): Ro
 function propose(step: Step, leader: LeaderRole, client: NodeId, writes: readonly ClientRequest[]): void {
   if (writes.length === 0) return;
   const { log, currentTerm: term } = step.state;
-  track(leader, client, writes, logs.lastIndex(log) + 1);
+  trackWrites(leader, client, writes, logs.lastIndex(log) + 1);
   appendAsLeader(
     step,
     leader,
@@ -129,7 +129,7 @@ export function onAppendEntriesResponse(
   message: AppendEntriesResponse,
 ): void {
   const progress = progressOf(leader, from);
-  progress.heardAt = step.now;
+  progress.lastResponseAt = step.now;
   // Even a rejection in this term confirms that the follower recognises this leader.
   progress.round = Math.max(progress.round, Math.min(message.round, leader.round));
   if (message.success) {
@@ -141,13 +141,13 @@ export function onAppendEntriesResponse(
   }
   replicateTo(step, leader, from);
   confirmRound(step, leader);
-  pursue(step, leader, from);
+  advancePendingChanges(step, leader, from);
 }
 
 /** Advances a leadership transfer or reconfiguration that is waiting for this follower to catch up. */
-function pursue(step: Step, leader: LeaderRole, from: NodeId): void {
-  if (leader.transfer !== null) pursueTransfer(step, leader, leader.transfer);
-  onCatchUp(step, leader, from);
+function advancePendingChanges(step: Step, leader: LeaderRole, from: NodeId): void {
+  if (leader.transfer !== null) advanceTransfer(step, leader, leader.transfer);
+  advanceCatchUp(step, leader, from);
 }
 
 export function onInstallSnapshotResponse(
@@ -157,13 +157,13 @@ export function onInstallSnapshotResponse(
   message: InstallSnapshotResponse,
 ): void {
   const progress = progressOf(leader, from);
-  progress.heardAt = step.now;
+  progress.lastResponseAt = step.now;
   // Always leave snapshot mode, even if the log has since been compacted beyond that snapshot.
   becomeProbe(progress);
   onMatch(step.state, progress, message.matchIndex);
   advanceCommit(step, leader);
   replicateTo(step, leader, from);
-  pursue(step, leader, from);
+  advancePendingChanges(step, leader, from);
 }
 
 /**
@@ -173,8 +173,8 @@ export function onInstallSnapshotResponse(
 export function onSnapshotSent(step: Step, leader: LeaderRole, to: NodeId, ok: boolean): void {
   const progress = progressOf(leader, to);
   if (progress.mode !== 'snapshot') return;
-  if (ok) progress.installBy = step.now + step.state.options.snapshotInstallTimeoutMs;
-  else pause(progress);
+  if (ok) progress.installDeadline = step.now + step.state.options.snapshotInstallTimeoutMs;
+  else pauseReplication(progress);
 }
 
 /**
@@ -183,7 +183,7 @@ export function onSnapshotSent(step: Step, leader: LeaderRole, to: NodeId, ok: b
  */
 export function onPeerChange(step: Step, leader: LeaderRole, peer: NodeId, isUp: boolean): void {
   const progress = progressOf(leader, peer);
-  if (progress.mode === 'snapshot' && progress.installBy === null) return;
+  if (progress.mode === 'snapshot' && progress.installDeadline === null) return;
   becomeProbe(progress);
   // Before sending another snapshot, wait for the next heartbeat's response: the follower may have installed
   // the last one.
@@ -207,17 +207,17 @@ export function onOwnWrite(step: Step, leader: LeaderRole): void {
 function advanceCommit(step: Step, leader: LeaderRole): void {
   const { state } = step;
   const { log, configuration, self, durability, currentTerm: term } = state;
-  const held = (node: NodeId): number =>
+  const matchIndexOf = (node: NodeId): number =>
     node === self ? durability.durableIndex : progressOf(leader, node).matchIndex;
-  const index = reachedByQuorum(configuration, held);
+  const index = quorumValue(configuration, matchIndexOf);
   if (index <= state.commitIndex || logs.termAt(log, index) !== term) return;
   const holders = votersOf(configuration)
-    .filter((node) => held(node) >= index)
+    .filter((node) => matchIndexOf(node) >= index)
     .join(' ');
   note(step, 'committed', { first: state.commitIndex + 1, last: index, term, holders });
   leader.uncommittedBytes -= logs.bytesBetween(log, state.commitIndex, index);
   commitUpTo(step, index);
-  tellCommit(step, leader);
+  scheduleCommitNotice(step, leader);
   startRound(step, leader);
   advanceChange(step, leader);
 }
@@ -226,7 +226,7 @@ function advanceCommit(step: Step, leader: LeaderRole): void {
  * Schedules a message with the new commit index. It is delayed by `commitNoticeMs`, so that the next entries
  * can carry the index instead.
  */
-function tellCommit(step: Step, leader: LeaderRole): void {
+function scheduleCommitNotice(step: Step, leader: LeaderRole): void {
   const { commitIndex, options } = step.state;
   if (options.commitNoticeMs === 0) return sendCommitIndex(step, leader);
   if (leader.noticeIndex !== null) return;
@@ -235,11 +235,11 @@ function tellCommit(step: Step, leader: LeaderRole): void {
 }
 
 export function onCommitTimeout(step: Step, leader: LeaderRole): void {
-  const hasRisen = leader.noticeIndex !== step.state.commitIndex;
+  const hasAdvanced = leader.noticeIndex !== step.state.commitIndex;
   leader.noticeIndex = null;
   // While commits keep advancing, new entries carry the index. A notice for each commit would double the
   // number of messages.
-  if (hasRisen) tellCommit(step, leader);
+  if (hasAdvanced) scheduleCommitNotice(step, leader);
   else sendCommitIndex(step, leader);
 }
 

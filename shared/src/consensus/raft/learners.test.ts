@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import {
-  accepted,
+  appendAccepted,
   append,
   deliver,
-  entry,
-  granted,
-  holding,
-  joint,
-  lead,
+  configurationEntry,
+  voteGrantedResponse,
+  serverWithConfiguration,
+  jointConfiguration,
+  electAsLeader,
   notes,
   nowMs,
   persisted,
   reconfigure,
   sent,
-  server,
-  stable,
+  createServer,
+  stableConfiguration,
   TestCluster,
   timeout,
 } from './testing/index.js';
@@ -25,22 +25,22 @@ describe('learners (dissertation 4.2.1)', () => {
   const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
 
   it('do not count towards election or commit quorums', () => {
-    const state = holding(learning, { preVote: false });
+    const state = serverWithConfiguration(learning, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
-    for (const from of ['d', 'e']) deliver(state, from, granted(2));
+    for (const from of ['d', 'e']) deliver(state, from, voteGrantedResponse(2));
     expect(state.role.name).toBe('candidate');
-    deliver(state, 'b', granted(2));
+    deliver(state, 'b', voteGrantedResponse(2));
     persisted(state, state.durability.lastWrite);
-    for (const from of ['d', 'e']) deliver(state, from, accepted(2, 2));
+    for (const from of ['d', 'e']) deliver(state, from, appendAccepted(2, 2));
     expect(state.commitIndex).toBe(0);
-    deliver(state, 'c', accepted(2, 2));
+    deliver(state, 'c', appendAccepted(2, 2));
     expect(state.commitIndex).toBe(2);
   });
 
   it('start no elections but grant votes, since they may already have been promoted', () => {
-    const state = server({ currentTerm: 1, voters: ['b', 'c'] });
-    deliver(state, 'b', append([entry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]), 0);
+    const state = createServer({ currentTerm: 1, voters: ['b', 'c'] });
+    deliver(state, 'b', append([configurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]), 0);
     expect(timeout(state, 'election')).toEqual([]);
     const lastLog = { lastLogIndex: 1, lastLogTerm: 1, leadershipTransfer: false };
     deliver(state, 'c', { type: 'requestVote', term: 2, ...lastLog });
@@ -49,29 +49,29 @@ describe('learners (dissertation 4.2.1)', () => {
 
   it('a node outside the initial configuration stays idle until it is added', () => {
     const cluster = new TestCluster(4, {}, 1, 3);
-    cluster.pass(5_000);
+    cluster.advance(5_000);
     expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
   });
 
   it('starts another catch-up round for a learner whose round exceeded an election timeout', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    deliver(state, 'b', appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(2, 1));
-    deliver(state, 'd', accepted(2, 1), nowMs + 1_000);
+    deliver(state, 'b', appendAccepted(2, 1));
+    deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000);
     expect(state.role).toMatchObject({ change: { newcomers: [{ node: 'd', round: 2, isCaughtUp: false }] } });
-    deliver(state, 'd', accepted(2, 1), nowMs + 1_001);
-    expect(state.configuration).toEqual(joint(['a', 'b', 'c'], ['a', 'b', 'd']));
+    deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_001);
+    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
   });
 
   it('aborts the change when a learner needs too many catch-up rounds', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
+    deliver(state, 'b', appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(2, 1));
-    const answers = [1, 2, 3].map((round) => deliver(state, 'd', accepted(2, 1), nowMs + 1_000 * round));
+    deliver(state, 'b', appendAccepted(2, 1));
+    const answers = [1, 2, 3].map((round) => deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000 * round));
     expect(answers.map(notes)).toEqual([
       [],
       [],
@@ -82,15 +82,15 @@ describe('learners (dissertation 4.2.1)', () => {
     ]);
     // Removing the learners has no requester, so its completion sends no response.
     persisted(state, state.durability.lastWrite);
-    expect(sent(deliver(state, 'b', accepted(3, 1))).map(({ to }) => to)).not.toContain(undefined);
+    expect(sent(deliver(state, 'b', appendAccepted(3, 1))).map(({ to }) => to)).not.toContain(undefined);
     expect(state.role).toMatchObject({ change: null });
   });
 
   it('does not abort a change past its deadline while all required voters are responsive', () => {
-    const state = lead(
-      server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
+    const state = electAsLeader(
+      createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
     );
-    for (const from of ['b', 'c']) deliver(state, from, accepted(1, 2));
+    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 2));
     deliver(state, 'z', reconfigure(7, 'a', 'b'));
     expect(notes(timeout(state, 'heartbeat', nowMs + 50))).toEqual([]);
     expect(state.role).toMatchObject({ change: { target: ['a', 'b'] } });
@@ -101,12 +101,12 @@ describe('learners (dissertation 4.2.1)', () => {
     cluster.elect('s1');
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's4');
-    cluster.pass(3_000);
-    expect(cluster.answers).toContainEqual({ request: dead, status: 'refused', reason: 'not-caught-up' });
-    expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
+    cluster.advance(3_000);
+    expect(cluster.responses).toContainEqual({ request: dead, status: 'refused', reason: 'not-caught-up' });
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
-    cluster.pass(1_000);
-    expect(cluster.answers).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
   });
 
   it('cancels a pending change when a request asks for the current voters', () => {
@@ -114,21 +114,21 @@ describe('learners (dissertation 4.2.1)', () => {
     cluster.elect('s1');
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     expect(cluster.state('s1').configuration.learners).toEqual(['s4']);
     const off = cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.pass(1_000);
-    expect(cluster.answered(dead)).toEqual(['not-caught-up']);
-    expect(cluster.answered(off)).toEqual(['ok']);
-    expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
+    cluster.advance(1_000);
+    expect(cluster.statusesOf(dead)).toEqual(['not-caught-up']);
+    expect(cluster.statusesOf(off)).toEqual(['ok']);
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
-    cluster.pass(1_000);
-    expect(cluster.answered(next)).toEqual(['ok']);
+    cluster.advance(1_000);
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
   it('does not cancel a change for a request that predates the learners’ configuration', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    deliver(state, 'b', appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
     expect(sent(deliver(state, 'z', reconfigure(8, 'a', 'b', 'c')))).toContainEqual({
       to: 'z',
@@ -143,8 +143,8 @@ describe('learners (dissertation 4.2.1)', () => {
       const cluster = new TestCluster(3);
       cluster.elect('s1');
       const asked = cluster.reconfigure('s1', 's1', 's2', 's3', name);
-      cluster.pass(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
-      expect(cluster.answered(asked)).toEqual(['not-caught-up']);
+      cluster.advance(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
+      expect(cluster.statusesOf(asked)).toEqual(['not-caught-up']);
       expect(cluster.leader()).toBe('s1');
     },
   );
@@ -157,23 +157,23 @@ describe('learners (dissertation 4.2.1)', () => {
       cluster.settle();
     }
     const request = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    cluster.pass(1_000);
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s4').snapshot).not.toBeNull();
-    expect(cluster.state('s4').configuration).toEqual(stable('s1', 's2', 's3', 's4'));
+    expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s1', 's2', 's3', 's4'));
   });
 
   it('adds a server after all the initial voters have left', () => {
     const cluster = new TestCluster(6, {}, 1, 2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's3', 's4');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     for (const id of ['s1', 's2']) cluster.crash(id);
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const request = cluster.reconfigure(cluster.leader() ?? '', 's3', 's4', 's5');
-    cluster.pass(1_000);
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(cluster.state('s5').configuration).toEqual(stable('s3', 's4', 's5'));
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(cluster.state('s5').configuration).toEqual(stableConfiguration('s3', 's4', 's5'));
   });
 });
 
@@ -183,33 +183,33 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.elect('s1');
     cluster.crash('s6');
     const change = cluster.reconfigure('s1', 's4', 's5', 's6');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     for (const id of ['s4', 's5']) cluster.crash(id);
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     cluster.restart('s6');
-    cluster.pass(5_000);
-    expect(cluster.answered(change)).toEqual(['not-caught-up']);
-    expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
+    cluster.advance(5_000);
+    expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
     const [request] = cluster.propose('s1', 'x');
     cluster.settle();
-    expect(cluster.answered(request)).toEqual(['ok']);
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
   });
 
   it('delays removing a live voter until a crashed voter returns', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.pass(5_000);
+    cluster.advance(5_000);
     const change = cluster.reconfigure('s1', 's1', 's3');
-    cluster.pass(5_000);
+    cluster.advance(5_000);
     expect(cluster.state('s1')).toMatchObject({
       role: { name: 'leader' },
-      configuration: stable('s1', 's2', 's3'),
+      configuration: stableConfiguration('s1', 's2', 's3'),
     });
     cluster.restart('s3');
-    cluster.pass(500);
-    expect(cluster.answered(change)).toEqual(['ok']);
-    expect(cluster.state('s3').configuration).toEqual(stable('s1', 's3'));
+    cluster.advance(500);
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
+    expect(cluster.state('s3').configuration).toEqual(stableConfiguration('s1', 's3'));
   });
 
   it('waits for all new servers, even if the responsive ones form a majority', () => {
@@ -217,11 +217,11 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.elect('s1');
     cluster.crash('s6');
     cluster.reconfigure('s1', 's4', 's5', 's6');
-    cluster.pass(500);
+    cluster.advance(500);
     cluster.crash('s4');
-    cluster.pass(500);
+    cluster.advance(500);
     cluster.restart('s6');
-    cluster.pass(500);
+    cluster.advance(500);
     expect(cluster.state('s1').configuration).toMatchObject({ incoming: null, learners: ['s4', 's5', 's6'] });
   });
 
@@ -231,15 +231,15 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's3');
     cluster.settle();
-    expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
   });
 
   it('names the slow learner at the deadline, but never aborts once joint consensus has begun', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
-    for (const from of ['b', 'c']) deliver(state, from, accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
+    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'd'));
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(2, 1));
+    deliver(state, 'b', appendAccepted(2, 1));
     const codes = (effects: ReturnType<typeof deliver>) => notes(effects).map(({ code }) => code);
     expect(codes(timeout(state, 'heartbeat', nowMs + 9))).toEqual([]);
     expect(notes(timeout(state, 'heartbeat', nowMs + 10))).toContainEqual({
@@ -247,15 +247,15 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
       data: { nodes: 'd' },
     });
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(3, 1));
+    deliver(state, 'b', appendAccepted(3, 1));
     deliver(state, 'z', { ...reconfigure(8, 'a', 'c'), configuration: { term: 1, index: 3 } } as RaftMessage);
-    expect(state.configuration).toEqual(joint(['a', 'b', 'c'], ['a', 'c']));
+    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'c']));
     expect(codes(timeout(state, 'heartbeat', nowMs + 5_000))).toEqual([]);
   });
 
   it('names only the unresponsive voter when it aborts a change', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
+    deliver(state, 'b', appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'c'));
     expect(notes(timeout(state, 'heartbeat', nowMs + 10))).toContainEqual({
       code: 'learner-too-slow',
@@ -267,12 +267,12 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
     const cluster = new TestCluster(3, { catchUpTimeoutMs: 2_000 });
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const change = cluster.reconfigure('s1', 's1', 's3');
-    cluster.pass(3_000);
-    expect(cluster.answered(change)).toEqual(['not-caught-up']);
+    cluster.advance(3_000);
+    expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
     const removal = cluster.reconfigure('s1', 's1', 's2');
-    cluster.pass(500);
-    expect(cluster.answered(removal)).toEqual(['ok']);
+    cluster.advance(500);
+    expect(cluster.statusesOf(removal)).toEqual(['ok']);
   });
 });

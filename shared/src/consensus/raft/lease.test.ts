@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { emptyDisk, type Reign } from '../../core/index.js';
-import { leaseBound } from '../log/index.js';
+import { emptyDisk, type Epoch } from '../../core/index.js';
+import { leaseClockAssumptions } from '../log/index.js';
 import type { RaftMessage, RequestVote } from './messages.js';
-import { salvage } from './salvage.js';
+import { unsafeRecovery } from './salvage.js';
 import type { RaftState } from './state.js';
-import { deliver, lead, notes, nowMs, persisted, sent, server, step, timeout } from './testing/index.js';
+import { deliver, electAsLeader, notes, nowMs, persisted, sent, createServer, step, timeout } from './testing/index.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
 /** The lease duration for the 150 ms election timeout that these tests use. */
@@ -16,14 +16,14 @@ const read: RaftMessage = {
   ...about,
   requests: [{ request: 1, mode: 'read', body: Uint8Array.of(1) }],
 };
-const accepted = (matchIndex: number, round: number, term: Reign = 1): RaftMessage => ({
+const accepted = (matchIndex: number, round: number, term: Epoch = 1): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
   matchIndex,
   round,
 });
-const vote = (term: Reign, leadershipTransfer = false): RequestVote => ({
+const vote = (term: Epoch, leadershipTransfer = false): RequestVote => ({
   type: 'requestVote',
   term,
   lastLogIndex: 9,
@@ -42,14 +42,14 @@ const heartbeat: RaftMessage = {
 
 /** Creates leader `a` of `b` and `c`, with its no-op committed and a heartbeat sent at `nowMs`. */
 function leading(options: object = leases): RaftState {
-  const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
+  const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
   deliver(state, 'b', accepted(1, 0));
   timeout(state, 'heartbeat', nowMs);
   return state;
 }
 
 /** Sends a read and returns whether the leader serves it without contacting its followers. */
-function answersAlone(state: RaftState, now: number): boolean {
+function servesReadLocally(state: RaftState, now: number): boolean {
   const effects = deliver(state, 'z', read, now);
   const asks = sent(effects).some(({ message }) => message.type === 'appendEntries');
   const answers = effects.some(({ type }) => type === 'query');
@@ -60,28 +60,28 @@ function answersAlone(state: RaftState, now: number): boolean {
 describe('lease reads (dissertation 6.4.1)', () => {
   it('serves reads locally for an election timeout minus drift after a quorum acknowledges a heartbeat', () => {
     const state = leading();
-    expect(answersAlone(state, nowMs + 1)).toBe(false);
+    expect(servesReadLocally(state, nowMs + 1)).toBe(false);
     const fresh = leading();
     deliver(fresh, 'b', accepted(1, 1), nowMs + 20);
-    expect(answersAlone(fresh, nowMs + leaseMs - 1)).toBe(true);
-    expect(answersAlone(fresh, nowMs + leaseMs)).toBe(false);
+    expect(servesReadLocally(fresh, nowMs + leaseMs - 1)).toBe(true);
+    expect(servesReadLocally(fresh, nowMs + leaseMs)).toBe(false);
   });
 
   it('measures the lease from when the heartbeat was sent, not from its acknowledgement', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + leaseMs - 10);
-    expect(answersAlone(state, nowMs + leaseMs + 5)).toBe(false);
+    expect(servesReadLocally(state, nowMs + leaseMs + 5)).toBe(false);
   });
 
   it('extends the lease only from the round that a response acknowledges', () => {
     const state = leading();
     timeout(state, 'heartbeat', nowMs + 100);
     deliver(state, 'b', accepted(1, 1), nowMs + 110);
-    expect(answersAlone(state, nowMs + leaseMs)).toBe(false);
+    expect(servesReadLocally(state, nowMs + leaseMs)).toBe(false);
     const other = leading();
     timeout(other, 'heartbeat', nowMs + 100);
     deliver(other, 'b', accepted(1, 2), nowMs + 110);
-    expect(answersAlone(other, nowMs + leaseMs)).toBe(true);
+    expect(servesReadLocally(other, nowMs + leaseMs)).toBe(true);
   });
 
   it('tracks at most 64 pending rounds and drops those that a quorum has acknowledged', () => {
@@ -95,18 +95,18 @@ describe('lease reads (dissertation 6.4.1)', () => {
   });
 
   it('assumes bounded drift and no clock jumps only when lease reads are on', () => {
-    expect(leaseBound(server({}, leases).options)).toEqual({ driftPercent: 25, jumps: false });
-    expect(leaseBound(server().options)).toBeNull();
+    expect(leaseClockAssumptions(createServer({}, leases).options)).toEqual({ driftPercent: 25, jumps: false });
+    expect(leaseClockAssumptions(createServer().options)).toBeNull();
   });
 
   it('does not serve lease reads by default', () => {
     const state = leading({});
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
-    expect(answersAlone(state, nowMs + 2)).toBe(false);
+    expect(servesReadLocally(state, nowMs + 2)).toBe(false);
   });
 
   it('holds reads until the leader has committed an entry of its term, even with a lease', () => {
-    const state = lead(server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases));
+    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases));
     timeout(state, 'heartbeat', nowMs);
     deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, nowMs + 1);
     expect(state.role).toMatchObject({ lease: { until: nowMs + leaseMs } });
@@ -119,12 +119,12 @@ describe('lease reads (dissertation 6.4.1)', () => {
     const action = { kind: 'transferLeadership' as const, to: 'b' };
     const effects = deliver(state, 'z', { type: 'controlRequest', ...about, request: 5, action }, nowMs + 2);
     expect(sent(effects)).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 1 } });
-    expect(answersAlone(state, nowMs + 3)).toBe(false);
+    expect(servesReadLocally(state, nowMs + 3)).toBe(false);
     deliver(state, 'c', accepted(1, 2), nowMs + 100);
     timeout(state, 'heartbeat', nowMs + 160);
     expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isDisabled: true } });
     deliver(state, 'b', accepted(1, 3), nowMs + 161);
-    expect(answersAlone(state, nowMs + 162)).toBe(false);
+    expect(servesReadLocally(state, nowMs + 162)).toBe(false);
   });
 
   it('ends the lease on a speed change and renews it only with a later round', () => {
@@ -136,7 +136,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(state.role).toMatchObject({ name: 'leader', lease: { until: 0 } });
     timeout(state, 'heartbeat', nowMs + 100);
     deliver(state, 'b', accepted(1, 3), nowMs + 101);
-    expect(answersAlone(state, nowMs + 102)).toBe(true);
+    expect(servesReadLocally(state, nowMs + 102)).toBe(true);
   });
 
   it('ends the lease when a new configuration is appended', () => {
@@ -148,7 +148,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
   });
 
   it('rejects leaseReads without checkQuorum', () => {
-    expect(() => server({}, { leaseReads: true, checkQuorum: false })).toThrow(
+    expect(() => createServer({}, { leaseReads: true, checkQuorum: false })).toThrow(
       'leaseReads needs checkQuorum',
     );
   });
@@ -156,7 +156,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
 
 describe('a follower with an active leader (dissertation 4.2.3)', () => {
   const voter = (options: object = leases): RaftState => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     deliver(state, 'b', heartbeat);
     return state;
   };
@@ -182,7 +182,7 @@ describe('a follower with an active leader (dissertation 4.2.3)', () => {
     expect(sent(effects)).toEqual([]);
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
     expect(notes(effects)).toEqual([
-      { code: 'pre-vote-refused', data: { to: 'a', term: 2, reason: 'leader-heard' } },
+      { code: 'pre-vote-refused', data: { to: 'a', term: 2, reason: 'leader-active' } },
     ]);
     expect(notes(timeout(state, 'election', nowMs + 150))).toEqual([]);
     expect(state.role.name).toBe('pre-candidate');
@@ -195,7 +195,7 @@ describe('a follower with an active leader (dissertation 4.2.3)', () => {
 });
 
 it('does not echo the round of a stale term, which a re-elected leader would count as a grant in its new term', () => {
-  const state = server({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
+  const state = createServer({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
   expect(sent(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
     { to: 'b', message: { type: 'appendEntriesResponse', term: 3, round: 0 } },
   ]);
@@ -205,7 +205,7 @@ describe('a node that sleeps while its clock is stopped', () => {
   it('loses its lease and asks clients to retry their reads', () => {
     const state = leading();
     deliver(state, 'b', accepted(1, 1), nowMs + 1);
-    expect(answersAlone(state, nowMs + 2)).toBe(true);
+    expect(servesReadLocally(state, nowMs + 2)).toBe(true);
     step(state, { type: 'clockJumped', now: nowMs + 2, byMs: 60_000 });
     expect(sent(deliver(state, 'z', read, nowMs + 2))).toMatchObject([
       { to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } },
@@ -213,7 +213,7 @@ describe('a node that sleeps while its clock is stopped', () => {
   });
 
   it('neither votes nor starts an election for a minimum election timeout', () => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
     deliver(state, 'b', heartbeat);
     step(state, { type: 'clockJumped', now: nowMs, byMs: 60_000 });
     deliver(state, 'c', vote(5), nowMs + 149);
@@ -226,7 +226,7 @@ describe('a node that sleeps while its clock is stopped', () => {
 
 describe('waiting out a lease', () => {
   const voter = (options: object = leases): RaftState => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     const values = { hardState: { currentTerm: 1, votedFor: null } };
     step(state, { type: 'start', now: nowMs, disk: { ...emptyDisk, values } });
     return state;
@@ -238,7 +238,7 @@ describe('waiting out a lease', () => {
     expect(state.currentTerm).toBe(1);
     const ask: RaftMessage = { type: 'requestPreVote', term: 5, lastLogIndex: 9, lastLogTerm: 9 };
     expect(notes(deliver(state, 'b', ask, nowMs + 149))).toMatchObject([
-      { code: 'pre-vote-refused', data: { reason: 'leader-heard' } },
+      { code: 'pre-vote-refused', data: { reason: 'leader-active' } },
     ]);
     deliver(state, 'b', vote(5), nowMs + 150);
     expect(state.votedFor).toBe('b');
@@ -246,8 +246,8 @@ describe('waiting out a lease', () => {
 
   it("a server waits at the old leader's speed after unsafe recovery", () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
-    const state = server({ voters: ['a'] }, leases);
-    step(state, { type: 'start', now: nowMs, disk: salvage({ ...emptyDisk, values }, 'a').image });
+    const state = createServer({ voters: ['a'] }, leases);
+    step(state, { type: 'start', now: nowMs, disk: unsafeRecovery({ ...emptyDisk, values }, 'a').disk });
     timeout(state, 'election', nowMs + 2_999);
     expect(state.role.name).toBe('follower');
     timeout(state, 'election', nowMs + 3_000);

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { type Flight, TestCluster } from './testing/index.js';
+import { type InFlightMessage, TestCluster } from './testing/index.js';
 
 const numberOf = (node: string): number => Number(node.slice(1));
 
 describe('elections with partial connectivity', () => {
-  it.each<[string, (flight: Flight) => boolean]>([
+  it.each<[string, (flight: InFlightMessage) => boolean]>([
     ['a chain', ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1],
     ['a hub', ({ from, to }) => from === 's3' || to === 's3'],
   ])('%s of five nodes elects a stable leader', (_what, reaches) => {
     const cluster = new TestCluster(5);
-    cluster.pass(3_000, reaches);
+    cluster.advance(3_000, reaches);
     const leader = cluster.leader() ?? '';
     const { currentTerm } = cluster.state(leader);
     const [request] = cluster.propose(leader, 'x');
-    cluster.pass(3_000, reaches);
-    expect(cluster.answered(request)).toEqual(['ok']);
+    cluster.advance(3_000, reaches);
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
     expect(cluster.state(leader)).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
@@ -22,7 +22,7 @@ describe('elections with partial connectivity', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s2');
     const { currentTerm } = cluster.state('s2');
-    cluster.pass(3_000, ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1);
+    cluster.advance(3_000, ({ from, to }) => Math.abs(numberOf(from) - numberOf(to)) === 1);
     expect(cluster.state('s2')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
@@ -32,9 +32,9 @@ describe('elections with partial connectivity', () => {
     const { currentTerm } = cluster.state('s1');
     for (let i = 0; i < 20; i++) {
       cluster.crash('s3');
-      cluster.pass(cluster.random(0, 200));
+      cluster.advance(cluster.random(0, 200));
       cluster.restart('s3');
-      cluster.pass(cluster.random(0, 400));
+      cluster.advance(cluster.random(0, 400));
     }
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });

@@ -1,4 +1,4 @@
-import { assert, type Index, type Reign } from '../../core/index.js';
+import { assert, type Index, type Epoch } from '../../core/index.js';
 import { appendEntry, type Log as LogOf, lastIndex, lastPosition, positionAt } from '../log/index.js';
 import type { Configuration } from './configuration.js';
 
@@ -10,26 +10,26 @@ export {
   lastIndex,
   resetTo,
   sliceFrom,
-  trailingFrom,
+  compactionPoint,
   truncateFrom,
 } from '../log/index.js';
 
 /** A Raft log entry. Commands are opaque to Raft. */
 export type LogEntry =
-  | { readonly term: Reign; readonly kind: 'command'; readonly command: Uint8Array }
+  | { readonly term: Epoch; readonly kind: 'command'; readonly command: Uint8Array }
   /** A no-op, which a new leader appends in order to commit an entry of its own term (section 8). */
-  | { readonly term: Reign; readonly kind: 'noop' }
+  | { readonly term: Epoch; readonly kind: 'noop' }
   /** A configuration, which takes effect as soon as it is appended (section 6). */
-  | { readonly term: Reign; readonly kind: 'configuration'; readonly configuration: Configuration };
+  | { readonly term: Epoch; readonly kind: 'configuration'; readonly configuration: Configuration };
 
-export type Log = LogOf<{ readonly term: Reign }, LogEntry>;
+export type Log = LogOf<{ readonly term: Epoch }, LogEntry>;
 
-export function lastTerm(log: Log): Reign {
+export function lastTerm(log: Log): Epoch {
   return lastPosition(log).term;
 }
 
 /** Returns the term at `index`, or null if `index` is before the log's offset or beyond its end. */
-export function termAt(log: Log, index: Index): Reign | null {
+export function termAt(log: Log, index: Index): Epoch | null {
   return positionAt(log, index)?.term ?? null;
 }
 
@@ -40,14 +40,14 @@ export function append(log: Log, entry: LogEntry): Index {
 
 /** Returns the first uncompacted index that has the same term as the entry at `index`. */
 export function firstIndexOfTermAt(log: Log, index: Index): Index {
-  return log.runs.findLast(([first]) => first <= index)?.[0] ?? index;
+  return log.epochRuns.findLast(([first]) => first <= index)?.[0] ?? index;
 }
 
 /** Returns the last index up to `limit` whose entry has `term`, or null if there is none. */
-export function lastIndexOfTerm(log: Log, term: Reign, limit: Index): Index | null {
-  const at = log.runs.findLastIndex(([first, held]) => held === term && first <= limit);
+export function lastIndexOfTerm(log: Log, term: Epoch, limit: Index): Index | null {
+  const at = log.epochRuns.findLastIndex(([first, held]) => held === term && first <= limit);
   if (at < 0) return null;
-  const next = log.runs[at + 1]?.[0] ?? lastIndex(log) + 1;
+  const next = log.epochRuns[at + 1]?.[0] ?? lastIndex(log) + 1;
   return Math.min(next - 1, limit);
 }
 
@@ -55,17 +55,17 @@ export function lastIndexOfTerm(log: Log, term: Reign, limit: Index): Index | nu
  * Returns whether the other log is at least as up to date as `log` (section 5.4.1). The later last term wins,
  * and then the longer log.
  */
-export function isUpToDate(log: Log, otherLastTerm: Reign, otherLastIndex: Index): boolean {
+export function isUpToDate(log: Log, otherLastTerm: Epoch, otherLastIndex: Index): boolean {
   const ownTerm = lastTerm(log);
   return otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log));
 }
 
 /** Upper bound on the size of a configuration entry: three lists of nine ids of up to 64 characters. */
-const configurationBytesMax = 2_048;
+const maxConfigurationBytes = 2_048;
 
 /** Returns a close upper bound on an entry's encoded size in bytes, including field names. */
 export function entryBytes(entry: LogEntry): number {
   const fieldsBytes = 40;
   if (entry.kind === 'command') return fieldsBytes + entry.command.length;
-  return entry.kind === 'configuration' ? configurationBytesMax : fieldsBytes;
+  return entry.kind === 'configuration' ? maxConfigurationBytes : fieldsBytes;
 }

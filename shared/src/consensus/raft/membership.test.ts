@@ -2,26 +2,26 @@ import { describe, expect, it } from 'vitest';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
 import {
-  accepted,
-  configurations,
+  appendAccepted,
+  configurationsInLog,
   deliver,
-  exceptC_new,
-  type Flight,
-  granted,
-  holding,
-  joint,
-  lead,
+  dropCNewEntries,
+  type InFlightMessage,
+  voteGrantedResponse,
+  serverWithConfiguration,
+  jointConfiguration,
+  electAsLeader,
   notes,
   nowMs,
   persisted,
   reconfigure,
   SlowLinks,
   sent,
-  server,
-  stable,
+  createServer,
+  stableConfiguration,
   TestCluster,
   timeout,
-  without,
+  excludingNodes,
 } from './testing/index.js';
 
 describe('changing the voters (section 6, dissertation 4.3)', () => {
@@ -30,32 +30,32 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     cluster.elect('s1');
     cluster.propose('s1', 'x');
     const request = cluster.reconfigure('s1', 's1', 's4', 's5');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const old = ['s1', 's2', 's3'];
     const next = ['s1', 's4', 's5'];
     const passed = [
       { voters: old, incoming: null, learners: ['s4', 's5'] },
-      joint(old, next),
-      stable(...next),
+      jointConfiguration(old, next),
+      stableConfiguration(...next),
     ];
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    for (const id of cluster.ids) expect(configurations(cluster, id)).toEqual(passed);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    for (const id of cluster.ids) expect(configurationsInLog(cluster, id)).toEqual(passed);
   });
 
   it('responds immediately to a request for the current voters, without changing the log', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's3', 's2', 's1');
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(configurations(cluster, 's1')).toEqual([]);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(configurationsInLog(cluster, 's1')).toEqual([]);
   });
 
   it('a follower forwards a reconfiguration request to the leader', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s2', 's1', 's2');
-    cluster.pass(500);
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    cluster.advance(500);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
   it('refuses a different concurrent change, and completes a duplicate request with the first', () => {
@@ -64,40 +64,40 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
     const other = cluster.reconfigure('s1', 's1', 's2');
     const same = cluster.reconfigure('s1', 's4', 's2', 's1');
-    expect(cluster.answers).toContainEqual({
+    expect(cluster.responses).toContainEqual({
       request: other,
       status: 'refused',
       reason: 'another-under-way',
     });
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     for (const request of [first, same]) {
-      expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+      expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     }
   });
 
   it('appends no configuration until the leader has committed an entry of its own term', () => {
-    const state = lead(server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', accepted(1, state.currentTerm));
+    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
+    deliver(state, 'b', appendAccepted(1, state.currentTerm));
     deliver(state, 'z', reconfigure(7, 'a', 'b'));
     expect(state.log.entries.some(({ kind }) => kind === 'configuration')).toBe(false);
-    deliver(state, 'b', accepted(2, state.currentTerm));
-    expect(state.configuration).toEqual(joint(['a', 'b', 'c'], ['a', 'b']));
+    deliver(state, 'b', appendAccepted(2, state.currentTerm));
+    expect(state.configuration).toEqual(jointConfiguration(['a', 'b', 'c'], ['a', 'b']));
   });
 
   it('records each step of a reconfiguration and its participants in the trace', () => {
-    const state = lead(server({ voters: ['a', 'b'] }));
-    deliver(state, 'b', accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b'] }));
+    deliver(state, 'b', appendAccepted(1, 1));
     const steps = [
       deliver(state, 'z', reconfigure(7, 'a', 'c')),
       persisted(state, state.durability.lastWrite),
-      deliver(state, 'b', accepted(2, 1)),
+      deliver(state, 'b', appendAccepted(2, 1)),
       // A catch-up round covers the whole log as it was when the round began, so one of two entries is not
       // enough.
-      deliver(state, 'c', accepted(1, 1)),
-      deliver(state, 'c', accepted(2, 1), nowMs + 150),
+      deliver(state, 'c', appendAccepted(1, 1)),
+      deliver(state, 'c', appendAccepted(2, 1), nowMs + 150),
       persisted(state, state.durability.lastWrite),
-      deliver(state, 'b', accepted(3, 1)),
-      deliver(state, 'c', accepted(3, 1)),
+      deliver(state, 'b', appendAccepted(3, 1)),
+      deliver(state, 'c', appendAccepted(3, 1)),
     ];
     expect(steps.map((effects) => notes(effects).filter(({ code }) => code !== 'committed'))).toEqual([
       [{ code: 'learners-added', data: { learners: 'c' } }],
@@ -114,9 +114,9 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     ]);
     expect(state.role).toMatchObject({ others: ['c', 'b'] });
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'c', accepted(4, 1));
+    deliver(state, 'c', appendAccepted(4, 1));
     expect(Object.keys(raftServer.observe(state).progress ?? {})).toEqual(['c']);
-    expect(deliver(state, 'b', accepted(3, 1))).toEqual([]);
+    expect(deliver(state, 'b', appendAccepted(3, 1))).toEqual([]);
   });
 
   it('a leader that steps down asks the requester to retry', () => {
@@ -124,90 +124,90 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's1', 's2');
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
-    expect(cluster.answers).toContainEqual({ request, status: 'retry' });
+    expect(cluster.responses).toContainEqual({ request, status: 'retry' });
   });
 });
 
 describe('joint consensus', () => {
-  const passed = joint(['a', 'b', 'c'], ['a', 'd', 'e']);
+  const passed = jointConfiguration(['a', 'b', 'c'], ['a', 'd', 'e']);
 
   it('a candidate needs majorities of both the old and the new voters', () => {
     const candidate = (): RaftState => {
-      const state = holding(passed, { preVote: false });
+      const state = serverWithConfiguration(passed, { preVote: false });
       timeout(state, 'election');
       persisted(state, state.durability.lastWrite);
       return state;
     };
     const old = candidate();
-    for (const from of ['b', 'c']) deliver(old, from, granted(2));
+    for (const from of ['b', 'c']) deliver(old, from, voteGrantedResponse(2));
     expect(old.role.name).toBe('candidate');
-    deliver(old, 'd', granted(2));
+    deliver(old, 'd', voteGrantedResponse(2));
     expect(old.role.name).toBe('leader');
     const fresh = candidate();
-    for (const from of ['d', 'e']) deliver(fresh, from, granted(2));
+    for (const from of ['d', 'e']) deliver(fresh, from, voteGrantedResponse(2));
     expect(fresh.role.name).toBe('candidate');
-    deliver(fresh, 'c', granted(2));
+    deliver(fresh, 'c', voteGrantedResponse(2));
     expect(fresh.role.name).toBe('leader');
   });
 
   it('commits an entry only when majorities of both the old and the new voters have it', () => {
-    const state = holding(passed, { preVote: false });
+    const state = serverWithConfiguration(passed, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, granted(2));
-    for (const from of ['d', 'e']) deliver(state, from, accepted(2, 2));
+    for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
+    for (const from of ['d', 'e']) deliver(state, from, appendAccepted(2, 2));
     persisted(state, state.durability.lastWrite);
     expect(state.commitIndex).toBe(0);
-    deliver(state, 'b', accepted(2, 2));
+    deliver(state, 'b', appendAccepted(2, 2));
     expect(state.commitIndex).toBe(2);
   });
 
   it('confirms reads with a majority of the new voters once C_new is appended', () => {
-    const state = holding(passed, { preVote: false });
+    const state = serverWithConfiguration(passed, { preVote: false });
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, granted(2));
+    for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
     persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, accepted(2, 2));
+    for (const from of ['b', 'd']) deliver(state, from, appendAccepted(2, 2));
     const read = { request: 1, mode: 'read' as const, body: new Uint8Array() };
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     deliver(state, 'z', { type: 'clientRequests', ...about, requests: [read] });
-    expect(state.configuration).toEqual(stable('a', 'd', 'e'));
-    expect(deliver(state, 'b', accepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
-    expect(deliver(state, 'd', accepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
+    expect(state.configuration).toEqual(stableConfiguration('a', 'd', 'e'));
+    expect(deliver(state, 'b', appendAccepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
+    expect(deliver(state, 'd', appendAccepted(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
   });
 
   it('a leader steps down if only the old voters respond', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's4', 's5');
-    const oldOnly = (flight: Flight): boolean =>
-      cluster.state('s1').configuration.incoming === null || without('s4', 's5')(flight);
-    cluster.pass(1_000, oldOnly);
+    const oldOnly = (flight: InFlightMessage): boolean =>
+      cluster.state('s1').configuration.incoming === null || excludingNodes('s4', 's5')(flight);
+    cluster.advance(1_000, oldOnly);
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
     expect(cluster.leader()).toBeNull();
-    expect(cluster.state('s1').configuration).toEqual(joint(['s1', 's2', 's3'], ['s1', 's4', 's5']));
+    expect(cluster.state('s1').configuration).toEqual(jointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']));
   });
 
   it('a new leader completes an unfinished reconfiguration', () => {
     const cluster = new TestCluster(5, {}, 1, 3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's4', 's5');
-    cluster.pass(200, exceptC_new);
-    expect(cluster.state('s1').configuration).toEqual(stable('s2', 's4', 's5'));
+    cluster.advance(200, dropCNewEntries);
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s2', 's4', 's5'));
     cluster.crash('s1');
-    cluster.pass(2_000);
+    cluster.advance(2_000);
     const leader = cluster.leader();
     expect(leader).not.toBeNull();
-    expect(cluster.state(leader ?? '').configuration).toEqual(stable('s2', 's4', 's5'));
+    expect(cluster.state(leader ?? '').configuration).toEqual(stableConfiguration('s2', 's4', 's5'));
   });
 });
 
 describe('an interrupted reconfiguration', () => {
   /** Runs the cluster until C_old,new is in the logs of all the given servers. */
-  const overlapping = (cluster: TestCluster, links: SlowLinks, ...ids: readonly string[]): void => {
+  const runUntilJoint = (cluster: TestCluster, links: SlowLinks, ...ids: readonly string[]): void => {
     const isJoint = () => ids.every((id) => cluster.state(id).configuration.incoming !== null);
-    expect(links.pass(1_000, isJoint)).toBe(true);
+    expect(links.advance(1_000, isJoint)).toBe(true);
   };
 
   it('completes after leadership is transferred to a new server during joint consensus', () => {
@@ -215,11 +215,11 @@ describe('an interrupted reconfiguration', () => {
     cluster.elect('s1');
     const links = new SlowLinks(cluster, 5);
     cluster.reconfigure('s1', 's2', 's3', 's4');
-    overlapping(cluster, links, 's1', 's4');
+    runUntilJoint(cluster, links, 's1', 's4');
     cluster.transfer('s1', 's4');
-    links.pass(1_000);
+    links.advance(1_000);
     expect(cluster.leader()).toBe('s4');
-    expect(cluster.state('s4').configuration).toEqual(stable('s2', 's3', 's4'));
+    expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s2', 's3', 's4'));
   });
 
   it('completes after all servers crash and restart during joint consensus', () => {
@@ -227,11 +227,11 @@ describe('an interrupted reconfiguration', () => {
     cluster.elect('s1');
     const links = new SlowLinks(cluster, 5);
     cluster.reconfigure('s1', 's1', 's4', 's5');
-    overlapping(cluster, links, 's1', 's2', 's4', 's5');
+    runUntilJoint(cluster, links, 's1', 's2', 's4', 's5');
     for (const id of cluster.ids) cluster.crash(id);
     for (const id of cluster.ids) cluster.restart(id);
-    cluster.pass(2_000);
-    expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(stable('s1', 's4', 's5'));
+    cluster.advance(2_000);
+    expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(stableConfiguration('s1', 's4', 's5'));
   });
 
   it('completes after a learner restarts while catching up', () => {
@@ -241,13 +241,13 @@ describe('an interrupted reconfiguration', () => {
     cluster.settle();
     const links = new SlowLinks(cluster, 10);
     const change = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    links.pass(35);
+    links.advance(35);
     expect(cluster.state('s4').log.entries.length).toBeLessThan(30);
     cluster.crash('s4');
-    links.pass(200);
+    links.advance(200);
     cluster.restart('s4');
-    links.pass(1_000, () => cluster.answered(change).length > 0);
-    expect(cluster.answered(change)).toEqual(['ok']);
+    links.advance(1_000, () => cluster.statusesOf(change).length > 0);
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
     expect(cluster.commands('s4')).toHaveLength(30);
   });
 
@@ -260,11 +260,11 @@ describe('an interrupted reconfiguration', () => {
     for (let i = 0; i < 60; i++) {
       const leader = cluster.leader();
       if (leader !== null) writes.set(`${i}`, cluster.propose(leader, `${i}`)[0]);
-      links.pass(8);
+      links.advance(8);
     }
-    links.pass(500);
-    const answered = [...writes].filter(([, request]) => cluster.answered(request).includes('ok'));
-    expect(cluster.answered(change)).toEqual(['ok']);
+    links.advance(500);
+    const answered = [...writes].filter(([, request]) => cluster.statusesOf(request).includes('ok'));
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
     expect(answered.length).toBeGreaterThan(40);
     expect(cluster.commands('s4')).toEqual(expect.arrayContaining(answered.map(([command]) => command)));
     for (const id of ['s5', 's6']) expect(cluster.commands(id)).toEqual(cluster.commands('s4'));
@@ -273,7 +273,7 @@ describe('an interrupted reconfiguration', () => {
 
 describe('clients after a reconfiguration (dissertation 6.1)', () => {
   it('a follower sends the current servers only to a client with an outdated configuration', () => {
-    const state = holding(stable('a', 'd'));
+    const state = serverWithConfiguration(stableConfiguration('a', 'd'));
     const requests = [{ request: 1, mode: 'write' as const, body: new Uint8Array() }];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     const effects = deliver(state, 'z', { type: 'clientRequests', ...about, requests });

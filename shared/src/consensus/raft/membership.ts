@@ -1,5 +1,5 @@
 import { type NodeId, note } from '../../core/index.js';
-import { type ConfigurationId, isNewer } from '../client/index.js';
+import { type ConfigurationId, isNewerConfiguration } from '../client/index.js';
 import { endLease } from '../log/index.js';
 import {
   areSameNodes,
@@ -7,17 +7,17 @@ import {
   configurationOf,
   isQuorum,
   isVoter,
-  othersOf,
+  replicationTargets,
 } from './configuration.js';
 import { latestConfiguration } from './configuration-history.js';
 import * as logs from './log.js';
-import { isHeard, progressOf } from './progress.js';
+import { isRecentlyActive, progressOf } from './progress.js';
 import { confirmRound } from './reads.js';
-import { appendAsLeader, followConfiguration, replicate, sendHeartbeat } from './replication.js';
-import { addAsker, answerControl } from './requests.js';
-import type { CatchUp, Change, ControlAsker, LeaderRole } from './state.js';
+import { appendAsLeader, syncProgressWithConfiguration, replicate, sendHeartbeat } from './replication.js';
+import { addRequester, respondToControl } from './requests.js';
+import type { CatchUpProgress, Reconfiguration, ControlRequester, LeaderRole } from './state.js';
 import type { Step } from './step.js';
-import { handOver } from './transfer.js';
+import { handOverLeadership } from './transfer.js';
 
 /**
  * Starts changing the voters to `target` by joint consensus (section 6, dissertation 4.3). New servers first
@@ -30,26 +30,26 @@ import { handOver } from './transfer.js';
 export function onReconfigure(
   step: Step,
   leader: LeaderRole,
-  asker: ControlAsker,
+  requester: ControlRequester,
   target: readonly NodeId[],
   known: ConfigurationId,
 ): void {
   const { state, now } = step;
   const { change } = leader;
-  const underWay = change?.target ?? state.configuration.incoming;
-  if (leader.transfer !== null) return answerControl(step, [asker], 'busy');
-  const isOther = underWay !== null && !areSameNodes(underWay, target);
-  if (isOther && !canCallOff(state.configuration, target)) {
-    return answerControl(step, [asker], 'another-under-way');
+  const pendingTarget = change?.target ?? state.configuration.incoming;
+  if (leader.transfer !== null) return respondToControl(step, [requester], 'busy');
+  const isOther = pendingTarget !== null && !areSameNodes(pendingTarget, target);
+  if (isOther && !canCancelChange(state.configuration, target)) {
+    return respondToControl(step, [requester], 'another-under-way');
   }
   if (change !== null && !isOther) {
-    if (!addAsker(change.askers, asker)) answerControl(step, [asker], 'busy');
+    if (!addRequester(change.requesters, requester)) respondToControl(step, [requester], 'busy');
     return;
   }
-  if (isNewer(latestConfiguration(state), known)) return answerControl(step, [asker], 'retry');
-  if (change !== null) return giveUpChange(step, leader, change, [asker]);
+  if (isNewerConfiguration(latestConfiguration(state), known)) return respondToControl(step, [requester], 'retry');
+  if (change !== null) return abortChange(step, leader, change, [requester]);
   const deadlineAt = now + state.options.catchUpTimeoutMs;
-  leader.change = { target, askers: [asker], newcomers: null, deadlineAt };
+  leader.change = { target, requesters: [requester], newcomers: null, deadlineAt };
   advanceChange(step, leader);
 }
 
@@ -57,7 +57,7 @@ export function onReconfigure(
  * Returns whether a request cancels the change in progress, which it does by asking for the current voters
  * before the joint configuration is appended.
  */
-function canCallOff({ voters, incoming }: Configuration, target: readonly NodeId[]): boolean {
+function canCancelChange({ voters, incoming }: Configuration, target: readonly NodeId[]): boolean {
   return incoming === null && areSameNodes(voters, target);
 }
 
@@ -71,12 +71,12 @@ export function advanceChange(step: Step, leader: LeaderRole): void {
   const { configuration, commitIndex, currentTerm, log, self } = state;
   if (leader.transfer !== null || latestConfiguration(state).index > commitIndex) return;
   if (logs.termAt(log, commitIndex) !== currentTerm) return;
-  dismissLeaving(step, leader);
+  releaseRemovedServers(step, leader);
   if (configuration.incoming !== null) return leaveJoint(step, leader, configuration.incoming);
   finishIfReached(step, leader);
   // A leader that is no longer a voter hands over before it handles any further change.
-  if (!isVoter(configuration, self)) handOver(step, leader);
-  else if (leader.change !== null) pursue(step, leader, leader.change);
+  if (!isVoter(configuration, self)) handOverLeadership(step, leader);
+  else if (leader.change !== null) advanceTowardsTarget(step, leader, leader.change);
 }
 
 function finishIfReached(step: Step, leader: LeaderRole): void {
@@ -84,30 +84,30 @@ function finishIfReached(step: Step, leader: LeaderRole): void {
   const { change } = leader;
   if (change === null || learners.length > 0 || !areSameNodes(voters, change.target)) return;
   leader.change = null;
-  answerControl(step, change.askers, 'done');
+  respondToControl(step, change.requesters, 'done');
 }
 
 /** Appends C_new after C_old,new is committed, even if an earlier leader began the change. */
 function leaveJoint(step: Step, leader: LeaderRole, voters: readonly NodeId[]): void {
   note(step, 'configuration-entered', { voters: voters.join(' ') });
-  enter(step, leader, { voters, incoming: null, learners: [] });
+  appendConfiguration(step, leader, { voters, incoming: null, learners: [] });
 }
 
-function pursue(step: Step, leader: LeaderRole, change: Change): void {
+function advanceTowardsTarget(step: Step, leader: LeaderRole, change: Reconfiguration): void {
   const { state } = step;
   const { voters, learners } = state.configuration;
   const { target } = change;
   const newcomers = target.filter((node) => !voters.includes(node));
   if (!newcomers.every((node) => learners.includes(node))) {
     note(step, 'learners-added', { learners: newcomers.join(' ') });
-    return enter(step, leader, { voters, incoming: null, learners: newcomers });
+    return appendConfiguration(step, leader, { voters, incoming: null, learners: newcomers });
   }
   // The voters already match, so only the learners of an earlier attempt remain to be removed.
   if (areSameNodes(voters, target)) return leaveJoint(step, leader, voters);
   change.newcomers ??= newcomers.map((node) => beginCatchUp(step, node));
-  if (missingFor(step, leader, change).length > 0) return;
+  if (nodesBlockingChange(step, leader, change).length > 0) return;
   note(step, 'joint-entered', { voters: voters.join(' '), incoming: target.join(' ') });
-  enter(step, leader, { voters, incoming: target, learners: [] });
+  appendConfiguration(step, leader, { voters, incoming: target, learners: [] });
 }
 
 /**
@@ -115,14 +115,14 @@ function pursue(step: Step, leader: LeaderRole, change: Change): void {
  * majority of C_new, so every new server must be caught up and responsive, and so must a majority of C_new.
  * The leader waits instead of refusing, because a reloading tab returns within seconds.
  */
-function missingFor(step: Step, leader: LeaderRole, { target, newcomers }: Change): readonly NodeId[] {
+function nodesBlockingChange(step: Step, leader: LeaderRole, { target, newcomers }: Reconfiguration): readonly NodeId[] {
   const { self } = step.state;
   // A new leader initially treats all followers as active, so also require an actual acknowledgement.
-  const answers = (node: NodeId): boolean =>
-    node === self || ((leader.progress[node]?.matchIndex ?? 0) > 0 && isHeard(step, leader, node));
-  const learning = (newcomers ?? []).filter(({ node, isCaughtUp }) => !isCaughtUp || !answers(node));
+  const isResponsive = (node: NodeId): boolean =>
+    node === self || ((leader.progress[node]?.matchIndex ?? 0) > 0 && isRecentlyActive(step, leader, node));
+  const learning = (newcomers ?? []).filter(({ node, isCaughtUp }) => !isCaughtUp || !isResponsive(node));
   if (learning.length > 0) return learning.map(({ node }) => node);
-  return isQuorum(configurationOf(target), answers) ? [] : target.filter((node) => !answers(node));
+  return isQuorum(configurationOf(target), isResponsive) ? [] : target.filter((node) => !isResponsive(node));
 }
 
 /**
@@ -130,11 +130,11 @@ function missingFor(step: Step, leader: LeaderRole, { target, newcomers }: Chang
  * commits, so that they learn of their removal. Pending reads are rechecked, because they may already have a
  * quorum in the new configuration.
  */
-function enter(step: Step, leader: LeaderRole, configuration: Configuration): void {
+function appendConfiguration(step: Step, leader: LeaderRole, configuration: Configuration): void {
   const { currentTerm: term } = step.state;
   appendAsLeader(step, leader, [{ term, kind: 'configuration', configuration }]);
   endLease(leader.lease);
-  followConfiguration(step, leader, leader.others);
+  syncProgressWithConfiguration(step, leader, leader.others);
   replicate(step, leader);
   confirmRound(step, leader);
 }
@@ -143,16 +143,16 @@ function enter(step: Step, leader: LeaderRole, configuration: Configuration): vo
  * Sends removed servers one last heartbeat to show that their removal is committed, which stops them from
  * starting elections.
  */
-function dismissLeaving(step: Step, leader: LeaderRole): void {
+function releaseRemovedServers(step: Step, leader: LeaderRole): void {
   const { configuration, self } = step.state;
-  const members = othersOf(configuration, self);
+  const members = replicationTargets(configuration, self);
   const leaving = leader.others.filter((node) => !members.includes(node));
   if (leaving.length === 0) return;
   for (const node of leaving) sendHeartbeat(step, leader, node);
-  followConfiguration(step, leader);
+  syncProgressWithConfiguration(step, leader);
 }
 
-function beginCatchUp({ state, now }: Step, node: NodeId): CatchUp {
+function beginCatchUp({ state, now }: Step, node: NodeId): CatchUpProgress {
   return { node, round: 1, roundStartedAt: now, roundEnd: logs.lastIndex(state.log), isCaughtUp: false };
 }
 
@@ -160,7 +160,7 @@ function beginCatchUp({ state, now }: Step, node: NodeId): CatchUp {
  * Advances a learner's catch-up after it acknowledges entries. It has caught up once it completes a round
  * within an election timeout (dissertation 4.2.1).
  */
-export function onCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
+export function advanceCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
   const { state, now } = step;
   const { change } = leader;
   const catchUp = change?.newcomers?.find((newcomer) => newcomer.node === node);
@@ -175,40 +175,40 @@ export function onCatchUp(step: Step, leader: LeaderRole, node: NodeId): void {
     catchUp.round += 1;
     catchUp.roundStartedAt = now;
     catchUp.roundEnd = logs.lastIndex(state.log);
-  } else giveUpLate(step, leader, change, [node]);
+  } else abortSlowChange(step, leader, change, [node]);
 }
 
 /**
  * Advances the current reconfiguration on each heartbeat, and aborts it if its catch-up deadline has passed.
  */
-export function tendChange(step: Step, leader: LeaderRole): void {
+export function tickReconfiguration(step: Step, leader: LeaderRole): void {
   const { change } = leader;
   const { voters, incoming } = step.state.configuration;
   const isLate = change !== null && step.now >= change.deadlineAt;
   if (isLate && incoming === null && !areSameNodes(voters, change.target)) {
-    const missing = missingFor(step, leader, change);
-    if (missing.length > 0) return giveUpLate(step, leader, change, missing);
+    const missing = nodesBlockingChange(step, leader, change);
+    if (missing.length > 0) return abortSlowChange(step, leader, change, missing);
   }
   advanceChange(step, leader);
 }
 
-function giveUpLate(step: Step, leader: LeaderRole, change: Change, missing: readonly NodeId[]): void {
+function abortSlowChange(step: Step, leader: LeaderRole, change: Reconfiguration, missing: readonly NodeId[]): void {
   note(step, 'learner-too-slow', { nodes: missing.join(' ') });
-  giveUpChange(step, leader, change, []);
+  abortChange(step, leader, change, []);
 }
 
 /**
  * Aborts a reconfiguration: keeps the current voters and removes the learners. Otherwise a dead server would
  * block all later changes.
  */
-function giveUpChange(
+function abortChange(
   step: Step,
   leader: LeaderRole,
-  { askers, deadlineAt }: Change,
-  nextAskers: ControlAsker[],
+  { requesters, deadlineAt }: Reconfiguration,
+  nextRequesters: ControlRequester[],
 ): void {
   const { voters } = step.state.configuration;
-  answerControl(step, askers, 'not-caught-up');
-  leader.change = { target: voters, askers: nextAskers, newcomers: null, deadlineAt };
+  respondToControl(step, requesters, 'not-caught-up');
+  leader.change = { target: voters, requesters: nextRequesters, newcomers: null, deadlineAt };
   advanceChange(step, leader);
 }

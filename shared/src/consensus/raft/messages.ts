@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Index, messageParser, type Reign } from '../../core/index.js';
+import { type Index, createMessageParser, type Epoch } from '../../core/index.js';
 import {
   type ClientMessage,
   clientSchemas,
@@ -9,7 +9,7 @@ import {
   votersSchema,
 } from '../client/index.js';
 import { type Speed, speedSchema } from '../log/index.js';
-import type { ConfigurationAt } from './configuration.js';
+import type { ConfigurationEntry } from './configuration.js';
 import type { LogEntry } from './log.js';
 
 /**
@@ -23,9 +23,9 @@ import type { LogEntry } from './log.js';
  */
 export type RequestPreVote = {
   readonly type: 'requestPreVote';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastLogIndex: Index;
-  readonly lastLogTerm: Reign;
+  readonly lastLogTerm: Epoch;
 };
 /**
  * The response to a PreVote request. `term` is the responder's term. `requestTerm` echoes the request's term,
@@ -33,8 +33,8 @@ export type RequestPreVote = {
  */
 export type RequestPreVoteResponse = {
   readonly type: 'requestPreVoteResponse';
-  readonly term: Reign;
-  readonly requestTerm: Reign;
+  readonly term: Epoch;
+  readonly requestTerm: Epoch;
   readonly voteGranted: boolean;
 };
 /**
@@ -43,27 +43,27 @@ export type RequestPreVoteResponse = {
  */
 export type RequestVote = {
   readonly type: 'requestVote';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastLogIndex: Index;
-  readonly lastLogTerm: Reign;
+  readonly lastLogTerm: Epoch;
   readonly leadershipTransfer: boolean;
 };
 export type RequestVoteResponse = {
   readonly type: 'requestVoteResponse';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly voteGranted: boolean;
 };
 /** Instructs the target of a leadership transfer to start an election immediately (dissertation 3.10). */
-export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Reign };
+export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Epoch };
 /**
  * The AppendEntries RPC. `round` numbers the leader's heartbeat rounds for ReadIndex. Followers echo it to
  * confirm that the sender was still leader when the round began.
  */
 export type AppendEntries = {
   readonly type: 'appendEntries';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly prevLogIndex: Index;
-  readonly prevLogTerm: Reign;
+  readonly prevLogTerm: Epoch;
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: Index;
   readonly round: number;
@@ -73,7 +73,7 @@ export type AppendEntries = {
 export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
   readonly success: true;
-  readonly term: Reign;
+  readonly term: Epoch;
   /** The highest index up to which the follower's durable log matches the leader's. */
   readonly matchIndex: Index;
   readonly round: number;
@@ -81,14 +81,14 @@ export type AppendEntriesAccepted = {
 export type AppendEntriesRejected = {
   readonly type: 'appendEntriesResponse';
   readonly success: false;
-  readonly term: Reign;
+  readonly term: Epoch;
   /** The `prevLogIndex` of the rejected request. */
   readonly prevLogIndex: Index;
   /**
    * The follower's term at `prevLogIndex`, or null if its log is shorter. `conflictIndex` is where the leader
    * should retry.
    */
-  readonly conflictTerm: Reign | null;
+  readonly conflictTerm: Epoch | null;
   readonly conflictIndex: Index;
   readonly round: number;
 };
@@ -99,15 +99,15 @@ export type AppendEntriesResponse = AppendEntriesAccepted | AppendEntriesRejecte
  */
 export type InstallSnapshot = {
   readonly type: 'installSnapshot';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastIncludedIndex: Index;
-  readonly lastIncludedTerm: Reign;
+  readonly lastIncludedTerm: Epoch;
   /** The configuration in effect at `lastIncludedIndex`. */
-  readonly configuration: ConfigurationAt;
+  readonly configuration: ConfigurationEntry;
 };
 export type InstallSnapshotResponse = {
   readonly type: 'installSnapshotResponse';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly matchIndex: Index;
 };
 
@@ -124,8 +124,8 @@ export type ServerMessage =
   | InstallSnapshotResponse;
 export type RaftMessage = ServerMessage | ClientMessage;
 
-const entriesMax = 4_096;
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const maxEntries = 4_096;
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 export const configurationSchema = v.strictObject({
   voters: votersSchema,
@@ -139,24 +139,24 @@ export const configurationAtSchema = v.strictObject({
 });
 
 export const logEntrySchema = v.variant('kind', [
-  v.strictObject({ term: whole, kind: v.literal('command'), command: commandSchema }),
-  v.strictObject({ term: whole, kind: v.literal('noop') }),
-  v.strictObject({ term: whole, kind: v.literal('configuration'), configuration: configurationSchema }),
+  v.strictObject({ term: nonNegativeInt, kind: v.literal('command'), command: commandSchema }),
+  v.strictObject({ term: nonNegativeInt, kind: v.literal('noop') }),
+  v.strictObject({ term: nonNegativeInt, kind: v.literal('configuration'), configuration: configurationSchema }),
 ]);
 
 /** Such an entry would bypass the bound on term jumps, and its log would look the most up to date in every later election. */
 const futureTerm = 'an entry has a higher term than its leader';
 
-const lastLog = { term: whole, lastLogIndex: whole, lastLogTerm: whole };
+const lastLog = { term: nonNegativeInt, lastLogIndex: nonNegativeInt, lastLogTerm: nonNegativeInt };
 
 /** Validates a decoded frame body as a Raft message. Throws `MessageError` if it is invalid. */
-export const parseMessage = messageParser<RaftMessage>('Raft', {
+export const parseMessage = createMessageParser<RaftMessage>('Raft', {
   ...clientSchemas,
   requestPreVote: v.strictObject({ type: v.literal('requestPreVote'), ...lastLog }),
   requestPreVoteResponse: v.strictObject({
     type: v.literal('requestPreVoteResponse'),
-    term: whole,
-    requestTerm: whole,
+    term: nonNegativeInt,
+    requestTerm: nonNegativeInt,
     voteGranted: v.boolean(),
   }),
   requestVote: v.strictObject({
@@ -166,19 +166,19 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
   }),
   requestVoteResponse: v.strictObject({
     type: v.literal('requestVoteResponse'),
-    term: whole,
+    term: nonNegativeInt,
     voteGranted: v.boolean(),
   }),
-  timeoutNow: v.strictObject({ type: v.literal('timeoutNow'), term: whole }),
+  timeoutNow: v.strictObject({ type: v.literal('timeoutNow'), term: nonNegativeInt }),
   appendEntries: v.pipe(
     v.strictObject({
       type: v.literal('appendEntries'),
-      term: whole,
-      prevLogIndex: whole,
-      prevLogTerm: whole,
-      entries: v.pipe(v.array(logEntrySchema), v.maxLength(entriesMax)),
-      leaderCommit: whole,
-      round: whole,
+      term: nonNegativeInt,
+      prevLogIndex: nonNegativeInt,
+      prevLogTerm: nonNegativeInt,
+      entries: v.pipe(v.array(logEntrySchema), v.maxLength(maxEntries)),
+      leaderCommit: nonNegativeInt,
+      round: nonNegativeInt,
       speed: v.exactOptional(speedSchema),
     }),
     v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
@@ -187,26 +187,26 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
     v.strictObject({
       type: v.literal('appendEntriesResponse'),
       success: v.literal(true),
-      term: whole,
-      matchIndex: whole,
-      round: whole,
+      term: nonNegativeInt,
+      matchIndex: nonNegativeInt,
+      round: nonNegativeInt,
     }),
     v.strictObject({
       type: v.literal('appendEntriesResponse'),
       success: v.literal(false),
-      term: whole,
-      prevLogIndex: whole,
-      conflictTerm: v.nullable(whole),
-      conflictIndex: whole,
-      round: whole,
+      term: nonNegativeInt,
+      prevLogIndex: nonNegativeInt,
+      conflictTerm: v.nullable(nonNegativeInt),
+      conflictIndex: nonNegativeInt,
+      round: nonNegativeInt,
     }),
   ]),
   installSnapshot: v.pipe(
     v.strictObject({
       type: v.literal('installSnapshot'),
-      term: whole,
-      lastIncludedIndex: whole,
-      lastIncludedTerm: whole,
+      term: nonNegativeInt,
+      lastIncludedIndex: nonNegativeInt,
+      lastIncludedTerm: nonNegativeInt,
       configuration: configurationAtSchema,
     }),
     v.check(
@@ -216,7 +216,7 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
   ),
   installSnapshotResponse: v.strictObject({
     type: v.literal('installSnapshotResponse'),
-    term: whole,
-    matchIndex: whole,
+    term: nonNegativeInt,
+    matchIndex: nonNegativeInt,
   }),
 });

@@ -1,24 +1,24 @@
-import type { Index, Lease, NodeId, Observation, Standing } from '../../core/index.js';
-import { countOpen } from '../client/index.js';
+import type { Index, LeaseStatus, NodeId, Observation, LeadershipStatus } from '../../core/index.js';
+import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from './log.js';
 import type { LeaderRole, RaftState } from './state.js';
 
-export function standing({ role, currentTerm, leader }: RaftState): Standing {
-  return { role: role.name, reign: currentTerm, leader };
+export function leadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {
+  return { role: role.name, epoch: currentTerm, leader };
 }
 
 /** Summarises a Raft server's state for display. */
 export function observe(state: RaftState): Observation {
   const { role, log, configuration } = state;
   return {
-    ...standing(state),
+    ...leadershipStatus(state),
     firstIndex: log.offset + 1,
     lastIndex: lastIndex(log),
     commitIndex: state.commitIndex,
     appliedIndex: state.appliedIndex,
-    logReigns: log.runs.map(([index, term]) => [index, term] as const),
+    logEpochs: log.epochRuns.map(([index, term]) => [index, term] as const),
     ...(role.name === 'candidate' || role.name === 'pre-candidate' ? { votes: { ...role.votes } } : {}),
-    ...(role.name === 'leader' ? { progress: progressShown(role) } : {}),
+    ...(role.name === 'leader' ? { progress: observeProgress(role) } : {}),
     voters: configuration.voters,
     ...(configuration.incoming === null ? {} : { incoming: configuration.incoming }),
     learners: configuration.learners,
@@ -28,17 +28,17 @@ export function observe(state: RaftState): Observation {
       votedFor: state.votedFor,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leader' ? countOpen(role) : 0,
+      pendingRequests: role.name === 'leader' ? countOpenRequests(role) : 0,
     },
   };
 }
 
-function leaseOf({ role, guard }: RaftState): Lease {
+function leaseOf({ role, grant }: RaftState): LeaseStatus {
   const held = role.name === 'leader' ? role.lease.until : 0;
-  return { heldUntilMs: held || null, grantedUntilMs: guard.until || null };
+  return { heldUntilMs: held || null, grantedUntilMs: grant.until || null };
 }
 
-function progressShown(leader: LeaderRole): {
+function observeProgress(leader: LeaderRole): {
   readonly [node: NodeId]: { readonly match: Index; readonly next: Index };
 } {
   return Object.fromEntries(

@@ -1,5 +1,5 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptions } from '../client/index.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
 
 /** Raft's options. Durations are in milliseconds of cluster time. */
 export type RaftOptions = ClientOptions & {
@@ -67,7 +67,7 @@ export type RaftOptions = ClientOptions & {
 };
 
 /** The default value and valid range of each Raft option. */
-export const ranges = {
+export const optionSpecs = {
   // A vote takes two disk writes of up to 50 ms each, so a shorter timeout could prevent any election from
   // finishing.
   electionTimeoutMinMs: { byDefault: 150, min: 100, max: 60_000 },
@@ -91,19 +91,19 @@ export const ranges = {
   uncommittedBytesMax: { byDefault: 16 * 1024 * 1024, min: 1_024, max: 256 * 1024 * 1024 },
   catchUpRoundsMax: { byDefault: 10, min: 1, max: 1_000 },
   catchUpTimeoutMs: { byDefault: 30_000, min: 10, max: 3_600_000 },
-  ...clientOptions,
+  ...clientOptionSpecs,
 } as const;
 
 /** Validates user-supplied Raft options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): RaftOptions {
-  const options = parseNamed('Raft', ranges, given);
-  checkTogether(options);
+  const options = parseNamedOptions('Raft', optionSpecs, given);
+  validateCombination(options);
   return options;
 }
 
 export const defaultOptions: RaftOptions = parseOptions({});
 
-function checkTogether(options: RaftOptions): void {
+function validateCombination(options: RaftOptions): void {
   const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = options;
   if (electionTimeoutMinMs > electionTimeoutMaxMs) {
     throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');

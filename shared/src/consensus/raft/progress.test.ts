@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
 import type { Progress } from './state.js';
-import { type Flight, SlowLinks, TestCluster, without } from './testing/index.js';
+import { type InFlightMessage, SlowLinks, TestCluster, excludingNodes } from './testing/index.js';
 
 function progress(cluster: TestCluster, node: string): Progress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
@@ -9,7 +9,7 @@ function progress(cluster: TestCluster, node: string): Progress | undefined {
 }
 
 /** Proposes `count` commands, delivering all permitted messages after each one. */
-function write(cluster: TestCluster, count: number, reaches?: (flight: Flight) => boolean): void {
+function write(cluster: TestCluster, count: number, reaches?: (flight: InFlightMessage) => boolean): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);
     cluster.settle(reaches);
@@ -51,13 +51,13 @@ describe('a follower that reconnects', () => {
       const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
       cluster.elect('s1');
       write(cluster, held);
-      write(cluster, 30 - held, without('s3'));
+      write(cluster, 30 - held, excludingNodes('s3'));
       cluster.nowMs += cluster.options.heartbeatMs;
       cluster.fire('s1', 'heartbeat');
       cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
       expect(progress(cluster, 's3')?.mode).toBe('snapshot');
       for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-      cluster.pass(100);
+      cluster.advance(100);
       expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
       expect(cluster.state('s3').commitIndex).toBe(31);
     },
@@ -70,7 +70,7 @@ describe('a follower in replicate mode', () => {
     cluster.elect('s1');
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
     cluster.propose('s1', 'x');
-    expect(cluster.flights.map(({ to }) => to)).toEqual(['s2', 's3']);
+    expect(cluster.inFlight.map(({ to }) => to)).toEqual(['s2', 's3']);
   });
 });
 
@@ -88,12 +88,12 @@ describe('a follower whose disk has lost acknowledged entries', () => {
     disk.log = disk.log.filter(({ index }) => index <= kept);
     write(cluster, 10);
     cluster.restart('s3');
-    cluster.pass(100);
+    cluster.advance(100);
     expect(cluster.state('s3').commitIndex).toBe(25);
     cluster.crash('s2');
     const [request] = cluster.propose('s1', 'needs s3');
     cluster.settle();
-    expect(cluster.answered(request)).toEqual(['ok']);
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
   });
 });
 
@@ -101,13 +101,13 @@ describe('a follower that has installed a snapshot', () => {
   it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
-    write(cluster, 30, without('s3'));
+    write(cluster, 30, excludingNodes('s3'));
     const links = new SlowLinks(cluster, ({ message }) => (message.type === 'installSnapshot' ? 40 : 5));
-    links.pass(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
+    links.advance(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
     for (let i = 0; i < 20; i++) {
       cluster.propose('s1', `meanwhile ${i}`);
-      links.pass(2);
+      links.advance(2);
     }
-    expect(links.pass(200, () => cluster.state('s3').commitIndex === 51)).toBe(true);
+    expect(links.advance(200, () => cluster.state('s3').commitIndex === 51)).toBe(true);
   });
 });

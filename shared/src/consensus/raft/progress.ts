@@ -15,11 +15,11 @@ export function createProgress(nextIndex: Index, now: number): Progress {
     isPaused: false,
     inflight: [],
     inflightBytes: 0,
-    heardAt: now,
+    lastResponseAt: now,
     round: 0,
     commitSent: 0,
     sentAt: Number.NEGATIVE_INFINITY,
-    installBy: null,
+    installDeadline: null,
   };
 }
 
@@ -33,8 +33,8 @@ export function progressOf(leader: LeaderRole, node: NodeId): Progress {
  * Returns whether `node` has responded within the maximum election timeout. A new leader starts this period
  * for every follower.
  */
-export function isHeard({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
-  return node === state.self || now - progressOf(leader, node).heardAt <= state.options.electionTimeoutMaxMs;
+export function isRecentlyActive({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
+  return node === state.self || now - progressOf(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs;
 }
 
 /**
@@ -44,30 +44,30 @@ export function isHeard({ state, now }: Step, leader: LeaderRole, node: NodeId):
 export function becomeProbe(progress: Progress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);
   progress.nextIndex = Math.max(progress.matchIndex + 1, from);
-  enter(progress, 'probe');
+  enterMode(progress, 'probe');
 }
 
 /** Stops sending entries to a follower until it responds to a heartbeat. */
-export function pause(progress: Progress): void {
+export function pauseReplication(progress: Progress): void {
   becomeProbe(progress);
   progress.isPaused = true;
 }
 
 /** Switches a follower whose log matches to replicate mode, in which entries are pipelined. */
 export function becomeReplicate(progress: Progress): void {
-  if (progress.mode !== 'replicate') enter(progress, 'replicate');
+  if (progress.mode !== 'replicate') enterMode(progress, 'replicate');
 }
 
 /** Switches a follower to snapshot mode, in which no entries are sent until it reports its match index. */
 export function becomeSnapshot(progress: Progress): void {
-  enter(progress, 'snapshot');
+  enterMode(progress, 'snapshot');
 }
 
 /** Sets the mode and treats all in-flight messages as lost. */
-function enter(progress: Progress, mode: Progress['mode']): void {
+function enterMode(progress: Progress, mode: Progress['mode']): void {
   progress.mode = mode;
   progress.isPaused = false;
-  progress.installBy = null;
+  progress.installDeadline = null;
   progress.inflight.length = 0;
   progress.inflightBytes = 0;
 }

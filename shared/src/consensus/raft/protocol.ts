@@ -1,16 +1,16 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { canReadByLease, leaseBound, readByLease } from '../log/index.js';
+import { canReadByLease, leaseClockAssumptions, leaseReadNote } from '../log/index.js';
 import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { sampleOptions } from './draw-options.js';
+import { manifest } from './facts.js';
+import { mutator } from './forge.js';
 import { RaftChecker } from './invariants.js';
 import type { LogEntry } from './log.js';
 import { parseMessage, type RaftMessage } from './messages.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
-import { salvage } from './salvage.js';
+import { unsafeRecovery } from './salvage.js';
 import type { RaftState } from './state.js';
 
 /** A server need not be in the receiver's configuration: a lagging node has to follow a leader that joined later (section 6). */
@@ -31,25 +31,25 @@ const senders: Senders<RaftMessage> = {
 
 /** The Raft protocol definition, as used by the runtime and the simulator. */
 export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: raftServer },
-    client: { ...facts.instances.client, process: leaderClient },
+    server: { ...manifest.instances.server, process: raftServer },
+    client: { ...manifest.instances.client, process: leaderClient },
   },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  forgery: { ...facts.forgery, ...forgery },
+  mutator: { ...manifest.mutator, ...mutator },
   describe,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const entry = write.value as LogEntry;
     return entry.kind === 'command'
-      ? { index: write.index, reign: entry.term, command: entry.command }
+      ? { index: write.index, epoch: entry.term, command: entry.command }
       : null;
   },
-  salvage,
-  bears: {
-    clocks: leaseBound,
+  unsafeRecovery,
+  faultModel: {
+    clocks: leaseClockAssumptions,
     // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
     // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
@@ -57,15 +57,15 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       // 9.3).
       roundTripMs: Math.min(electionTimeoutMinMs, electionTimeoutMaxMs - electionTimeoutMinMs) / 2,
       heartbeatMs,
-      halfLinks: preVote && checkQuorum,
+      toleratesPartialConnectivity: preVote && checkQuorum,
     }),
-    drawOptions,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (voters) => new RaftChecker(voters),
     holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
     // These notes are evidence of double votes, a second leader and stale reads.
-    provingNotes: ['vote-granted', 'second-leader', readByLease],
+    evidenceNotes: ['vote-granted', 'second-leader', leaseReadNote],
   },
 };

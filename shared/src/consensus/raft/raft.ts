@@ -2,15 +2,15 @@ import {
   admitJump,
   type Effect,
   type NodeId,
-  type Outcome,
+  type ApplyResult,
   type Process,
   type ProcessEvent,
   type WriteId,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, answerRetry, type ClientRequests, mayAsk } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, noteApplied, promise, waitOutLease } from '../log/index.js';
+import { respondToApplied, respondToQuery, respondRetry, type ClientRequests, isAuthorizedRequest } from '../client/index.js';
+import { changeSpeed, endLease, markDurable, recordApplied, sendWhenDurable, waitOutLease } from '../log/index.js';
 import { votersOf } from './configuration.js';
-import { onControlRequest, passesOnTo, tellServers } from './control.js';
+import { onControlRequest, forwardingTarget, sendClusterServers } from './control.js';
 import {
   forgetLeader,
   isDisruptive,
@@ -34,7 +34,7 @@ import {
   onSnapshotSent,
 } from './leader.js';
 import type { RaftMessage, ServerMessage } from './messages.js';
-import { observe, standing } from './observe.js';
+import { observe, leadershipStatus } from './observe.js';
 import type { RaftOptions } from './options.js';
 import { recover } from './recovery.js';
 import {
@@ -52,7 +52,7 @@ export const raftServer: Process<RaftState, RaftMessage, RaftOptions> = {
   create: createState,
   step,
   observe,
-  standing,
+  leadershipStatus,
 };
 
 function step(state: RaftState, event: ProcessEvent<RaftMessage>): Effect<RaftMessage>[] {
@@ -80,12 +80,12 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leader') answerQueried(step, role, event.query, event.result);
+      if (role.name === 'leader') respondToQuery(step, role, event.query, event.result);
       return;
     case 'peerUp':
     case 'peerDown':
       if (role.name !== 'leader') return onLinkChange(state, event.peer, event.type === 'peerUp');
-      if (follows(role, event.peer)) onPeerChange(step, role, event.peer, event.type === 'peerUp');
+      if (isTrackedFollower(role, event.peer)) onPeerChange(step, role, event.peer, event.type === 'peerUp');
       return;
     case 'snapshotTaken':
       return onSnapshotTaken(step);
@@ -94,7 +94,7 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      if (role.name === 'leader' && follows(role, event.to)) onSnapshotSent(step, role, event.to, event.ok);
+      if (role.name === 'leader' && isTrackedFollower(role, event.to)) onSnapshotSent(step, role, event.to, event.ok);
       return;
     case 'speedChanged':
       return changeSpeed(state, event.now, event.speed, event.isPaused);
@@ -133,7 +133,7 @@ function onLinkChange(state: RaftState, peer: NodeId, isUp: boolean): void {
   if (!isUp && state.leader === peer) state.leader = null;
 }
 
-function follows(leader: LeaderRole, node: NodeId): boolean {
+function isTrackedFollower(leader: LeaderRole, node: NodeId): boolean {
   return Object.hasOwn(leader.progress, node);
 }
 
@@ -146,10 +146,10 @@ function onTimeout(step: Step, timer: string): void {
   else onCommitTimeout(step, role);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.log, outcomes);
-  if (state.role.name === 'leader') answerExecuted(step, state.role, outcomes);
+  recordApplied(state, state.log, outcomes);
+  if (state.role.name === 'leader') respondToApplied(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
@@ -165,10 +165,10 @@ function onDeliver(step: Step, from: NodeId, message: RaftMessage): void {
   const { configuration } = step.state;
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, votersOf(configuration))) onRequests(step, message);
+      if (isAuthorizedRequest(from, message, votersOf(configuration))) onRequests(step, message);
       return;
     case 'controlRequest':
-      if (mayAsk(from, message, votersOf(configuration))) onControlRequest(step, message);
+      if (isAuthorizedRequest(from, message, votersOf(configuration))) onControlRequest(step, message);
       return;
     // These messages are for the client Process.
     case 'clientResponses':
@@ -205,10 +205,10 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     case 'installSnapshot':
       return onInstallSnapshot(step, from, message);
     case 'appendEntriesResponse':
-      if (role.name === 'leader' && follows(role, from)) onAppendEntriesResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from)) onAppendEntriesResponse(step, role, from, message);
       return;
     case 'installSnapshotResponse':
-      if (role.name === 'leader' && follows(role, from)) onInstallSnapshotResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from)) onInstallSnapshotResponse(step, role, from, message);
       return;
   }
 }
@@ -218,7 +218,7 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
   const { currentTerm: term, log } = step.state;
   switch (message.type) {
     case 'requestVote':
-      return promise(step, from, { type: 'requestVoteResponse', term, voteGranted: false });
+      return sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: false });
     case 'appendEntries': {
       const { prevLogIndex } = message;
       const conflict = { conflictTerm: null, conflictIndex: log.offset + 1 };
@@ -230,10 +230,10 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
         // The sender may lead this term by now, and would count an old round as a reply to its current one.
         round: 0,
       } as const;
-      return promise(step, from, { ...rejection, term });
+      return sendWhenDurable(step, from, { ...rejection, term });
     }
     case 'installSnapshot':
-      return promise(step, from, { type: 'installSnapshotResponse', term, matchIndex: 0 });
+      return sendWhenDurable(step, from, { type: 'installSnapshotResponse', term, matchIndex: 0 });
     default:
       return;
   }
@@ -246,9 +246,9 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
 function onRequests(step: Step, message: ClientRequests): void {
   const { role } = step.state;
   const { client, hops, requests, configuration } = message;
-  tellServers(step, client, configuration);
+  sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onClientRequests(step, role, message);
-  const leader = passesOnTo(step.state, hops);
-  if (leader === null) return answerRetry(step, client, requests);
+  const leader = forwardingTarget(step.state, hops);
+  if (leader === null) return respondRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }

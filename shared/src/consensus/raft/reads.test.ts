@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { RaftState } from './state.js';
 import {
   deliver,
-  granted,
-  holding,
-  lead,
+  voteGrantedResponse,
+  serverWithConfiguration,
+  electAsLeader,
   nowMs,
   persisted,
   sent,
-  server,
+  createServer,
   step,
   TestCluster,
   timeout,
@@ -35,14 +35,14 @@ const queries = (effects: ReturnType<typeof deliver>) => effects.filter(({ type 
 
 /** Creates a leader that has committed an entry of its own term. */
 const established = () => {
-  const state = lead(server());
+  const state = electAsLeader(createServer());
   for (const from of ['b', 'c', 'd', 'e']) echo(state, from, 0);
   return state;
 };
 
 describe('ReadIndex (dissertation 6.4)', () => {
   it('holds reads until the leader has committed an entry of its own term', () => {
-    const state = lead(server({ currentTerm: 1, terms: [1] }));
+    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
     expect(deliver(state, 'z', reads(1))).toEqual([]);
     expect(queries(echo(state, 'b', 0, 2))).toEqual([]);
     const effects = echo(state, 'c', 0, 2);
@@ -86,13 +86,13 @@ describe('ReadIndex (dissertation 6.4)', () => {
   });
 
   it('does not count a learner’s response towards confirming a read', () => {
-    const state = holding(
+    const state = serverWithConfiguration(
       { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
       { preVote: false },
     );
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', granted(2));
+    deliver(state, 'b', voteGrantedResponse(2));
     echo(state, 'b', 0, 2);
     persisted(state, state.durability.lastWrite);
     deliver(state, 'z', reads(1));
@@ -154,7 +154,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
   });
 
   it('serves reads immediately in a single-voter cluster', () => {
-    const state = server({ voters: ['a'] });
+    const state = createServer({ voters: ['a'] });
     timeout(state, 'election');
     persisted(state, 1);
     persisted(state, 2);
@@ -171,18 +171,18 @@ describe('ReadIndex (dissertation 6.4)', () => {
       // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
       // durable.
       const change = cluster.reconfigure('s1', 's1');
-      while (cluster.flights[0] !== undefined) {
-        const { to } = cluster.flights[0];
-        cluster.deliver(cluster.flights[0]);
+      while (cluster.inFlight[0] !== undefined) {
+        const { to } = cluster.inFlight[0];
+        cluster.deliver(cluster.inFlight[0]);
         cluster.flush(to === 's1' ? 's2' : to);
       }
       const read = cluster.read('s1');
-      const echoes = cluster.flights.splice(0);
+      const echoes = cluster.inFlight.splice(0);
       cluster.flush('s1');
-      cluster.flights.unshift(...echoes);
+      cluster.inFlight.unshift(...echoes);
       cluster.settle();
       const later = cluster.read('s1');
-      expect([change, read, later].map((request) => cluster.answered(request))).toEqual([
+      expect([change, read, later].map((request) => cluster.statusesOf(request))).toEqual([
         ['ok'],
         ['ok'],
         ['ok'],
@@ -196,7 +196,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     const split = ({ from, to }: { from: string; to: string }) =>
       (from === 's1' || from === 's2') === (to === 's1' || to === 's2');
     const request = cluster.read('s1');
-    cluster.pass(1_000, split);
-    expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
+    cluster.advance(1_000, split);
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 });

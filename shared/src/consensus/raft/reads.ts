@@ -1,14 +1,14 @@
 import type { PendingRead } from '../client/index.js';
 import {
-  beginReads,
+  startReadRound,
   canReadByLease,
-  endReads,
+  completeReadRound,
   extendLease,
   leaseMs,
   queryByLease,
-  timeRound,
+  recordRoundStart,
 } from '../log/index.js';
-import { reachedByQuorum } from './configuration.js';
+import { quorumValue } from './configuration.js';
 import * as logs from './log.js';
 import { progressOf } from './progress.js';
 import { sendHeartbeat } from './replication.js';
@@ -20,7 +20,7 @@ import type { Step } from './step.js';
  * (dissertation 6.4).
  */
 export function addReads(step: Step, leader: LeaderRole, reads: readonly PendingRead[]): void {
-  if (canReadByLease(step.state, leader.lease, step.now) && knowsCommitted(step.state)) {
+  if (canReadByLease(step.state, leader.lease, step.now) && hasCommittedInTerm(step.state)) {
     return queryByLease(step, leader, reads, step.state.commitIndex);
   }
   leader.waiting.push(...reads);
@@ -29,8 +29,8 @@ export function addReads(step: Step, leader: LeaderRole, reads: readonly Pending
 
 /** Starts a ReadIndex round by sending a heartbeat to all followers (dissertation 6.4, steps 1–3). */
 export function startRound(step: Step, leader: LeaderRole): void {
-  if (!knowsCommitted(step.state) || !beginReads(leader, step.state.commitIndex)) return;
-  timeRound(leader.lease, leader.round, step.now);
+  if (!hasCommittedInTerm(step.state) || !startReadRound(leader, step.state.commitIndex)) return;
+  recordRoundStart(leader.lease, leader.round, step.now);
   for (const node of leader.others) sendHeartbeat(step, leader, node);
   confirmRound(step, leader);
 }
@@ -41,12 +41,12 @@ export function startRound(step: Step, leader: LeaderRole): void {
  */
 export function confirmRound(step: Step, leader: LeaderRole): void {
   const { configuration, self } = step.state;
-  const confirmed = reachedByQuorum(configuration, (node) =>
+  const confirmed = quorumValue(configuration, (node) =>
     node === self ? leader.round : progressOf(leader, node).round,
   );
   extendLease(leader.lease, confirmed, leaseMs(step.state.options));
   if (confirmed < leader.readRound) return;
-  endReads(step, leader);
+  completeReadRound(step, leader);
   startRound(step, leader);
 }
 
@@ -54,6 +54,6 @@ export function confirmRound(step: Step, leader: LeaderRole): void {
  * Returns whether the leader has committed an entry of its own term. Until then its commit index may be
  * stale, so reads must wait.
  */
-function knowsCommitted({ log, commitIndex, currentTerm }: RaftState): boolean {
+function hasCommittedInTerm({ log, commitIndex, currentTerm }: RaftState): boolean {
   return logs.termAt(log, commitIndex) === currentTerm;
 }

@@ -1,30 +1,30 @@
 import * as v from 'valibot';
-import type { DiskImage, Index, NodeId, Reign } from '../../core/index.js';
-import { recoverLeaderSpeed, restoreEntries, startAt } from '../log/index.js';
-import { enterConfiguration, startFrom } from './configuration-history.js';
+import type { DiskContents, Index, NodeId, Epoch } from '../../core/index.js';
+import { recoverLeaderSpeed, restoreEntries, resetToSnapshot } from '../log/index.js';
+import { addConfiguration, restoreConfigurations } from './configuration-history.js';
 import * as logs from './log.js';
 import { configurationAtSchema, logEntrySchema } from './messages.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const hardStateSchema = v.strictObject({ currentTerm: whole, votedFor: v.nullable(v.string()) });
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const hardStateSchema = v.strictObject({ currentTerm: nonNegativeInt, votedFor: v.nullable(v.string()) });
 const snapshotMetaSchema = v.strictObject({
-  lastIncludedTerm: whole,
+  lastIncludedTerm: nonNegativeInt,
   configuration: configurationAtSchema,
-  compactedIndex: whole,
-  compactedTerm: whole,
+  compactedIndex: nonNegativeInt,
+  compactedTerm: nonNegativeInt,
 });
 
 /** Raft's persistent state (Figure 2), together with the snapshot's metadata. */
-export type Persistent = {
-  readonly hardState: { readonly currentTerm: Reign; readonly votedFor: NodeId | null };
+export type PersistentState = {
+  readonly hardState: { readonly currentTerm: Epoch; readonly votedFor: NodeId | null };
   readonly snapshot: { readonly index: Index; readonly meta: SnapshotMeta } | null;
   readonly log: logs.Log;
 };
 
 /** Parses a server's disk contents. Throws if they are not valid Raft state. */
-export function readDisk(disk: DiskImage): Persistent {
+export function readDisk(disk: DiskContents): PersistentState {
   const value = disk.values[hardStateKey];
   const hardState =
     value === undefined ? { currentTerm: 0, votedFor: null } : v.parse(hardStateSchema, value);
@@ -44,20 +44,20 @@ export function readDisk(disk: DiskImage): Persistent {
  * Restores the term, vote and log from disk after a restart (section 5.1, Figure 2). The commit index is
  * volatile and restarts at the snapshot's index. Throws if the disk does not contain valid Raft state.
  */
-export function recover(state: RaftState, disk: DiskImage): void {
+export function recover(state: RaftState, disk: DiskContents): void {
   const { hardState, snapshot, log } = readDisk(disk);
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
   recoverLeaderSpeed(state, disk);
   if (snapshot !== null) {
-    startAt(state, snapshot);
-    startFrom(state, snapshot.meta.configuration, snapshot.index, false);
+    resetToSnapshot(state, snapshot);
+    restoreConfigurations(state, snapshot.meta.configuration, snapshot.index, false);
   }
   state.log = log;
   state.durability.durableIndex = logs.lastIndex(log);
   // The snapshot already includes any configuration up to its index.
   for (let index = state.commitIndex + 1; index <= logs.lastIndex(log); index++) {
     const entry = logs.entryAt(log, index);
-    if (entry.kind === 'configuration') enterConfiguration(state, entry.term, index, entry.configuration);
+    if (entry.kind === 'configuration') addConfiguration(state, entry.term, index, entry.configuration);
   }
 }

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
-  accepted,
+  appendAccepted,
   deliver,
-  exceptC_new,
-  type Flight,
-  joint,
-  lead,
+  dropCNewEntries,
+  type InFlightMessage,
+  jointConfiguration,
+  electAsLeader,
   nowMs,
   persisted,
   reconfigure,
-  server,
-  stable,
+  createServer,
+  stableConfiguration,
   TestCluster,
-  without,
+  excludingNodes,
 } from './testing/index.js';
 
 describe('removing servers', () => {
@@ -20,23 +20,23 @@ describe('removing servers', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's2', 's3');
-    cluster.pass(300);
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    cluster.advance(300);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(['s2', 's3']).toContain(cluster.leader());
     expect(cluster.notes.map(({ code }) => code)).toContain('timeout-now');
   });
 
   it('a leader that is not in C_new does not count its own copy towards the commit', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }));
-    for (const from of ['b', 'c']) deliver(state, from, accepted(1, 1));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'b', 'c'));
     persisted(state, state.durability.lastWrite);
-    for (const from of ['b', 'c']) deliver(state, from, accepted(2, 1));
+    for (const from of ['b', 'c']) deliver(state, from, appendAccepted(2, 1));
     persisted(state, state.durability.lastWrite);
-    expect(state.configuration).toEqual(stable('b', 'c'));
-    deliver(state, 'b', accepted(3, 1));
+    expect(state.configuration).toEqual(stableConfiguration('b', 'c'));
+    deliver(state, 'b', appendAccepted(3, 1));
     expect(state.commitIndex).toBe(2);
-    deliver(state, 'c', accepted(3, 1));
+    deliver(state, 'c', appendAccepted(3, 1));
     expect(state.commitIndex).toBe(3);
   });
 
@@ -44,8 +44,8 @@ describe('removing servers', () => {
     const cluster = new TestCluster(3, { checkQuorum: false });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's3');
-    const noTimeoutNow = ({ message }: Flight): boolean => message.type !== 'timeoutNow';
-    cluster.pass(1_500, noTimeoutNow);
+    const noTimeoutNow = ({ message }: InFlightMessage): boolean => message.type !== 'timeoutNow';
+    cluster.advance(1_500, noTimeoutNow);
     expect(cluster.state('s1').role.name).toBe('follower');
     expect(['s2', 's3']).toContain(cluster.leader());
   });
@@ -56,13 +56,13 @@ describe('removing servers', () => {
       const cluster = new TestCluster(3, { commitNoticeMs });
       cluster.elect('s1');
       cluster.reconfigure('s1', 's1', 's2');
-      cluster.pass(500);
+      cluster.advance(500);
       const { currentTerm } = cluster.state('s1');
-      cluster.pass(5_000);
+      cluster.advance(5_000);
       expect(cluster.state('s3')).toMatchObject({
         role: { name: 'follower' },
         commitIndex: 3,
-        configuration: stable('s1', 's2'),
+        configuration: stableConfiguration('s1', 's2'),
       });
       expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
     },
@@ -74,11 +74,11 @@ describe('removing servers', () => {
       const cluster = new TestCluster(4, { preVote });
       cluster.elect('s1');
       cluster.reconfigure('s1', 's1', 's2', 's3');
-      cluster.pass(1_000, without('s4'));
-      expect(cluster.state('s1').configuration).toEqual(stable('s1', 's2', 's3'));
+      cluster.advance(1_000, excludingNodes('s4'));
+      expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
       const { currentTerm } = cluster.state('s1');
-      cluster.pass(10_000);
-      expect(cluster.state('s4').configuration).toEqual(stable('s1', 's2', 's3', 's4'));
+      cluster.advance(10_000);
+      expect(cluster.state('s4').configuration).toEqual(stableConfiguration('s1', 's2', 's3', 's4'));
       expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
     },
   );
@@ -87,39 +87,39 @@ describe('removing servers', () => {
     const cluster = new TestCluster(2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2');
-    cluster.settle(exceptC_new);
-    expect(cluster.state('s1').configuration).toEqual(stable('s2'));
-    expect(cluster.state('s2').configuration).toEqual(joint(['s1', 's2'], ['s2']));
+    cluster.settle(dropCNewEntries);
+    expect(cluster.state('s1').configuration).toEqual(stableConfiguration('s2'));
+    expect(cluster.state('s2').configuration).toEqual(jointConfiguration(['s1', 's2'], ['s2']));
     cluster.crash('s1');
     cluster.restart('s1');
-    cluster.pass(3_000);
+    cluster.advance(3_000);
     expect(cluster.leader()).toBe('s2');
-    expect(cluster.state('s2').configuration).toEqual(stable('s2'));
+    expect(cluster.state('s2').configuration).toEqual(stableConfiguration('s2'));
   });
 
   it('a removed node can be added again', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's2');
-    cluster.pass(500);
+    cluster.advance(500);
     cluster.propose('s1', 'meanwhile');
     const request = cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.pass(1_000);
-    expect(cluster.answers).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
-    expect(cluster.state('s3').configuration).toEqual(stable('s1', 's2', 's3'));
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(cluster.state('s3').configuration).toEqual(stableConfiguration('s1', 's2', 's3'));
   });
 
   it('removes an unreachable follower and sends it no more messages', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const change = cluster.reconfigure('s1', 's1', 's2');
-    cluster.pass(500);
-    expect(cluster.answered(change)).toEqual(['ok']);
+    cluster.advance(500);
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
     const reached = new Set<string>();
     cluster.propose('s1', 'x');
-    cluster.pass(1_000, ({ to }) => reached.add(to).size > 0);
+    cluster.advance(1_000, ({ to }) => reached.add(to).size > 0);
     expect([...reached].sort()).toEqual(['s1', 's2']);
   });
 
@@ -130,24 +130,24 @@ describe('removing servers', () => {
     const [request] = cluster.propose('s1', 'x');
     let reached = 0;
     // s2 acknowledges C_old,new but no later entry.
-    cluster.pass(100, ({ to }) => to !== 's2' || reached++ < 1);
-    expect([cluster.answered(change), cluster.answered(request)]).toEqual([['ok'], ['ok']]);
+    cluster.advance(100, ({ to }) => to !== 's2' || reached++ < 1);
+    expect([cluster.statusesOf(change), cluster.statusesOf(request)]).toEqual([['ok'], ['ok']]);
   });
 
   it('two of four servers commit nothing, but three elect a leader', () => {
     const cluster = new TestCluster(4);
     cluster.elect('s1');
     const [lost] = cluster.propose('s1', 'x');
-    cluster.pass(1_000, ({ from, to }) => from < 's3' === to < 's3');
-    expect([cluster.leader(), cluster.answered(lost)]).toEqual([null, ['retry']]);
-    cluster.pass(1_500, without('s4'));
+    cluster.advance(1_000, ({ from, to }) => from < 's3' === to < 's3');
+    expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);
+    cluster.advance(1_500, excludingNodes('s4'));
     expect(cluster.leader()).not.toBeNull();
   });
 
   it('a removed leader transfers leadership to the most up-to-date responsive voter', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }));
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }));
     const answer = (from: string, matchIndex: number, now: number) =>
-      deliver(state, from, accepted(matchIndex, 1), now);
+      deliver(state, from, appendAccepted(matchIndex, 1), now);
     for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, nowMs);
     deliver(state, 'z', reconfigure(7, 'e', 'b', 'c', 'd'));
     persisted(state, state.durability.lastWrite);

@@ -3,16 +3,16 @@ import { lastIndex } from './log.js';
 import type { AppendEntries } from './messages.js';
 import type { RaftState } from './state.js';
 import {
-  acts,
+  essentialEffects,
   command,
   deliver,
-  lead,
+  electAsLeader,
   notes,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  server,
+  createServer,
   step,
   TestCluster,
   timeout,
@@ -67,8 +67,8 @@ const requests = (...numbers: readonly number[]) =>
 
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('appends new entries and acknowledges them once they are durable', () => {
-    const state = server({ currentTerm: 1, terms: [1] });
-    expect(acts(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    const state = createServer({ currentTerm: 1, terms: [1] });
+    expect(essentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       {
         type: 'persist',
@@ -83,7 +83,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('acknowledges only durable entries in response to a heartbeat', () => {
-    const state = server({ currentTerm: 1, terms: [1] });
+    const state = createServer({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1]));
     expect(sent(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([{ to: 'b', message: accepted(1, 1) }]);
     persisted(state, 1);
@@ -91,7 +91,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('rejects AppendEntries whose prevLogIndex is beyond the end of its log', () => {
-    const state = server({ currentTerm: 1, terms: [1] });
+    const state = createServer({ currentTerm: 1, terms: [1] });
     expect(sent(deliver(state, 'b', append(1, 5, 1, [1])))).toEqual([
       { to: 'b', message: rejected(1, 5, null, 2) },
     ]);
@@ -99,7 +99,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('never returns a conflict hint that points to a committed entry', () => {
-    const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     deliver(state, 'b', append(4, 2, 2, [], 2));
     expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 3) },
@@ -108,14 +108,14 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('rejects a mismatched prevLogTerm and returns the first index of the conflicting term', () => {
-    const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     expect(sent(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 2) },
     ]);
   });
 
   it('replaces a conflicting entry and all later ones with the leader’s entries in one write', () => {
-    const state = server({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
     const effects = deliver(state, 'b', append(4, 2, 2, [3, 4]));
     expect(effects.find(({ type }) => type === 'persist')).toEqual({
       type: 'persist',
@@ -135,48 +135,48 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('advances its commit index to leaderCommit, but not beyond the entries that the message verified', () => {
-    const state = server({ currentTerm: 1, terms: [1, 1, 1] });
+    const state = createServer({ currentTerm: 1, terms: [1, 1, 1] });
     const effects = deliver(state, 'b', append(1, 1, 1, [1], 9));
     expect(state.commitIndex).toBe(2);
     expect(effects.find(({ type }) => type === 'commit')).toEqual({
       type: 'commit',
-      entries: [1, 2].map((index) => ({ index, reign: 1, command: expect.any(Uint8Array) })),
+      entries: [1, 2].map((index) => ({ index, epoch: 1, command: expect.any(Uint8Array) })),
     });
   });
 
   it('never decreases its commit index', () => {
-    const state = server({ currentTerm: 1, terms: [1, 1, 1] });
+    const state = createServer({ currentTerm: 1, terms: [1, 1, 1] });
     deliver(state, 'b', append(1, 3, 1, [], 3));
     deliver(state, 'b', append(1, 1, 1, [], 1));
     expect(state.commitIndex).toBe(3);
   });
 
   it('acknowledges a duplicate message without changing its log', () => {
-    const state = server({ currentTerm: 1, terms: [1] });
+    const state = createServer({ currentTerm: 1, terms: [1] });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
     persisted(state, 1);
-    expect(acts(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    expect(essentialEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(1, 3) },
     ]);
   });
 
   it('does not rewrite entries that it already has, across several terms', () => {
-    const state = server({ currentTerm: 4, terms: [1, 2, 3, 4] });
-    expect(acts(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
+    const state = createServer({ currentTerm: 4, terms: [1, 2, 3, 4] });
+    expect(essentialEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(4, 4) },
     ]);
   });
 
   it('throws instead of truncating a committed entry', () => {
-    const state = server({ currentTerm: 4, terms: [1, 2, 2] });
+    const state = createServer({ currentTerm: 4, terms: [1, 2, 2] });
     deliver(state, 'b', append(4, 2, 2, [], 2));
     expect(() => deliver(state, 'b', append(4, 1, 1, [3]))).toThrow('a committed entry is never truncated');
   });
 
   it('does not truncate newer entries when a delayed, shorter AppendEntries arrives', () => {
-    const state = server({ currentTerm: 3, terms: [1] });
+    const state = createServer({ currentTerm: 3, terms: [1] });
     deliver(state, 'b', append(3, 1, 1, [3]));
     deliver(state, 'b', append(3, 1, 1, [3, 3, 3]));
     deliver(state, 'b', append(3, 1, 1, [3]));
@@ -184,7 +184,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('rejects an out-of-order message and accepts it when it is resent', () => {
-    const state = server({ currentTerm: 1, terms: [1] });
+    const state = createServer({ currentTerm: 1, terms: [1] });
     expect(sent(deliver(state, 'b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({ success: false });
     deliver(state, 'b', append(1, 1, 1, [1, 1]));
     deliver(state, 'b', append(1, 3, 1, [1]));
@@ -192,7 +192,7 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('does not treat replacement entries as durable when the write of truncated ones completes', () => {
-    const state = server({ currentTerm: 2, terms: [1] });
+    const state = createServer({ currentTerm: 2, terms: [1] });
     deliver(state, 'b', append(2, 1, 1, [2, 2, 2]));
     deliver(state, 'c', append(3, 1, 1, [3]));
     persisted(state, 1);
@@ -215,8 +215,8 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
 
   it.each(Object.entries(followers))('follower (%s) ends up with exactly the leader’s log', (_name, held) => {
     const voters = ['a', 'l', 'x'];
-    const follower = server({ currentTerm: Math.max(...held), terms: held, voters });
-    const leader = server({ currentTerm: 7, terms: leaderTerms, voters });
+    const follower = createServer({ currentTerm: Math.max(...held), terms: held, voters });
+    const leader = createServer({ currentTerm: 7, terms: leaderTerms, voters });
     timeout(leader, 'election');
     deliver(leader, 'x', { type: 'requestPreVoteResponse', term: 7, requestTerm: 7, voteGranted: true });
     persisted(leader, 1);
@@ -242,7 +242,7 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
 
 describe('log replication at the leader (5.3)', () => {
   const leading = (options = {}) => {
-    const state = lead(server({ currentTerm: 1, terms: [1] }, options));
+    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }, options));
     for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(2, 2));
     return state;
   };
@@ -259,7 +259,7 @@ describe('log replication at the leader (5.3)', () => {
       leaderCommit: 2,
       round: 0,
     };
-    expect(acts(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
+    expect(essentialEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
       {
         type: 'persist',
         write: 3,
@@ -335,7 +335,7 @@ describe('log replication at the leader (5.3)', () => {
     deliver(state, 'z', requests(1));
     persisted(state, 3);
     deliver(state, 'b', accepted(2, 3));
-    expect(acts(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
+    expect(essentialEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
       { type: 'commit' },
       { type: 'setTimer', timer: 'commit', afterMs: 5 },
     ]);
@@ -408,7 +408,7 @@ describe('log replication at the leader (5.3)', () => {
     ['at the start of a conflicting term that it lacks', 3, 2, 2],
     ['after the end of the follower’s shorter log', null, 3, 3],
   ] as const)('after a rejection, retries %s', (_what, conflictTerm, conflictIndex, nextIndex) => {
-    const state = lead(server({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
+    const state = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
     deliver(state, 'b', rejected(8, 10, conflictTerm, conflictIndex));
     expect(state.role).toMatchObject({ progress: { b: { nextIndex } } });
   });
@@ -451,12 +451,12 @@ describe('log replication at the leader (5.3)', () => {
   it('keeps its leadership at the longest allowed heartbeat interval when writes cause skipped heartbeats', () => {
     const cluster = new TestCluster(3, { heartbeatMs: 75 });
     const links = new SlowLinks(cluster, 3);
-    links.pass(5_000, () => cluster.leader() !== null);
+    links.advance(5_000, () => cluster.leader() !== null);
     const leader = cluster.leader() ?? '';
     const { currentTerm } = cluster.state(leader);
     for (let i = 0; i < 40; i++) {
       cluster.propose(leader, 'x');
-      links.pass(cluster.random(70, 150));
+      links.advance(cluster.random(70, 150));
     }
     expect(cluster.state(leader)).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
@@ -494,7 +494,7 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('never commits an entry of an earlier term by counting replicas (5.4.2)', () => {
-    const state = lead(server({ currentTerm: 2, terms: [1, 2] }));
+    const state = electAsLeader(createServer({ currentTerm: 2, terms: [1, 2] }));
     for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(3, 2));
     expect(state.commitIndex).toBe(0);
     deliver(state, 'b', accepted(3, 3));

@@ -1,9 +1,9 @@
 import { assert, type Index, type NodeId } from '../../core/index.js';
 import { announceSpeed } from '../log/index.js';
-import { othersOf } from './configuration.js';
+import { replicationTargets } from './configuration.js';
 import * as logs from './log.js';
 import type { AppendEntriesRejected } from './messages.js';
-import { becomeProbe, becomeReplicate, createProgress, pause, progressOf } from './progress.js';
+import { becomeProbe, becomeReplicate, createProgress, pauseReplication, progressOf } from './progress.js';
 import { sendSnapshot } from './snapshots.js';
 import type { LeaderRole, Progress, RaftState } from './state.js';
 import { appendToLog, type Step, send } from './step.js';
@@ -23,9 +23,9 @@ export function replicate(step: Step, leader: LeaderRole): void {
  * Updates the leader's replication targets to the members of the current configuration, plus the `leaving`
  * servers that have yet to learn of their removal.
  */
-export function followConfiguration(step: Step, leader: LeaderRole, leaving: readonly NodeId[] = []): void {
+export function syncProgressWithConfiguration(step: Step, leader: LeaderRole, leaving: readonly NodeId[] = []): void {
   const { state, now } = step;
-  const members = othersOf(state.configuration, state.self);
+  const members = replicationTargets(state.configuration, state.self);
   leader.others = [...new Set([...members, ...leaving])];
   for (const node of leader.others) {
     // Use `Object.hasOwn`, because a node id could be the name of an inherited property such as
@@ -85,7 +85,7 @@ function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Pro
  * lost entries.
  */
 export function sendHeartbeat(step: Step, leader: LeaderRole, node: NodeId): void {
-  sendAppend(step, leader, node, askedIndex(step.state, progressOf(leader, node)), []);
+  sendAppend(step, leader, node, heartbeatPrevIndex(step.state, progressOf(leader, node)), []);
 }
 
 /**
@@ -103,7 +103,7 @@ export function needsHeartbeat(step: Step, leader: LeaderRole, node: NodeId): bo
  * Returns the `prevLogIndex` for a heartbeat. It is at least the log's offset, because earlier terms are
  * unknown.
  */
-function askedIndex({ log }: RaftState, progress: Progress): Index {
+function heartbeatPrevIndex({ log }: RaftState, progress: Progress): Index {
   return Math.max(progress.nextIndex - 1, log.offset);
 }
 
@@ -158,8 +158,8 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
   const { prevLogIndex, conflictTerm, conflictIndex } = message;
   if (progress.mode === 'snapshot' || prevLogIndex > logs.lastIndex(state.log)) return false;
   // The log may have been compacted since the request was sent, but the rejection still applies.
-  const isAsked = prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= askedIndex(state, progress);
-  if (!isAsked && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
+  const isCurrentProbe = prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
+  if (!isCurrentProbe && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
   // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
   if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;
   const lastOfTerm =
@@ -173,11 +173,11 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
  * Pauses replication to a follower that has stopped responding and may have lost the in-flight entries. It
  * receives only heartbeats until it responds again.
  */
-export function noticeSilence({ now, state }: Step, progress: Progress): void {
-  const { mode, installBy, heardAt } = progress;
+export function pauseIfUnresponsive({ now, state }: Step, progress: Progress): void {
+  const { mode, installDeadline, lastResponseAt } = progress;
   const isLost =
     mode === 'snapshot'
-      ? installBy !== null && now >= installBy
-      : now - heardAt >= state.options.electionTimeoutMinMs;
-  if (isLost) pause(progress);
+      ? installDeadline !== null && now >= installDeadline
+      : now - lastResponseAt >= state.options.electionTimeoutMinMs;
+  if (isLost) pauseReplication(progress);
 }

@@ -1,16 +1,16 @@
-import { type ReportRule, ruleNamed } from '../../core/index.js';
-import { rules } from './rules.js';
+import { type TraceInvariant, getInvariant } from '../../core/index.js';
+import { invariants } from './rules.js';
 
-const rule = (name: string) => ruleNamed(rules, name);
+const invariant = (name: string) => getInvariant(invariants, name);
 
 /**
  * The Raft invariants that can be checked from the roles, votes and digests in traces. Votes and terms are
  * compared only within an incarnation.
  */
-export const reportRules: readonly ReportRule[] = [
-  { ...rule('election-safety'), kind: 'leads', role: 'leader', seconds: 'second-leader' },
-  { ...rule('one-vote-a-term'), kind: 'votes', note: 'vote-granted' },
-  { ...rule('state-machine-safety'), kind: 'applied' },
-  { ...rule('commit-never-back'), kind: 'in-order' },
-  { ...rule('term-never-back'), kind: 'reign-rises' },
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...invariant('election-safety'), kind: 'leads', role: 'leader', rivalNote: 'second-leader' },
+  { ...invariant('one-vote-a-term'), kind: 'votes', note: 'vote-granted' },
+  { ...invariant('state-machine-safety'), kind: 'applied' },
+  { ...invariant('commit-monotonic'), kind: 'in-order' },
+  { ...invariant('term-monotonic'), kind: 'epoch-monotonic' },
 ];

@@ -1,6 +1,6 @@
-import { rulesOf } from '../../core/index.js';
+import { defineInvariants } from '../../core/index.js';
 
-const sentences = {
+const descriptions = {
   'election-safety': 'At most one leader is elected in a term.',
   'election-needs-quorum':
     'A server becomes leader only with the durable votes of a quorum, which in a joint configuration means both majorities.',
@@ -23,10 +23,10 @@ const sentences = {
     'Voters change only through a joint configuration, which needs majorities of both the old and the new voters.',
   'promise-needs-disk': 'A server sends a term, a vote or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'term-never-back': 'The term of a server never decreases, even across crashes.',
-  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
+  'term-monotonic': 'The term of a server never decreases, even across crashes.',
+  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
-export type RuleName = keyof typeof sentences;
+export type InvariantName = keyof typeof descriptions;
 
 /** Raft's invariants: the safety properties of Figure 3, and further checks on the implementation. */
-export const rules = rulesOf(sentences);
+export const invariants = defineInvariants(descriptions);

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type DiskImage, emptyDisk } from '../../core/index.js';
+import { type DiskContents, emptyDisk } from '../../core/index.js';
 import { type Configuration, configurationOf } from './configuration.js';
-import { salvage } from './salvage.js';
+import { unsafeRecovery } from './salvage.js';
 import type { RaftState } from './state.js';
-import { command, nowMs, persisted, server, step, timeout } from './testing/index.js';
+import { command, nowMs, persisted, createServer, step, timeout } from './testing/index.js';
 
 const others: Configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
 const snapshot = {
@@ -15,7 +15,7 @@ const snapshot = {
     compactedTerm: 1,
   },
 };
-const survivor: DiskImage = {
+const survivor: DiskContents = {
   values: { hardState: { currentTerm: 7, votedFor: 'b' } },
   log: [
     { index: 4, value: { term: 2, kind: 'configuration', configuration: others } },
@@ -27,20 +27,20 @@ const survivor: DiskImage = {
 };
 
 /** Starts the only voter of a new run from `disk`. */
-function alone(disk: DiskImage): RaftState {
-  const state = server({ voters: ['a'] });
+function startSingleVoter(disk: DiskContents): RaftState {
+  const state = createServer({ voters: ['a'] });
   step(state, { type: 'start', now: nowMs, disk });
   return state;
 }
 
 describe('unsafe recovery from a surviving log', () => {
   it('reports the last index, the last term and the highest index known to be committed', () => {
-    expect(salvage(survivor, 'a')).toMatchObject({ lastIndex: 7, lastReign: 5, committedIndex: 5 });
-    expect(salvage(emptyDisk, 'a')).toMatchObject({ lastIndex: 0, lastReign: 0, committedIndex: 0 });
+    expect(unsafeRecovery(survivor, 'a')).toMatchObject({ lastIndex: 7, lastEpoch: 5, committedIndex: 5 });
+    expect(unsafeRecovery(emptyDisk, 'a')).toMatchObject({ lastIndex: 0, lastEpoch: 0, committedIndex: 0 });
   });
 
   it('keeps all indexes and replaces old configurations with no-ops', () => {
-    const state = alone(salvage(survivor, 'a').image);
+    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
     expect(state.configuration).toEqual(configurationOf(['a']));
     expect(state.log.entries).toEqual([
       { term: 2, kind: 'noop' },
@@ -52,7 +52,7 @@ describe('unsafe recovery from a surviving log', () => {
   });
 
   it('lets the survivor elect itself and commit its whole log', () => {
-    const state = alone(salvage(survivor, 'a').image);
+    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
     timeout(state, 'election');
     persisted(state, state.durability.lastWrite);
     const effects = persisted(state, state.durability.lastWrite);
@@ -63,13 +63,13 @@ describe('unsafe recovery from a surviving log', () => {
 
   it('raises the current term to the last term in the log', () => {
     const disk = { ...survivor, values: {} };
-    expect(salvage(disk, 'a').image.values).toEqual({ hardState: { currentTerm: 5, votedFor: null } });
+    expect(unsafeRecovery(disk, 'a').disk.values).toEqual({ hardState: { currentTerm: 5, votedFor: null } });
   });
 
   it('leaves its input unchanged, and throws on invalid disk contents', () => {
     const before = structuredClone(survivor);
-    salvage(survivor, 'a');
+    unsafeRecovery(survivor, 'a');
     expect(survivor).toEqual(before);
-    expect(() => salvage({ ...survivor, values: { hardState: 'x' } }, 'a')).toThrow();
+    expect(() => unsafeRecovery({ ...survivor, values: { hardState: 'x' } }, 'a')).toThrow();
   });
 });

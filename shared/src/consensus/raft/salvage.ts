@@ -1,5 +1,5 @@
-import type { DiskImage, NodeId, Salvaged } from '../../core/index.js';
-import { firstConfiguration } from '../client/index.js';
+import type { DiskContents, NodeId, UnsafeRecoveryResult } from '../../core/index.js';
+import { initialConfigurationId } from '../client/index.js';
 import { leaderSpeedKey } from '../log/index.js';
 import { configurationOf } from './configuration.js';
 import * as logs from './log.js';
@@ -15,14 +15,14 @@ import { hardStateKey } from './step.js';
  * Other servers must join by reconfiguration. As initial voters with empty logs, they could elect a leader
  * that lacks the recovered data. Throws if the disk does not contain valid Raft state.
  */
-export function salvage(disk: DiskImage, self: NodeId): Salvaged {
+export function unsafeRecovery(disk: DiskContents, self: NodeId): UnsafeRecoveryResult {
   const { hardState, snapshot, log } = readDisk(disk);
-  const alone = { ...firstConfiguration, configuration: configurationOf([self]) };
-  const meta: SnapshotMeta | null = snapshot === null ? null : { ...snapshot.meta, configuration: alone };
+  const singleVoter = { ...initialConfigurationId, configuration: configurationOf([self]) };
+  const meta: SnapshotMeta | null = snapshot === null ? null : { ...snapshot.meta, configuration: singleVoter };
   const currentTerm = Math.max(hardState.currentTerm, logs.lastTerm(log));
   // The old leader may have missed the recovery, so the new run waits out the lease that this server granted to it.
   const leaderSpeed = disk.values[leaderSpeedKey];
-  const image: DiskImage = {
+  const recovered: DiskContents = {
     values: {
       [hardStateKey]: { currentTerm, votedFor: null },
       ...(leaderSpeed === undefined ? {} : { [leaderSpeedKey]: leaderSpeed }),
@@ -34,9 +34,9 @@ export function salvage(disk: DiskImage, self: NodeId): Salvaged {
     snapshot: snapshot === null ? null : { index: snapshot.index, meta },
   };
   return {
-    image,
+    disk: recovered,
     lastIndex: logs.lastIndex(log),
-    lastReign: logs.lastTerm(log),
+    lastEpoch: logs.lastTerm(log),
     committedIndex: snapshot?.index ?? 0,
   };
 }

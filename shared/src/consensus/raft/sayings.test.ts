@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RaftMessage } from './messages.js';
-import { sayings } from './sayings.js';
+import { claims } from './sayings.js';
 
 const command = (term: number, ...bytes: number[]) =>
   ({ term, kind: 'command', command: Uint8Array.from(bytes) }) as const;
@@ -14,19 +14,19 @@ const append = (term: number, ...entries: Extract<RaftMessage, { type: 'appendEn
     leaderCommit: 0,
     round: 1,
   }) as const satisfies RaftMessage;
-const said = (message: RaftMessage, self = 'a') =>
-  sayings(message, self).map(({ slot, what }) => [slot, what()]);
+const claimsOf = (message: RaftMessage, self = 'a') =>
+  claims(message, self).map(({ slot, what }) => [slot, what()]);
 
 it('AppendEntries yields one claim per entry of the leader’s own term, and none for older entries', () => {
-  const both = said(append(3, command(2, 1), command(3, 2)));
+  const both = claimsOf(append(3, command(2, 1), command(3, 2)));
   expect(both.map(([slot]) => slot)).toEqual(['entry 3/6']);
-  expect(said(append(3, command(3, 1), command(3, 2)))[1]).toEqual(both[0]);
-  expect(said(append(3, command(2, 1), command(3, 3)))).not.toEqual(both);
-  expect(said(append(3, command(2, 1), { term: 3, kind: 'noop' }))).not.toEqual(both);
+  expect(claimsOf(append(3, command(3, 1), command(3, 2)))[1]).toEqual(both[0]);
+  expect(claimsOf(append(3, command(2, 1), command(3, 3)))).not.toEqual(both);
+  expect(claimsOf(append(3, command(2, 1), { term: 3, kind: 'noop' }))).not.toEqual(both);
 });
 
 it('a granted vote yields a claim, but a rejection or a pre-vote does not', () => {
-  expect(said({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([['vote 3', 'b']]);
-  expect(said({ type: 'requestVoteResponse', term: 3, voteGranted: false })).toEqual([]);
-  expect(said({ type: 'requestPreVoteResponse', term: 3, requestTerm: 3, voteGranted: true })).toEqual([]);
+  expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: true }, 'b')).toEqual([['vote 3', 'b']]);
+  expect(claimsOf({ type: 'requestVoteResponse', term: 3, voteGranted: false })).toEqual([]);
+  expect(claimsOf({ type: 'requestPreVoteResponse', term: 3, requestTerm: 3, voteGranted: true })).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { NodeId, SayingLater } from '../../core/index.js';
+import type { NodeId, LazyClaim } from '../../core/index.js';
 import { encodeCanonical } from '../../wire/index.js';
 import type { LogEntry } from './log.js';
 import type { RaftMessage } from './messages.js';
@@ -13,7 +13,7 @@ const digestBytes = 8;
  * index in its term, and a voter has one vote per term. Entries from earlier terms are skipped, because the
  * sender did not create them.
  */
-export function sayings(message: RaftMessage, self: NodeId): readonly SayingLater[] {
+export function claims(message: RaftMessage, self: NodeId): readonly LazyClaim[] {
   switch (message.type) {
     case 'appendEntries': {
       const { term, prevLogIndex, entries } = message;

@@ -1,5 +1,5 @@
 import { type Effect, type Index, majority, type NodeId, type ProcessEvent } from '../../core/index.js';
-import type { Configuration, ConfigurationAt } from './configuration.js';
+import type { Configuration, ConfigurationEntry } from './configuration.js';
 import type { LogEntry } from './log.js';
 import type { RaftMessage } from './messages.js';
 import type { SnapshotMeta } from './state.js';
@@ -8,20 +8,20 @@ import type { SnapshotMeta } from './state.js';
  * The configurations in one node's log, reconstructed from its disk writes. The invariant checker uses it to
  * count quorums without trusting the node's own state.
  */
-export type SeenConfigurations = {
+export type ConfigurationTracker = {
   /** The configurations, oldest first. The list is never empty. */
-  entered: ConfigurationAt[];
+  entered: ConfigurationEntry[];
   /** The snapshot that is being installed, if any. */
-  installing: { readonly base: ConfigurationAt; readonly index: Index; readonly keepSuffix: boolean } | null;
+  installing: { readonly base: ConfigurationEntry; readonly index: Index; readonly keepSuffix: boolean } | null;
 };
 
 /** A configuration that a node has just appended, and the one that preceded it. */
-export type EnteredNow = { readonly before: ConfigurationAt; readonly now: ConfigurationAt };
+export type ConfigurationTransition = { readonly before: ConfigurationEntry; readonly now: ConfigurationEntry };
 
 /** Maximum number of configurations tracked per node. The oldest is dropped first. */
-const enteredMax = 64;
+const maxConfigurations = 64;
 
-export function createSeen(voters: readonly NodeId[]): SeenConfigurations {
+export function createConfigurationTracker(voters: readonly NodeId[]): ConfigurationTracker {
   return { entered: [{ term: 0, index: 0, configuration: stable(voters) }], installing: null };
 }
 
@@ -29,32 +29,32 @@ function stable(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };
 }
 
-export function newestSeen(seen: SeenConfigurations): ConfigurationAt {
-  return seen.entered.at(-1) ?? { term: 0, index: 0, configuration: stable([]) };
+export function latestTracked(tracker: ConfigurationTracker): ConfigurationEntry {
+  return tracker.entered.at(-1) ?? { term: 0, index: 0, configuration: stable([]) };
 }
 
 /** Returns the latest configuration at or before `index`, or null if it is no longer tracked. */
-export function seenAt(seen: SeenConfigurations, index: Index): ConfigurationAt | null {
-  return seen.entered.findLast((entered) => entered.index <= index) ?? null;
+export function trackedAt(tracker: ConfigurationTracker, index: Index): ConfigurationEntry | null {
+  return tracker.entered.findLast((entered) => entered.index <= index) ?? null;
 }
 
 /** Updates the tracker with one step, and returns the configurations that the step appended. */
-export function followStep(
-  seen: SeenConfigurations,
+export function trackStep(
+  tracker: ConfigurationTracker,
   voters: readonly NodeId[],
   event: ProcessEvent<RaftMessage>,
   effects: readonly Effect<RaftMessage>[],
-): readonly EnteredNow[] {
-  if (event.type === 'start') restart(seen, voters, event.disk);
-  else if (event.type === 'snapshotInstalled') installed(seen);
-  else if (event.type === 'snapshotRejected') seen.installing = null;
-  const entered: EnteredNow[] = [];
+): readonly ConfigurationTransition[] {
+  if (event.type === 'start') restart(tracker, voters, event.disk);
+  else if (event.type === 'snapshotInstalled') installed(tracker);
+  else if (event.type === 'snapshotRejected') tracker.installing = null;
+  const entered: ConfigurationTransition[] = [];
   for (const effect of effects) {
-    if (effect.type === 'persist') entered.push(...followOps(seen, effect.ops));
+    if (effect.type === 'persist') entered.push(...trackOps(tracker, effect.ops));
     if (effect.type === 'installSnapshot') {
       const { configuration: base } = effect.meta as SnapshotMeta;
       const keepSuffix = !effect.ops.some(({ kind }) => kind === 'truncateFrom');
-      seen.installing = {
+      tracker.installing = {
         base,
         index: effect.index,
         keepSuffix,
@@ -67,54 +67,54 @@ export function followStep(
 type Persist = Extract<Effect<RaftMessage>, { type: 'persist' }>;
 type Start = Extract<ProcessEvent<RaftMessage>, { type: 'start' }>;
 
-function followOps(seen: SeenConfigurations, ops: Persist['ops']): EnteredNow[] {
-  const entered: EnteredNow[] = [];
+function trackOps(tracker: ConfigurationTracker, ops: Persist['ops']): ConfigurationTransition[] {
+  const entered: ConfigurationTransition[] = [];
   for (const op of ops) {
     if (op.kind === 'truncateFrom') {
-      seen.entered = seen.entered.filter(({ index }, i) => i === 0 || index < op.index);
+      tracker.entered = tracker.entered.filter(({ index }, i) => i === 0 || index < op.index);
     } else if (op.kind === 'append') {
       const entry = op.value as LogEntry;
       if (entry.kind !== 'configuration') continue;
       const now = { term: entry.term, index: op.index, configuration: entry.configuration };
-      entered.push({ before: newestSeen(seen), now });
-      seen.entered.push(now);
-      if (seen.entered.length > enteredMax) seen.entered.shift();
+      entered.push({ before: latestTracked(tracker), now });
+      tracker.entered.push(now);
+      if (tracker.entered.length > maxConfigurations) tracker.entered.shift();
     }
   }
   return entered;
 }
 
-function restart(seen: SeenConfigurations, voters: readonly NodeId[], disk: Start['disk']): void {
-  seen.installing = null;
+function restart(tracker: ConfigurationTracker, voters: readonly NodeId[], disk: Start['disk']): void {
+  tracker.installing = null;
   const meta = disk.snapshot?.meta as SnapshotMeta | undefined;
-  const base: ConfigurationAt =
+  const base: ConfigurationEntry =
     meta === undefined ? { term: 0, index: 0, configuration: stable(voters) } : meta.configuration;
-  seen.entered = [base];
+  tracker.entered = [base];
   for (const { index, value } of disk.log) {
     const entry = value as LogEntry;
     if (index <= (disk.snapshot?.index ?? 0) || entry.kind !== 'configuration') continue;
-    seen.entered.push({ term: entry.term, index, configuration: entry.configuration });
+    tracker.entered.push({ term: entry.term, index, configuration: entry.configuration });
   }
 }
 
-function installed(seen: SeenConfigurations): void {
-  const { installing, entered } = seen;
+function installed(tracker: ConfigurationTracker): void {
+  const { installing, entered } = tracker;
   if (installing === null) return;
   const { base, index, keepSuffix } = installing;
-  seen.entered = [base, ...(keepSuffix ? entered.filter((later) => later.index > index) : [])];
-  seen.installing = null;
+  tracker.entered = [base, ...(keepSuffix ? entered.filter((later) => later.index > index) : [])];
+  tracker.installing = null;
 }
 
 /**
  * Returns whether the matching nodes form a quorum. It deliberately duplicates `isQuorum`, so that the
  * checker can find bugs in that function.
  */
-export function holdsQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
+export function hasQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
   return [voters, incoming ?? voters].every((side) => side.filter(holds).length >= majority(side.length));
 }
 
 /** Returns whether `next` may follow `before`. Voters may change only through a joint configuration. */
-export function isNextOf(before: Configuration, next: Configuration): boolean {
+export function isValidTransition(before: Configuration, next: Configuration): boolean {
   if (before.incoming === null) return sameNodes(before.voters, next.voters);
   return next.incoming === null && sameNodes(before.incoming, next.voters);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster, without } from './testing/index.js';
+import { TestCluster, excludingNodes } from './testing/index.js';
 
 /** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
 function behind(): TestCluster {
@@ -7,7 +7,7 @@ function behind(): TestCluster {
   cluster.elect('s1');
   for (let i = 0; i < 30; i++) {
     cluster.propose('s1', `${i}`);
-    cluster.settle(without('s3'));
+    cluster.settle(excludingNodes('s3'));
   }
   cluster.nowMs += cluster.options.heartbeatMs;
   return cluster;
@@ -17,7 +17,7 @@ function behind(): TestCluster {
 function receiveSnapshot(cluster: TestCluster): void {
   cluster.fire('s1', 'heartbeat');
   while (cluster.state('s3').installing === null) {
-    const [flight] = cluster.flights;
+    const [flight] = cluster.inFlight;
     if (flight === undefined) throw new Error('s3 received no snapshot');
     cluster.deliver(flight);
     for (const id of ['s1', 's2']) cluster.flush(id);
@@ -28,9 +28,9 @@ describe('snapshots with crashes and leader changes', () => {
   it('transfers leadership to a server that first needs a snapshot', () => {
     const cluster = behind();
     const transfer = cluster.transfer('s1', 's3');
-    cluster.pass(250);
+    cluster.advance(250);
     expect(cluster.leader()).toBe('s3');
-    expect(cluster.answered(transfer)).toEqual(['ok']);
+    expect(cluster.statusesOf(transfer)).toEqual(['ok']);
     expect(cluster.state('s3').commitIndex).toBe(32);
   });
 
@@ -38,12 +38,12 @@ describe('snapshots with crashes and leader changes', () => {
     const cluster = behind();
     for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
     cluster.fire('s1', 'heartbeat');
-    for (const flight of cluster.flights.splice(0)) if (flight.to === 's3') cluster.deliver(flight);
-    const answers = cluster.flights.splice(0);
+    for (const flight of cluster.inFlight.splice(0)) if (flight.to === 's3') cluster.deliver(flight);
+    const answers = cluster.inFlight.splice(0);
     const { offset } = cluster.state('s1').log;
     for (let i = 0; i < 10; i++) {
       cluster.propose('s1', `${i}`);
-      cluster.settle(without('s3'));
+      cluster.settle(excludingNodes('s3'));
     }
     expect(cluster.state('s1').log.offset).toBeGreaterThan(offset);
     for (const answer of answers) cluster.deliver(answer);
@@ -57,7 +57,7 @@ describe('snapshots with crashes and leader changes', () => {
     cluster.restart('s3');
     expect(cluster.state('s3').snapshot).toBeNull();
     for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-    cluster.pass(100);
+    cluster.advance(100);
     expect(cluster.state('s3').commitIndex).toBe(31);
   });
 
@@ -66,7 +66,7 @@ describe('snapshots with crashes and leader changes', () => {
     receiveSnapshot(cluster);
     cluster.crash('s1');
     cluster.elect('s2');
-    cluster.pass(100);
+    cluster.advance(100);
     expect(cluster.state('s3').commitIndex).toBe(32);
     expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
   });
@@ -83,10 +83,10 @@ describe('snapshots with crashes and leader changes', () => {
       cluster.crash(id);
       cluster.restart(id);
     }
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     const [request] = cluster.propose(cluster.leader() ?? '', 'next');
-    cluster.pass(100);
-    expect(cluster.answered(request)).toEqual(['ok']);
+    cluster.advance(100);
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
     for (const id of cluster.ids) expect(cluster.state(id).commitIndex).toBe(8);
   });
 });

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { firstConfiguration } from '../client/index.js';
+import { initialConfigurationId } from '../client/index.js';
 import { configurationOf } from './configuration.js';
 import { lastIndex } from './log.js';
 import type { InstallSnapshot } from './messages.js';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
 import {
-  acts,
+  essentialEffects,
   command,
   deliver,
   notes,
   nowMs,
   persisted,
   sent,
-  server,
+  createServer,
   step,
   TestCluster,
   timeout,
@@ -26,7 +26,7 @@ const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3):
   term,
   lastIncludedIndex,
   lastIncludedTerm,
-  configuration: { ...firstConfiguration, configuration: configurationOf(voters) },
+  configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
 });
 const arrive = (state: RaftState, message: InstallSnapshot) =>
   step(state, { type: 'deliver', now: nowMs, from: 'b', message, snapshot: {} });
@@ -34,14 +34,14 @@ const installed = (state: RaftState, index: number) =>
   step(state, { type: 'snapshotInstalled', now: nowMs, index });
 const metaOf = (index: number, term: number) => ({
   lastIncludedTerm: term,
-  configuration: { ...firstConfiguration, configuration: configurationOf(voters) },
+  configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
   compactedIndex: index,
   compactedTerm: term,
 });
 
 describe('taking snapshots (section 7)', () => {
   const applied = (options: object) => {
-    const state = server({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
+    const state = createServer({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
     deliver(state, 'b', {
       type: 'appendEntries',
       term: 2,
@@ -59,7 +59,7 @@ describe('taking snapshots (section 7)', () => {
     const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
     const meta = {
       lastIncludedTerm: 2,
-      configuration: { ...firstConfiguration, configuration: configurationOf(voters) },
+      configuration: { ...initialConfigurationId, configuration: configurationOf(voters) },
       compactedIndex: 2,
       compactedTerm: 1,
     };
@@ -87,7 +87,7 @@ describe('taking snapshots (section 7)', () => {
   });
 
   it('takes no snapshot while committed entries are still being applied', () => {
-    const state = server({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
+    const state = createServer({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
     deliver(state, 'b', {
       type: 'appendEntries',
       term: 2,
@@ -104,7 +104,7 @@ describe('taking snapshots (section 7)', () => {
 
 describe('installing snapshots (Figure 13)', () => {
   it('keeps the election timer running while it installs the snapshot that makes it a voter', () => {
-    const state = server({ currentTerm: 3, voters: ['b', 'c', 'd'] });
+    const state = createServer({ currentTerm: 3, voters: ['b', 'c', 'd'] });
     arrive(state, install(9, 3));
     expect(timeout(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
     installed(state, 9);
@@ -113,8 +113,8 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1] });
-    expect(acts(arrive(state, install(9, 3)))).toEqual([
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
+    expect(essentialEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
       {
         type: 'installSnapshot',
@@ -124,7 +124,7 @@ describe('installing snapshots (Figure 13)', () => {
       },
     ]);
     expect(lastIndex(state.log)).toBe(2);
-    expect(acts(installed(state, 9))).toEqual([
+    expect(essentialEffects(installed(state, 9))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
     expect(state).toMatchObject({
@@ -136,7 +136,7 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('retains later entries if the log contains the snapshot’s last included entry', () => {
-    const state = server({ currentTerm: 3, terms: [1, 2, 3, 3] });
+    const state = createServer({ currentTerm: 3, terms: [1, 2, 3, 3] });
     expect(arrive(state, install(2, 2)).find(({ type }) => type === 'installSnapshot')).toMatchObject({
       ops: [{ kind: 'compactTo', index: 2 }],
     });
@@ -146,19 +146,19 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('writes no log operations if the log is empty', () => {
-    const effects = arrive(server({ currentTerm: 3 }), install(2, 2));
+    const effects = arrive(createServer({ currentTerm: 3 }), install(2, 2));
     expect(effects.find(({ type }) => type === 'installSnapshot')).toMatchObject({ ops: [] });
   });
 
   it('discards the whole log if it conflicts with the snapshot', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1, 1, 1] });
+    const state = createServer({ currentTerm: 3, terms: [1, 1, 1, 1] });
     arrive(state, install(2, 2));
     installed(state, 2);
     expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [], epochRuns: [] });
   });
 
   it('discards a snapshot of already committed entries and responds with its match index', () => {
-    const state = server({ currentTerm: 3, terms: [1, 2, 3] });
+    const state = createServer({ currentTerm: 3, terms: [1, 2, 3] });
     deliver(state, 'b', {
       type: 'appendEntries',
       term: 3,
@@ -168,14 +168,14 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     });
-    expect(acts(arrive(state, install(2, 2))).slice(1)).toEqual([
+    expect(essentialEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
     ]);
     expect(state.installing).toBeNull();
   });
 
   it('acknowledges only durable entries in response to a stale snapshot', () => {
-    const state = server({ currentTerm: 3, terms: [1] });
+    const state = createServer({ currentTerm: 3, terms: [1] });
     deliver(state, 'b', {
       type: 'appendEntries',
       term: 3,
@@ -195,7 +195,7 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('takes no snapshot during an installation, and sends no response if no leader is known', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
+    const state = createServer({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
     const message = { type: 'appendEntries', term: 3, prevLogIndex: 2, prevLogTerm: 1, entries: [] } as const;
     deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
     arrive(state, install(9, 3));
@@ -206,14 +206,14 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('rejects a snapshot from an earlier term', () => {
-    const state = server({ currentTerm: 4, terms: [1] });
-    expect(acts(arrive(state, install(9, 3)))).toEqual([
+    const state = createServer({ currentTerm: 4, terms: [1] });
+    expect(essentialEffects(arrive(state, install(9, 3)))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
     ]);
   });
 
   it('installs a snapshot that arrives while its own snapshot is being written', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
+    const state = createServer({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
     deliver(state, 'b', {
       type: 'appendEntries',
       term: 3,
@@ -235,7 +235,7 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('drops a second snapshot during an installation and reports the first to the new leader', () => {
-    const state = server({ currentTerm: 3 });
+    const state = createServer({ currentTerm: 3 });
     arrive(state, install(9, 3));
     const late = {
       type: 'deliver',
@@ -251,7 +251,7 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1] });
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
     step(state, { type: 'snapshotRejected', now: nowMs, reason: 'digest' });
     expect(state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
@@ -259,7 +259,7 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('rejects entries and starts no election during an installation', () => {
-    const state = server({ currentTerm: 3, terms: [1, 1] });
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
     arrive(state, install(9, 3));
     const message = {
       type: 'appendEntries',
@@ -271,7 +271,7 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     } as const;
     expect(sent(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
-    expect(acts(timeout(state, 'election'))).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    expect(essentialEffects(timeout(state, 'election'))).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
     expect(lastIndex(state.log)).toBe(2);
     expect(state.commitIndex).toBe(0);
   });
@@ -315,7 +315,7 @@ describe('a follower that needs compacted entries', () => {
       cluster.nowMs += cluster.options.heartbeatMs;
     }
     expect(sentCount(cluster)).toBe(2);
-    cluster.pass(200);
+    cluster.advance(200);
     expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
@@ -325,31 +325,31 @@ describe('a follower that needs compacted entries', () => {
     cluster.fire('s1', 'heartbeat');
     for (;;) {
       cluster.flush();
-      const flight = cluster.flights.find(stuck);
+      const flight = cluster.inFlight.find(stuck);
       if (flight === undefined) break;
       cluster.deliver(flight);
     }
     for (let i = 0; i < 5; i++) {
       cluster.fire('s1', 'heartbeat');
       cluster.propose('s1', `meanwhile ${i}`);
-      for (const flight of cluster.flights.filter(stuck)) cluster.deliver(flight);
+      for (const flight of cluster.inFlight.filter(stuck)) cluster.deliver(flight);
       cluster.flush();
     }
-    expect(cluster.flights.filter((flight) => !stuck(flight))).toHaveLength(1);
+    expect(cluster.inFlight.filter((flight) => !stuck(flight))).toHaveLength(1);
     expect(sentCount(cluster)).toBe(1);
   });
 
   it('is not sent a second snapshot when its link reconnects during the transfer', () => {
-    const state = cluster3Leader(false);
+    const state = leaderSendingSnapshot(false);
     const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
     for (const type of ['peerDown', 'peerUp'] as const) step(state, { type, now: nowMs, peer: 'b' });
-    const asked = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
-    expect(deliver(state, 'b', { ...rejection, ...asked })).toEqual([]);
+    const conflict = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
+    expect(deliver(state, 'b', { ...rejection, ...conflict })).toEqual([]);
     expect(modeOf(state)).toBe('snapshot');
   });
 
   it('stays in snapshot mode until a response shows that it no longer needs the snapshot', () => {
-    const state = cluster3Leader(false);
+    const state = leaderSendingSnapshot(false);
     const answer = (to: RaftState, matchIndex: number) =>
       deliver(to, 'b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
     expect(answer(state, 4)).toEqual([]);
@@ -357,13 +357,13 @@ describe('a follower that needs compacted entries', () => {
     answer(state, 5);
     expect(modeOf(state)).toBe('replicate');
     // With no transfer in progress, the same response triggers a snapshot.
-    const anew = cluster3Leader();
-    step(anew, { type: 'peerDown', now: nowMs, peer: 'b' });
-    expect(answer(anew, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
+    const probing = leaderSendingSnapshot();
+    step(probing, { type: 'peerDown', now: nowMs, peer: 'b' });
+    expect(answer(probing, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
   });
 
   it('is probed again if it never confirms installing a received snapshot', () => {
-    const state = cluster3Leader();
+    const state = leaderSendingSnapshot();
     const before = sent(timeout(state, 'heartbeat', nowMs + 1_999)).find(({ to }) => to === 'b');
     expect(before?.message).toMatchObject({ type: 'appendEntries', prevLogIndex: 5 });
     expect(modeOf(state)).toBe('snapshot');
@@ -376,12 +376,12 @@ describe('a follower that needs compacted entries', () => {
  * Creates a leader whose log is compacted up to index 5. If `isSent`, `b` has received its snapshot at
  * `nowMs`.
  */
-function cluster3Leader(isSent = true): RaftState {
+function leaderSendingSnapshot(isSent = true): RaftState {
   const state = raftServer.create({
     self: 'a',
     run: 'run',
     voters: ['a', 'b', 'c'],
-    options: server().options,
+    options: createServer().options,
     seed: 1,
   });
   const disk = {
@@ -391,7 +391,7 @@ function cluster3Leader(isSent = true): RaftState {
       index: 5,
       meta: {
         ...metaOf(5, 1),
-        configuration: { ...firstConfiguration, configuration: configurationOf(['a', 'b', 'c']) },
+        configuration: { ...initialConfigurationId, configuration: configurationOf(['a', 'b', 'c']) },
       },
     },
   };
@@ -446,7 +446,7 @@ describe('recovery (Figure 2: persistent state)', () => {
       role: { name: 'follower' },
       leader: null,
     });
-    cluster.pass(1_000);
+    cluster.advance(1_000);
     expect(cluster.state('s2').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
@@ -456,20 +456,20 @@ describe('recovery (Figure 2: persistent state)', () => {
     cluster.propose('s1', 'kept');
     cluster.settle();
     cluster.propose('s1', 'torn');
-    for (const flight of [...cluster.flights]) cluster.deliver(flight);
+    for (const flight of [...cluster.inFlight]) cluster.deliver(flight);
     // s2 has the entry only in memory and has not acknowledged it.
     expect(lastIndex(cluster.state('s2').log)).toBe(3);
-    expect(cluster.flights).toEqual([]);
+    expect(cluster.inFlight).toEqual([]);
     cluster.crash('s2');
     cluster.restart('s2');
     expect(lastIndex(cluster.state('s2').log)).toBe(2);
-    cluster.pass(500);
+    cluster.advance(500);
     expect(lastIndex(cluster.state('s2').log)).toBe(lastIndex(cluster.state('s1').log));
   });
 
   it('throws on startup if the disk contents are invalid', () => {
     const start = (disk: object) => {
-      const state = server();
+      const state = createServer();
       return () => raftServer.step(state, { type: 'start', now: nowMs, disk: { ...emptyDisk, ...disk } });
     };
     expect(start({ values: { hardState: { currentTerm: -1, votedFor: null } } })).toThrow();
@@ -480,7 +480,7 @@ describe('recovery (Figure 2: persistent state)', () => {
   });
 
   it('skips entries on disk that the snapshot covers', () => {
-    const state = server();
+    const state = createServer();
     const log = [1, 2, 3].map((index) => ({ index, value: command(1) }));
     const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
     step(state, { type: 'start', now: nowMs, disk });
@@ -488,7 +488,7 @@ describe('recovery (Figure 2: persistent state)', () => {
   });
 
   it('sends no vote response before the vote is durable', () => {
-    const state = server({ currentTerm: 1 });
+    const state = createServer({ currentTerm: 1 });
     const effects = deliver(state, 'b', {
       type: 'requestVote',
       term: 1,

@@ -1,7 +1,7 @@
-import { assert, type DiskOp, type Index, type NodeId, note, type Reign } from '../../core/index.js';
-import { promise, settleSnapshot, snapshotIfDue, startAt } from '../log/index.js';
-import { inForceAt, startFrom } from './configuration-history.js';
-import { hearLeader } from './follower.js';
+import { assert, type DiskOp, type Index, type NodeId, note, type Epoch } from '../../core/index.js';
+import { sendWhenDurable, completeSnapshot, snapshotIfDue, resetToSnapshot } from '../log/index.js';
+import { configurationAt, restoreConfigurations } from './configuration-history.js';
+import { acceptLeader } from './follower.js';
 import * as logs from './log.js';
 import type { InstallSnapshot } from './messages.js';
 import { becomeSnapshot } from './progress.js';
@@ -18,13 +18,13 @@ export function takeSnapshotIfDue(step: Step): void {
     const lastIncludedTerm = logs.termAt(state.log, index);
     const compactedTerm = logs.termAt(state.log, compactedIndex);
     assert(lastIncludedTerm !== null && compactedTerm !== null, 'the terms at the snapshot and compaction indexes are known');
-    const configuration = inForceAt(state, index);
+    const configuration = configurationAt(state, index);
     return { lastIncludedTerm, configuration, compactedIndex, compactedTerm };
   });
 }
 
 export function onSnapshotTaken({ state }: Step): void {
-  const { compactedIndex, compactedTerm: term } = settleSnapshot(state);
+  const { compactedIndex, compactedTerm: term } = completeSnapshot(state);
   logs.compactTo(state.log, compactedIndex, { term });
 }
 
@@ -55,10 +55,10 @@ export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void
  */
 export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnapshot): void {
   const { state } = step;
-  const isLed = hearLeader(step, from);
+  const isAccepted = acceptLeader(step, from);
   const index = message.lastIncludedIndex;
-  if (!isLed || state.installing !== null || index <= state.commitIndex) {
-    if (isLed && index <= state.commitIndex) refuseStale(step, from, index);
+  if (!isAccepted || state.installing !== null || index <= state.commitIndex) {
+    if (isAccepted && index <= state.commitIndex) acknowledgeStaleSnapshot(step, from, index);
     return;
   }
   const { log } = state;
@@ -77,16 +77,16 @@ export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnap
 }
 
 /** Returns whether the log contains the snapshot's last entry, in which case later entries are retained. */
-function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Reign): boolean {
+function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Epoch): boolean {
   return logs.termAt(log, index) === lastIncludedTerm;
 }
 
 /** Responds to a snapshot that covers only committed entries, so that the leader resumes sending entries. */
-function refuseStale(step: Step, from: NodeId, index: Index): void {
+function acknowledgeStaleSnapshot(step: Step, from: NodeId, index: Index): void {
   const { commitIndex, currentTerm: term, durability } = step.state;
   note(step, 'snapshot-stale', { from, index, commitIndex });
   const matchIndex = Math.min(commitIndex, durability.durableIndex);
-  promise(step, from, { type: 'installSnapshotResponse', term, matchIndex });
+  sendWhenDurable(step, from, { type: 'installSnapshotResponse', term, matchIndex });
 }
 
 /** Updates the log and notifies the leader once the snapshot is in the store and on disk. */
@@ -104,11 +104,11 @@ export function onSnapshotInstalled(step: Step): void {
     durability.durableIndex = index;
   }
   durability.durableIndex = Math.max(durability.durableIndex, index);
-  startAt(state, installing);
-  startFrom(state, meta.configuration, index, keepSuffix);
+  resetToSnapshot(state, installing);
+  restoreConfigurations(state, meta.configuration, index, keepSuffix);
   // The leader may have changed since the snapshot was sent. The index is still valid, because every leader
   // has all committed entries.
-  if (leader !== null) promise(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
+  if (leader !== null) sendWhenDurable(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
 }
 
 /** Abandons a snapshot that was corrupt or did not match its message. The leader will retry. */

@@ -5,22 +5,22 @@ import {
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
+  type Epoch,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
-import { firstConfiguration } from '../client/index.js';
+import { initialConfigurationId } from '../client/index.js';
 import {
-  type Applying,
-  createApplying,
+  type ApplyState,
+  createApplyState,
   createDurability,
   createLeaseState,
   type Durability,
   type Lease,
   type LeaseState,
-  type Requests,
+  type LeaderRequests,
 } from '../log/index.js';
-import { type Configuration, type ConfigurationAt, configurationOf } from './configuration.js';
+import { type Configuration, type ConfigurationEntry, configurationOf } from './configuration.js';
 import { createLog, type Log } from './log.js';
 import type { RaftOptions } from './options.js';
 
@@ -43,7 +43,7 @@ export type Progress = {
   readonly inflight: { readonly lastIndex: Index; readonly bytes: number }[];
   inflightBytes: number;
   /** Time of the follower's last response, in ms. */
-  heardAt: number;
+  lastResponseAt: number;
   /** The highest heartbeat round that the follower has acknowledged. */
   round: number;
   /** The commit index most recently sent to the follower. */
@@ -54,17 +54,17 @@ export type Progress = {
    * In `snapshot` mode, the time at which to probe again if the follower has not confirmed the installation.
    * Null during the transfer.
    */
-  installBy: number | null;
+  installDeadline: number | null;
 };
 
 /** Identifies an administrator's request, which is answered when the change completes. */
-export type ControlAsker = { readonly client: NodeId; readonly request: number };
+export type ControlRequester = { readonly client: NodeId; readonly request: number };
 
 /**
  * A new server's progress in catching up (dissertation 4.2.1). Each round replicates the entries that existed
  * when the round began.
  */
-export type CatchUp = {
+export type CatchUpProgress = {
   readonly node: NodeId;
   round: number;
   roundStartedAt: number;
@@ -73,24 +73,24 @@ export type CatchUp = {
 };
 
 /** A change of voters that the leader is carrying out. */
-export type Change = {
+export type Reconfiguration = {
   readonly target: readonly NodeId[];
-  readonly askers: ControlAsker[];
+  readonly requesters: ControlRequester[];
   /** The catch-up progress of the new servers, or null until they have been added as learners. */
-  newcomers: CatchUp[] | null;
+  newcomers: CatchUpProgress[] | null;
   /** The time by which the new servers must have caught up. */
   readonly deadlineAt: number;
 };
 
 /** A leadership transfer in progress (dissertation 3.10). */
-export type Transfer = {
+export type LeadershipTransfer = {
   readonly to: NodeId;
-  readonly askers: ControlAsker[];
+  readonly requesters: ControlRequester[];
   readonly deadlineAt: number;
   timeoutNowSent: boolean;
 };
 
-export type LeaderRole = Requests & {
+export type LeaderRole = LeaderRequests & {
   readonly name: 'leader';
   /** The replication targets: the other members, and servers whose removal is not yet committed. */
   others: readonly NodeId[];
@@ -100,8 +100,8 @@ export type LeaderRole = Requests & {
   noticeIndex: Index | null;
   /** Total size of the uncommitted log entries, in bytes. */
   uncommittedBytes: number;
-  change: Change | null;
-  transfer: Transfer | null;
+  change: Reconfiguration | null;
+  transfer: LeadershipTransfer | null;
   /**
    * True if this leader has been removed from the configuration and has already tried to transfer leadership.
    */
@@ -126,24 +126,24 @@ export type Role =
  * because some entries are retained for slow followers.
  */
 export type SnapshotMeta = {
-  readonly lastIncludedTerm: Reign;
+  readonly lastIncludedTerm: Epoch;
   /** The configuration in effect at the snapshot's index. */
-  readonly configuration: ConfigurationAt;
+  readonly configuration: ConfigurationEntry;
   readonly compactedIndex: Index;
-  readonly compactedTerm: Reign;
+  readonly compactedTerm: Epoch;
 };
 
 /** The state of a Raft server: the variables of Figure 2 plus implementation state. It is plain data. */
 export type RaftState = JumpGuard &
   LeaseState &
-  Applying<SnapshotMeta> & {
+  ApplyState<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
     readonly random: RandomState;
     /** The latest configuration in the log. See `configuration-history.ts`. */
     configuration: Configuration;
-    readonly configurations: ConfigurationAt[];
-    currentTerm: Reign;
+    readonly configurations: ConfigurationEntry[];
+    currentTerm: Epoch;
     votedFor: NodeId | null;
     log: Log;
     role: Role;
@@ -152,7 +152,7 @@ export type RaftState = JumpGuard &
      * A transfer that this node began while it was leader. Its requesters get their response once the new
      * leader is known.
      */
-    handing: Pick<Transfer, 'to' | 'askers'> | null;
+    pendingTransfer: Pick<LeadershipTransfer, 'to' | 'requesters'> | null;
     readonly durability: Durability;
     nextQuery: number;
   };
@@ -166,16 +166,16 @@ export function createState(init: ProcessInit<RaftOptions>): RaftState {
     options: init.options,
     random: seedRandom(init.seed, 'raft'),
     configuration,
-    configurations: [{ ...firstConfiguration, configuration }],
+    configurations: [{ ...initialConfigurationId, configuration }],
     currentTerm: 0,
     votedFor: null,
     log: createLog({ term: 0 }),
-    ...createApplying(),
+    ...createApplyState(),
     role: { name: 'follower' },
     leader: null,
     ...createLeaseState(),
     durability: createDurability(),
-    handing: null,
+    pendingTransfer: null,
     nextQuery: 1,
   };
 }

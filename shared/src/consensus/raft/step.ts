@@ -4,16 +4,16 @@ import {
   nextInt,
   note,
   type WriteId,
-  type WritingStepOf,
+  type WritingStepContext,
 } from '../../core/index.js';
-import { commitEntries, cutFrom, writeEntry, writeHardState } from '../log/index.js';
+import { commitEntries, truncateAndPersist, writeEntry, writeHardState } from '../log/index.js';
 import { votersOf } from './configuration.js';
-import { enterConfiguration, rollBackTo } from './configuration-history.js';
+import { addConfiguration, rollBackConfigurations } from './configuration-history.js';
 import * as logs from './log.js';
 import type { RaftMessage } from './messages.js';
 import type { RaftState } from './state.js';
 
-export type Step = WritingStepOf<RaftState, RaftMessage>;
+export type Step = WritingStepContext<RaftState, RaftMessage>;
 
 export const electionTimer = 'election';
 export const heartbeatTimer = 'heartbeat';
@@ -49,15 +49,15 @@ export function appendToLog(step: Step, entries: readonly logs.LogEntry[]): Writ
   for (const entry of entries) {
     const index = logs.append(state.log, entry);
     write = writeEntry(step, index, entry);
-    if (entry.kind === 'configuration') enterConfiguration(state, entry.term, index, entry.configuration);
+    if (entry.kind === 'configuration') addConfiguration(state, entry.term, index, entry.configuration);
   }
   return write;
 }
 
 /** Deletes the entries from `index` onwards and rolls back any configurations among them. */
 export function truncateLog(step: Step, index: Index): void {
-  cutFrom(step, step.state.log, index);
-  if (rollBackTo(step.state, index)) {
+  truncateAndPersist(step, step.state.log, index);
+  if (rollBackConfigurations(step.state, index)) {
     note(step, 'configuration-rolled-back', { voters: votersOf(step.state.configuration).join(' ') });
   }
 }
@@ -65,6 +65,6 @@ export function truncateLog(step: Step, index: Index): void {
 /** Advances the commit index and applies the newly committed entries (`lastApplied` in section 5.3). */
 export function commitUpTo(step: Step, index: Index): void {
   commitEntries(step, step.state.log, index, (entry) => {
-    return { reign: entry.term, command: entry.kind === 'command' ? entry.command : null };
+    return { epoch: entry.term, command: entry.kind === 'command' ? entry.command : null };
   });
 }

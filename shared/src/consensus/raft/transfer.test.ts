@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import type { Reign } from '../../core/index.js';
+import type { Epoch } from '../../core/index.js';
 import type { RaftMessage } from './messages.js';
 import type { RaftState } from './state.js';
 import {
   append,
   deliver,
-  entry,
-  type Flight,
-  lead,
+  configurationEntry,
+  type InFlightMessage,
+  electAsLeader,
   notes,
   nowMs,
   persisted,
   sent,
-  server,
-  stable,
+  createServer,
+  stableConfiguration,
   TestCluster,
   timeout,
 } from './testing/index.js';
@@ -33,17 +33,17 @@ const write = (request: number): RaftMessage => ({
   configuration: { term: 0, index: 0 },
   requests: [{ request, mode: 'write', body: new Uint8Array(8) }],
 });
-const accepted = (matchIndex: number, term: Reign): RaftMessage => ({
+const accepted = (matchIndex: number, term: Epoch): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
   matchIndex,
   round: 0,
 });
-const timeoutNow = (term: Reign): RaftMessage => ({ type: 'timeoutNow', term });
+const timeoutNow = (term: Epoch): RaftMessage => ({ type: 'timeoutNow', term });
 
 /** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
-const leading = (options = {}): RaftState => lead(server({ voters: ['a', 'b', 'c'] }, options));
+const leading = (options = {}): RaftState => electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
 const done = (request: number) => ({ request, status: 'ok', result: new Uint8Array() });
 
 describe('leadership transfer (dissertation 3.10)', () => {
@@ -55,10 +55,10 @@ describe('leadership transfer (dissertation 3.10)', () => {
     cluster.settle(({ message }) => message.type !== 'requestPreVote');
     expect(cluster.leader()).toBe('s3');
     expect(cluster.state('s3').currentTerm).toBe(currentTerm + 1);
-    expect(cluster.answers).toEqual([done(request)]);
+    expect(cluster.responses).toEqual([done(request)]);
     const again = cluster.transfer('s1', 's3');
     cluster.settle();
-    expect(cluster.answers).toContainEqual(done(again));
+    expect(cluster.responses).toContainEqual(done(again));
   });
 
   it('asks the requester to retry if a different server becomes leader', () => {
@@ -67,7 +67,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     const request = cluster.transfer('s1', 's3');
     cluster.settle(({ message }) => message.type !== 'timeoutNow');
     cluster.elect('s2');
-    expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 
   it('sends TimeoutNow only after the target has the whole log', () => {
@@ -83,7 +83,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
     const [request] = cluster.propose('s1', 'x');
-    expect(cluster.answers).toContainEqual({ request, status: 'busy' });
+    expect(cluster.responses).toContainEqual({ request, status: 'busy' });
     cluster.settle();
     cluster.propose('s2', 'x');
     cluster.settle();
@@ -107,12 +107,12 @@ describe('leadership transfer (dissertation 3.10)', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
-    const silent = ({ from, to }: Flight): boolean => from !== 's2' && to !== 's2';
-    cluster.pass(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
-    expect(cluster.answers).toContainEqual({ request, status: 'refused', reason: 'not-transferred' });
+    const silent = ({ from, to }: InFlightMessage): boolean => from !== 's2' && to !== 's2';
+    cluster.advance(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
+    expect(cluster.responses).toContainEqual({ request, status: 'refused', reason: 'not-transferred' });
     const [next] = cluster.propose('s1', 'x');
     cluster.settle(silent);
-    expect(cluster.answers).toContainEqual(expect.objectContaining({ request: next, status: 'ok' }));
+    expect(cluster.responses).toContainEqual(expect.objectContaining({ request: next, status: 'ok' }));
   });
 
   it('resends a lost TimeoutNow', () => {
@@ -120,7 +120,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
     let lost = 0;
-    cluster.pass(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
+    cluster.advance(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
     expect(cluster.leader()).toBe('s2');
   });
 
@@ -159,7 +159,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   );
 
   it('ignores TimeoutNow from an earlier term', () => {
-    const state = server({ currentTerm: 3 });
+    const state = createServer({ currentTerm: 3 });
     expect(deliver(state, 'b', timeoutNow(2))).toEqual([]);
     expect(state.role.name).toBe('follower');
   });
@@ -202,17 +202,17 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
-  const underWay = () => {
+  const startTransfer = () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
-    const flight = cluster.flights.find(({ message }) => message.type === 'timeoutNow');
+    const flight = cluster.inFlight.find(({ message }) => message.type === 'timeoutNow');
     if (flight === undefined) throw new Error('the leader sent no TimeoutNow');
     return { cluster, request, flight };
   };
 
   it('elects the target immediately if the leader crashes after sending TimeoutNow', () => {
-    const { cluster, flight } = underWay();
+    const { cluster, flight } = startTransfer();
     cluster.crash('s1');
     cluster.deliver(flight);
     cluster.settle();
@@ -220,28 +220,28 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('keeps the old leader if the target crashes before receiving TimeoutNow', () => {
-    const { cluster, request } = underWay();
+    const { cluster, request } = startTransfer();
     cluster.crash('s2');
-    cluster.pass(400);
-    expect(cluster.answered(request)).toEqual(['not-transferred']);
+    cluster.advance(400);
+    expect(cluster.statusesOf(request)).toEqual(['not-transferred']);
     const [next] = cluster.propose('s1', 'x');
     cluster.settle();
-    expect(cluster.answered(next)).toEqual(['ok']);
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
   it('still elects a leader if the target’s election fails', () => {
-    const { cluster } = underWay();
+    const { cluster } = startTransfer();
     let lost = 0;
-    cluster.pass(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
+    cluster.advance(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
     const leader = cluster.leader() ?? '';
     const [next] = cluster.propose(leader, 'x');
     cluster.settle();
-    expect(cluster.answered(next)).toEqual(['ok']);
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
   it('a removed server ignores TimeoutNow', () => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-    const removal = append([entry(1, stable('b', 'c'))], { leaderCommit: 1 });
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    const removal = append([configurationEntry(1, stableConfiguration('b', 'c'))], { leaderCommit: 1 });
     deliver(state, 'b', removal);
     expect(deliver(state, 'b', timeoutNow(1))).toEqual([]);
     expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });

@@ -1,48 +1,48 @@
 import { type NodeId, note } from '../../core/index.js';
-import { forgoLease } from '../log/index.js';
+import { disableLease } from '../log/index.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { isHeard, progressOf } from './progress.js';
+import { isRecentlyActive, progressOf } from './progress.js';
 import { replicateTo } from './replication.js';
-import { addAsker, answerControl } from './requests.js';
-import type { ControlAsker, LeaderRole, Transfer } from './state.js';
+import { addRequester, respondToControl } from './requests.js';
+import type { ControlRequester, LeaderRole, LeadershipTransfer } from './state.js';
 import { type Step, send } from './step.js';
 
 /**
  * Handles a request to transfer leadership to `to` (dissertation 3.10). It succeeds immediately if `to` is
  * already the leader.
  */
-export function onTransferLeadership(step: Step, leader: LeaderRole, asker: ControlAsker, to: NodeId): void {
+export function onTransferLeadership(step: Step, leader: LeaderRole, requester: ControlRequester, to: NodeId): void {
   const { configuration, self } = step.state;
   const { transfer } = leader;
   const { voters, incoming } = configuration;
-  if (!(incoming ?? voters).includes(to)) return answerControl(step, [asker], 'bad-voters');
+  if (!(incoming ?? voters).includes(to)) return respondToControl(step, [requester], 'bad-voters');
   if (transfer === null) {
-    if (to === self) answerControl(step, [asker], 'done');
-    else beginTransfer(step, leader, to, [asker]);
-  } else if (transfer.to !== to) answerControl(step, [asker], 'another-under-way');
-  else if (!addAsker(transfer.askers, asker)) answerControl(step, [asker], 'busy');
+    if (to === self) respondToControl(step, [requester], 'done');
+    else beginTransfer(step, leader, to, [requester]);
+  } else if (transfer.to !== to) respondToControl(step, [requester], 'another-under-way');
+  else if (!addRequester(transfer.requesters, requester)) respondToControl(step, [requester], 'busy');
 }
 
 /** Starts a leadership transfer. The leader accepts no writes while the target catches up. */
-function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, askers: ControlAsker[]): void {
+function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, requesters: ControlRequester[]): void {
   const deadlineAt = step.now + step.state.options.electionTimeoutMaxMs;
-  leader.transfer = { to, askers, deadlineAt, timeoutNowSent: false };
+  leader.transfer = { to, requesters, deadlineAt, timeoutNowSent: false };
   note(step, 'transfer-began', { to });
-  pursueTransfer(step, leader, leader.transfer);
+  advanceTransfer(step, leader, leader.transfer);
 }
 
 /** Replicates the log to the transfer's target, and sends it TimeoutNow once it has every entry. */
-export function pursueTransfer(step: Step, leader: LeaderRole, transfer: Transfer): void {
+export function advanceTransfer(step: Step, leader: LeaderRole, transfer: LeadershipTransfer): void {
   if (transfer.timeoutNowSent) return;
   const { matchIndex } = progressOf(leader, transfer.to);
   if (matchIndex < logs.lastIndex(step.state.log)) replicateTo(step, leader, transfer.to);
   else sendTimeoutNow(step, leader, transfer);
 }
 
-function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: Transfer): void {
+function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: LeadershipTransfer): void {
   transfer.timeoutNowSent = true;
-  forgoLease(leader.lease);
+  disableLease(leader.lease);
   send(step, transfer.to, { type: 'timeoutNow', term: step.state.currentTerm });
 }
 
@@ -50,7 +50,7 @@ function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: Transfer): voi
  * Resends TimeoutNow on each heartbeat, and aborts the transfer if the target has not taken over within an
  * election timeout.
  */
-export function tendTransfer(step: Step, leader: LeaderRole): void {
+export function tickTransfer(step: Step, leader: LeaderRole): void {
   const { transfer } = leader;
   if (transfer === null) return;
   if (step.now < transfer.deadlineAt) {
@@ -59,7 +59,7 @@ export function tendTransfer(step: Step, leader: LeaderRole): void {
   }
   leader.transfer = null;
   note(step, 'transfer-given-up', { to: transfer.to });
-  answerControl(step, transfer.askers, 'not-transferred');
+  respondToControl(step, transfer.requesters, 'not-transferred');
 }
 
 /**
@@ -67,10 +67,10 @@ export function tendTransfer(step: Step, leader: LeaderRole): void {
  * (dissertation 4.2.2). This saves an election timeout. If the transfer has already been tried, the leader
  * steps down.
  */
-export function handOver(step: Step, leader: LeaderRole): void {
+export function handOverLeadership(step: Step, leader: LeaderRole): void {
   const { configuration } = step.state;
   const match = (node: NodeId): number =>
-    isHeard(step, leader, node) ? progressOf(leader, node).matchIndex : 0;
+    isRecentlyActive(step, leader, node) ? progressOf(leader, node).matchIndex : 0;
   const [best] = [...configuration.voters].sort((a, b) => match(b) - match(a));
   if (leader.handedOver || best === undefined) return stepDown(step, 'removed');
   leader.handedOver = true;

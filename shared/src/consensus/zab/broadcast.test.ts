@@ -1,26 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { sent } from '../../testing/index.js';
+import { sentMessages } from '../../testing/index.js';
 import { lastIndex } from '../log/index.js';
 import {
   ack,
   ackEpoch,
-  established,
-  five,
+  establishedLeader,
+  fiveVoters,
   propose,
   read,
-  reasons,
+  electionReasons,
   sentTo,
-  solo,
+  createServer,
   synchronize,
   transaction,
-  typesTo,
+  typesSentTo,
   write,
   zxid,
 } from './testing/index.js';
 
 describe('a follower in the broadcast phase', () => {
   test('appends transactions in order, without duplicates, and only from its leader', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     expect(a.deliver('c', propose(1, 2, transaction(1, 2)))).toEqual([]);
@@ -36,7 +36,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('ignores a transaction after an index gap, even if its zxid starts a new epoch', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
     a.deliver('c', propose(2, 1, transaction(1, 1)));
@@ -45,7 +45,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('acknowledges only durable transactions', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     const first = a.state.durability.lastWrite + 1;
@@ -61,7 +61,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('skips NEWLEADER when it reconnects to the leader of its current epoch', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
@@ -73,7 +73,7 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('ignores its leader’s messages from an earlier epoch', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.step({ type: 'peerDown', peer: 'c' });
@@ -85,20 +85,20 @@ describe('a follower in the broadcast phase', () => {
   });
 
   test('starts an election when its leader times out or disconnects, but not after its own sleep', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 0 });
     a.nowMs += 60_000;
     a.step({ type: 'clockJumped', byMs: 60_000 });
-    expect(reasons(a.fire('tick', 400))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    expect(electionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
     synchronize(a, 'c', 1);
-    expect(reasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['leader-gone']);
+    expect(electionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['leader-gone']);
   });
 
   test('ignores proposals with a future epoch or out-of-order zxids', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
     for (const zxids of [[zxid(3, 1)], [zxid(2, 2)], [zxid(2, 1), zxid(1, 1)]]) {
@@ -111,7 +111,7 @@ describe('a follower in the broadcast phase', () => {
 
 describe('a leader in the broadcast phase', () => {
   test('commits a transaction once it is durable on a quorum that has adopted the epoch', () => {
-    const a = established(five);
+    const a = establishedLeader(fiveVoters);
     a.deliver('z', write(1));
     a.flush();
     a.deliver('b', ack({ index: 1, next: 2 }));
@@ -125,18 +125,18 @@ describe('a leader in the broadcast phase', () => {
     // A follower that joins late learns the commit index from the next ping.
     a.deliver('d', { type: 'followerInfo', acceptedEpoch: 0 });
     a.deliver('d', ackEpoch());
-    expect(sent(a.fire('tick', 50))).toContainEqual(['d', expect.objectContaining({ committed: 1 })]);
+    expect(sentMessages(a.fire('tick', 50))).toContainEqual(['d', expect.objectContaining({ committed: 1 })]);
   });
 
   test('ignores an acknowledgement from another epoch', () => {
-    const a = established();
+    const a = establishedLeader();
     a.deliver('z', write(1));
     a.flush();
     expect(a.deliver('b', ack({ epoch: 0, index: 1, next: 2 }))).toEqual([]);
   });
 
   test('counts its own copy only once it is durable', () => {
-    const a = established();
+    const a = establishedLeader();
     a.deliver('z', write(1));
     a.deliver('b', ack({ index: 1, next: 2 }));
     expect(a.state.commitIndex).toBe(0);
@@ -145,35 +145,35 @@ describe('a leader in the broadcast phase', () => {
   });
 
   test('resends lost proposals once per ping response', () => {
-    const a = established();
+    const a = establishedLeader();
     a.deliver('z', write(1));
     a.fire('tick', 50);
     const lacking = ack({ next: 1, round: 1 });
-    expect(typesTo(a.deliver('b', lacking), 'b')).toEqual(['propose']);
-    expect(typesTo(a.deliver('b', lacking), 'b')).toEqual([]);
+    expect(typesSentTo(a.deliver('b', lacking), 'b')).toEqual(['propose']);
+    expect(typesSentTo(a.deliver('b', lacking), 'b')).toEqual([]);
     // An acknowledgement beyond the leader's history is ignored.
     a.deliver('b', ack({ index: 99, next: 100 }));
     expect(a.state.commitIndex).toBe(0);
-    expect(typesTo(a.deliver('z', write(2)), 'b')).toEqual(['propose']);
+    expect(typesSentTo(a.deliver('z', write(2)), 'b')).toEqual(['propose']);
   });
 
   test('also detects lost proposals from the response to a later ping', () => {
-    const a = established();
+    const a = establishedLeader();
     a.deliver('z', write(1));
     for (let ticks = 0; ticks < 3; ticks++) a.fire('tick', 50);
-    expect(typesTo(a.deliver('b', ack({ next: 1, round: 2 })), 'b')).toContain('propose');
+    expect(typesSentTo(a.deliver('b', ack({ next: 1, round: 2 })), 'b')).toContain('propose');
   });
 
   test('steps down when no majority responds, but not after its own sleep', () => {
-    const a = established();
+    const a = establishedLeader();
     a.nowMs += 60_000;
     a.step({ type: 'clockJumped', byMs: 60_000 });
-    expect(reasons(a.fire('tick', 400))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    expect(electionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
   test('serves a read once a quorum has acknowledged a new ping round', () => {
-    const a = established();
+    const a = establishedLeader();
     const asked = sentTo(a.deliver('z', read(7)), 'b');
     const round = asked.flatMap((message) => (message.type === 'ping' ? [message.round] : []))[0] ?? 0;
     expect(a.deliver('b', ack({ round: round - 1 }))).toEqual([]);

@@ -1,19 +1,19 @@
 import { nextChance, nextInt, pick, type RandomState } from '../../core/index.js';
-import { drawClientOptions } from '../client/index.js';
-import { parseOptions, ranges, transactionsMax, type ZabOptions } from './options.js';
+import { sampleClientOptions } from '../client/index.js';
+import { parseOptions, optionSpecs, maxTransactionsPerMessage, type ZabOptions } from './options.js';
 
 /**
  * Samples ZAB options for a simulation. Most samples use small messages, windows and histories, so that rare
  * paths run often.
  */
-export function drawOptions(random: RandomState): ZabOptions {
-  const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = ranges;
-  const drawnLimit = nextInt(random, syncLimit.min, pick(random, [8, syncLimit.max]));
+export function sampleOptions(random: RandomState): ZabOptions {
+  const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = optionSpecs;
+  const sampledLimit = nextInt(random, syncLimit.min, pick(random, [8, syncLimit.max]));
   return parseOptions({
     tickMs: nextInt(random, tickMs.min, pick(random, [80, tickMs.max])),
-    syncLimit: drawnLimit,
-    initLimit: nextInt(random, drawnLimit, initLimit.max),
-    transactionsPerMessageMax: pick(random, [1, 2, 8, 512, transactionsMax]),
+    syncLimit: sampledLimit,
+    initLimit: nextInt(random, sampledLimit, initLimit.max),
+    transactionsPerMessageMax: pick(random, [1, 2, 8, 512, maxTransactionsPerMessage]),
     bytesPerMessageMax: pick(random, [
       bytesPerMessageMax.min,
       bytesPerMessageMax.byDefault,
@@ -24,7 +24,7 @@ export function drawOptions(random: RandomState): ZabOptions {
     snapshotTrailingTransactions: pick(random, [0, 3, 20, 512]),
     pendingRequestsMax: pick(random, [64, 4_096]),
     outstandingMax: pick(random, [64, 16_384]),
-    ...drawClientOptions(random),
+    ...sampleClientOptions(random),
     localReads: nextChance(random, 0.3),
   });
 }

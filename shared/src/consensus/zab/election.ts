@@ -7,29 +7,29 @@ import {
   nextInt,
   note,
 } from '../../core/index.js';
-import { answerAllRetry } from '../client/index.js';
-import { follow } from './follower.js';
+import { respondRetryToAll } from '../client/index.js';
+import { becomeFollower } from './follower.js';
 import { compareHistories } from './history.js';
-import { lead } from './leader.js';
+import { becomeProspectiveLeader } from './leader.js';
 import type { Notification, Vote } from './messages.js';
-import { type LookingRole, type LookReason, ownHistory } from './state.js';
+import { type LookingRole, type ElectionReason, ownHistory } from './state.js';
 import { type Step, send, settleTimer, tickTimer, voteTimer } from './step.js';
-import { zxidText } from './zxid.js';
+import { formatZxid } from './zxid.js';
 
 /**
  * Maximum number of times that the candidacy backoff doubles after a server is elected but fails to establish
  * itself.
  */
-const doublingsMax = 3;
+const maxBackoffDoublings = 3;
 
 /** Gives up the current role, enters the looking state and starts a new election round. */
-export function lookForLeader(step: Step, reason: LookReason): void {
+export function lookForLeader(step: Step, reason: ElectionReason): void {
   const { state, effects } = step;
   // The server cannot report its history until the snapshot is installed.
   if (state.installing !== null) return;
   if (state.role.name === 'leading') {
-    answerAllRetry(step, state.role);
-    if (reason === 'no-quorum' && state.role.phase !== 'broadcast') makeWay(step);
+    respondRetryToAll(step, state.role);
+    if (reason === 'no-quorum' && state.role.phase !== 'broadcast') backOffCandidacy(step);
   }
   if (state.role.name !== 'looking') effects.push({ type: 'cancelTimer', timer: tickTimer });
   state.leader = null;
@@ -42,35 +42,35 @@ export function lookForLeader(step: Step, reason: LookReason): void {
  * Suspends this server's candidacy, with exponential backoff, after it was elected but failed to lead (for
  * example because of a slow disk). Otherwise the election would keep choosing it.
  */
-function makeWay({ state, now }: Step): void {
+function backOffCandidacy({ state, now }: Step): void {
   const { tickMs, syncLimit } = state.options;
-  const { times } = state.inVain;
-  state.inVain = { times: Math.min(times + 1, doublingsMax), untilMs: now + tickMs * syncLimit * 2 ** times };
+  const { times } = state.candidacyBackoff;
+  state.candidacyBackoff = { times: Math.min(times + 1, maxBackoffDoublings), untilMs: now + tickMs * syncLimit * 2 ** times };
 }
 
 /** Enters an election round and discards earlier votes, so that unreachable servers stop counting. */
 function enterRound(step: Step, round: number): LookingRole {
   const { state, now } = step;
   if (state.role.name === 'looking') stopSettling(step, state.role);
-  const role: LookingRole = { name: 'looking', vote: null, heard: {}, isSettling: false, since: now };
+  const role: LookingRole = { name: 'looking', vote: null, notifications: {}, isSettling: false, since: now };
   state.round = round;
   state.role = role;
   return role;
 }
 
 /** Sends this server's vote to all connected voters and schedules a retransmission. */
-function tellAll(step: Step, role: LookingRole): void {
+function broadcastVote(step: Step, role: LookingRole): void {
   const { state, effects } = step;
-  for (const node of state.linked) tell(step, role, node);
+  for (const node of state.connectedVoters) sendVote(step, role, node);
   const { tickMs } = state.options;
   effects.push({ type: 'setTimer', timer: voteTimer, afterMs: nextInt(state.random, tickMs, 2 * tickMs) });
 }
 
-function tell(step: Step, { vote, heard }: LookingRole, to: NodeId): void {
+function sendVote(step: Step, { vote, notifications }: LookingRole, to: NodeId): void {
   const { round } = step.state;
   const history = ownHistory(step.state);
-  const hears = heard[to] !== undefined;
-  send(step, to, { type: 'notification', round, state: 'looking', history, vote, hears });
+  const acked = notifications[to] !== undefined;
+  send(step, to, { type: 'notification', round, state: 'looking', history, vote, acked });
 }
 
 /** Resends the vote, or starts a new round if the vote has gone too long without producing a leader. */
@@ -85,19 +85,19 @@ export function onVoteTimeout(step: Step, role: LookingRole): void {
 /** Updates, broadcasts and counts the vote. Counting here lets a single voter elect itself. */
 function castVote(step: Step, role: LookingRole): void {
   updateVote(step, role);
-  tellAll(step, role);
+  broadcastVote(step, role);
   countVotes(step, role);
 }
 
 /** Sends a newly connected voter this server's vote, or announces that this server is leading. */
 export function onVoterUp(step: Step, voter: NodeId): void {
   const { role, round } = step.state;
-  if (role.name === 'looking') tell(step, role, voter);
-  if (role.name === 'leading') declare(step, voter, round);
+  if (role.name === 'looking') sendVote(step, role, voter);
+  if (role.name === 'leading') announceLeadership(step, voter, round);
 }
 
 export function onVoterDown(step: Step, role: LookingRole, voter: NodeId): void {
-  delete role.heard[voter];
+  delete role.notifications[voter];
   if (role.vote?.leader === voter) lookForLeader(step, 'candidate-gone');
   else countVotes(step, role);
 }
@@ -110,9 +110,9 @@ export function endElection(step: Step, role: LookingRole, leader: NodeId): void
   const { state, effects } = step;
   effects.push({ type: 'cancelTimer', timer: voteTimer });
   stopSettling(step, role);
-  if (leader !== state.self) return follow(step, leader);
-  lead(step);
-  for (const node of Object.keys(role.heard)) declare(step, node, state.round);
+  if (leader !== state.self) return becomeFollower(step, leader);
+  becomeProspectiveLeader(step);
+  for (const node of Object.keys(role.notifications)) announceLeadership(step, node, state.round);
 }
 
 export function onNotification(step: Step, from: NodeId, message: Notification): void {
@@ -123,20 +123,20 @@ export function onNotification(step: Step, from: NodeId, message: Notification):
     if (message.state !== 'looking') return;
     // An observer's round number must not affect the voters' rounds.
     if (state.voters.includes(from)) state.round = Math.max(state.round, message.round);
-    return declare(step, from, message.round);
+    return announceLeadership(step, from, message.round);
   }
   if (role.name === 'following') {
     // The leader has stepped down only if it is looking in a newer round. Older notifications may be delayed.
     if (from !== role.to || message.state !== 'looking' || message.round <= state.round) return;
-    lookForLeader(step, 'leader-looks');
-    if (state.role.name === 'looking') takeVote(step, state.role, from, message);
+    lookForLeader(step, 'leader-looking');
+    if (state.role.name === 'looking') receiveVote(step, state.role, from, message);
     return;
   }
   // Ignore delayed messages from a disconnected server. On reconnecting, it gets this server's vote and
   // responds.
-  if (!state.linked.includes(from)) return;
-  if (message.round < state.round) return tell(step, role, from);
-  if (message.state === 'looking') return takeVote(step, role, from, message);
+  if (!state.connectedVoters.includes(from)) return;
+  if (message.round < state.round) return sendVote(step, role, from);
+  if (message.state === 'looking') return receiveVote(step, role, from, message);
   // Follow the announced leader directly. It tracks its own quorum, and announces itself only to servers that
   // can reach it.
   state.round = message.round;
@@ -147,34 +147,34 @@ export function onNotification(step: Step, from: NodeId, message: Notification):
  * Announces this server's leadership to a looking server. It uses at least the recipient's round, because
  * older rounds are ignored.
  */
-function declare(step: Step, to: NodeId, askedIn: number): void {
+function announceLeadership(step: Step, to: NodeId, requestRound: number): void {
   const { state } = step;
-  const round = Math.max(state.round, askedIn);
+  const round = Math.max(state.round, requestRound);
   const history = ownHistory(state);
   const vote = { leader: state.self, ...history };
-  send(step, to, { type: 'notification', round, state: 'leading', history, vote, hears: true });
+  send(step, to, { type: 'notification', round, state: 'leading', history, vote, acked: true });
 }
 
-function takeVote(step: Step, before: LookingRole, from: NodeId, message: Notification): void {
-  const { round, history, vote, hears } = message;
+function receiveVote(step: Step, before: LookingRole, from: NodeId, message: Notification): void {
+  const { round, history, vote, acked } = message;
   const isNewRound = round > step.state.round;
   const role = isNewRound ? enterRound(step, round) : before;
-  const known = role.heard[from];
+  const known = role.notifications[from];
   // Keep the best vote seen from this sender in the round, because an older notification may arrive late.
-  role.heard[from] = {
+  role.notifications[from] = {
     history,
     vote: isBetter(vote, known?.vote ?? null) ? vote : (known?.vote ?? null),
-    hears: hears || known?.hears === true,
+    acked: acked || known?.acked === true,
   };
   if (role.vote?.leader === from) role.since = step.now;
-  if (updateVote(step, role) || isNewRound) tellAll(step, role);
-  else if (known === undefined) tell(step, role, from);
+  if (updateVote(step, role) || isNewRound) broadcastVote(step, role);
+  else if (known === undefined) sendVote(step, role, from);
   countVotes(step, role);
 }
 
 /** Reconsiders the vote once this server's history is durable, which allows it to become a candidate. */
 export function onOwnHistoryWritten(step: Step, role: LookingRole): void {
-  if (updateVote(step, role)) tellAll(step, role);
+  if (updateVote(step, role)) broadcastVote(step, role);
   countVotes(step, role);
 }
 
@@ -194,15 +194,15 @@ function isBetter(a: Vote | null, b: Vote | null): boolean {
  */
 function updateVote(step: Step, role: LookingRole): boolean {
   const { state, now } = step;
-  const { self, voters, durability, inVain } = state;
+  const { self, voters, durability, candidacyBackoff } = state;
   const own = { leader: self, ...ownHistory(state) };
-  const reached = Object.entries(role.heard).filter(([, { hears }]) => hears);
+  const reached = Object.entries(role.notifications).filter(([, { acked }]) => acked);
   const behind = reached.filter(([, { history }]) => compareHistories(history, own) <= 0);
   // A leader must write before it requests promises, so a server with pending writes leaves the candidacy to
   // others.
   const isWritten = durability.durableWrite === durability.lastWrite;
   const candidates = reached.flatMap(([node, { vote }]) => (vote?.leader === node ? [vote] : []));
-  const mayBeCandidate = voters.includes(self) && isWritten && now >= inVain.untilMs;
+  const mayBeCandidate = voters.includes(self) && isWritten && now >= candidacyBackoff.untilMs;
   if (mayBeCandidate && behind.length + 1 >= majority(voters.length)) candidates.push(own);
   const before = role.vote;
   for (const vote of candidates)
@@ -211,7 +211,7 @@ function updateVote(step: Step, role: LookingRole): boolean {
   role.since = step.now;
   const { leader, epoch, zxid } = role.vote;
   if (leader !== self)
-    note(step, 'votes-for', { to: leader, round: state.round, epoch, zxid: zxidText(zxid) });
+    note(step, 'votes-for', { to: leader, round: state.round, epoch, zxid: formatZxid(zxid) });
   return true;
 }
 
@@ -221,10 +221,10 @@ function updateVote(step: Step, role: LookingRole): boolean {
  */
 function countVotes(step: Step, role: LookingRole): void {
   const { state, effects } = step;
-  const { self, linked, voters, options } = state;
-  const votes = [role, ...Object.values(role.heard)].filter(({ vote }) => vote?.leader === self).length;
+  const { self, connectedVoters, voters, options } = state;
+  const votes = [role, ...Object.values(role.notifications)].filter(({ vote }) => vote?.leader === self).length;
   if (role.vote?.leader !== self || votes < majority(voters.length)) return stopSettling(step, role);
-  if (votes > linked.length) return endElection(step, role, self);
+  if (votes > connectedVoters.length) return endElection(step, role, self);
   if (role.isSettling) return;
   role.isSettling = true;
   effects.push({ type: 'setTimer', timer: settleTimer, afterMs: options.tickMs });

@@ -1,24 +1,24 @@
-import { type ProtocolFacts, strategiesWhereTrusted } from '../../core/index.js';
-import { votersMax } from '../client/index.js';
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../client/index.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions, type ZabOptions } from './options.js';
-import { reportRules } from './report-rules.js';
-import { sayings } from './sayings.js';
+import { traceInvariants } from './report-rules.js';
+import { claims } from './sayings.js';
 
 /** ZAB's manifest: the metadata that pages need without loading the implementation. */
-export const facts = {
+export const manifest = {
   name: 'zab',
   kind: 'log',
   instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
   voters: {
     min: 3,
-    max: votersMax,
+    max: maxVoters,
     canChange: false,
-    observe: ({ localReads }: ZabOptions) => localReads,
+    allowsObservers: ({ localReads }: ZabOptions) => localReads,
   },
   parseOptions,
-  forgery: { strategies: strategiesWhereTrusted },
-  bears: {},
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
   // ZAB trusts its servers, so no message is signed.
-  rules: { ofReports: () => reportRules, sayings },
-} satisfies ProtocolFacts<ZabMessage, ZabOptions>;
+  invariants: { traceInvariants: () => traceInvariants, claims },
+} satisfies ProtocolManifest<ZabMessage, ZabOptions>;

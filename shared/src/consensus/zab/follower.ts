@@ -1,6 +1,6 @@
-import { admitJump, assert, type NodeId, note, type Reign } from '../../core/index.js';
-import { tellLeader } from '../client/index.js';
-import { cutFrom, lastIndex, promise, resetTo, startAt } from '../log/index.js';
+import { admitJump, assert, type NodeId, note, type Epoch } from '../../core/index.js';
+import { notifyLocalClientOfLeader } from '../client/index.js';
+import { truncateAndPersist, lastIndex, sendWhenDurable, resetTo, resetToSnapshot } from '../log/index.js';
 import { lastZxid, type Transaction, zxidAt } from './history.js';
 import type {
   Ack,
@@ -14,22 +14,22 @@ import type {
   Synchronize,
 } from './messages.js';
 import type { FollowingRole } from './state.js';
-import { appendAll, commitUpTo, type Step, tickTimer, writeEpochs } from './step.js';
-import { compareZxids, nextZxid, type Zxid, zxidText } from './zxid.js';
+import { appendTransactions, commitUpTo, type Step, tickTimer, writeEpochs } from './step.js';
+import { compareZxids, nextZxid, type Zxid, formatZxid } from './zxid.js';
 
 /** Starts discovery (phase 1) as a follower by sending its accepted epoch to the prospective leader. */
-export function follow(step: Step, leader: NodeId): void {
+export function becomeFollower(step: Step, leader: NodeId): void {
   const { state, now } = step;
   const role: FollowingRole = {
     name: 'following',
     to: leader,
     phase: 'discovery',
     epoch: 0,
-    heardAt: now,
+    lastMessageAt: now,
     round: 0,
   };
   state.role = role;
-  repeatRequest(step, role);
+  sendDiscoveryRequest(step, role);
   startTicking(step);
 }
 
@@ -38,22 +38,22 @@ export function startTicking({ state, effects }: Step): void {
 }
 
 /** Returns whether the leader has timed out. The timeout is suspended while a snapshot is being installed. */
-export function isLeaderSilent({ state, now }: Step, { phase, heardAt }: FollowingRole): boolean {
+export function isLeaderSilent({ state, now }: Step, { phase, lastMessageAt }: FollowingRole): boolean {
   const { tickMs, syncLimit, initLimit } = state.options;
   const ticks = phase === 'synchronization' ? initLimit : syncLimit;
-  return state.installing === null && now - heardAt > ticks * tickMs;
+  return state.installing === null && now - lastMessageAt > ticks * tickMs;
 }
 
 /**
  * Sends the follower's current discovery message, FOLLOWERINFO or ACKEPOCH. It is repeated until the leader
  * responds.
  */
-export function repeatRequest(step: Step, role: FollowingRole): void {
+export function sendDiscoveryRequest(step: Step, role: FollowingRole): void {
   const { state } = step;
   if (role.phase !== 'discovery' || state.installing !== null) return;
   const { acceptedEpoch } = state.epochs;
-  if (role.epoch === 0) promise(step, role.to, { type: 'followerInfo', acceptedEpoch });
-  else promise(step, role.to, ackEpochOf(step, role));
+  if (role.epoch === 0) sendWhenDurable(step, role.to, { type: 'followerInfo', acceptedEpoch });
+  else sendWhenDurable(step, role.to, ackEpochOf(step, role));
 }
 
 function ackEpochOf({ state }: Step, { epoch, to }: FollowingRole): AckEpoch {
@@ -73,7 +73,7 @@ export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderI
   if (!admitJump(state, epoch, acceptedEpoch)) return false;
   if (epoch < acceptedEpoch) {
     note(step, 'epoch-refused', { from: role.to, epoch, accepted: acceptedEpoch });
-    promise(step, role.to, { type: 'followerInfo', acceptedEpoch });
+    sendWhenDurable(step, role.to, { type: 'followerInfo', acceptedEpoch });
     return false;
   }
   if (epoch > acceptedEpoch) {
@@ -82,7 +82,7 @@ export function onLeaderInfo(step: Step, role: FollowingRole, { epoch }: LeaderI
   }
   role.epoch = epoch;
   role.phase = 'discovery';
-  repeatRequest(step, role);
+  sendDiscoveryRequest(step, role);
   return true;
 }
 
@@ -103,9 +103,9 @@ export function onSynchronize(step: Step, role: FollowingRole, message: Synchron
   );
   assert(index >= commitIndex, 'a committed transaction is never truncated');
   if (index < lastIndex(history)) {
-    const data = { from: index + 1, to: lastIndex(history), after: zxidText(keep), last: zxidText(last) };
+    const data = { from: index + 1, to: lastIndex(history), after: formatZxid(keep), last: formatZxid(last) };
     note(step, 'history-truncated', data);
-    cutFrom(step, history, index + 1);
+    truncateAndPersist(step, history, index + 1);
   }
   enterSynchronization(step, role);
 }
@@ -123,12 +123,12 @@ function enterSynchronization(step: Step, role: FollowingRole): void {
 function enterBroadcast(step: Step, role: FollowingRole): void {
   const { state, effects } = step;
   const { to: leader, epoch } = role;
-  const isNews = state.leader === null;
+  const isNewLeader = state.leader === null;
   role.phase = 'broadcast';
   state.leader = leader;
-  if (!isNews) return;
+  if (!isNewLeader) return;
   effects.push({ type: 'note', code: 'epoch-taken', data: { leader, epoch } });
-  tellLeader(step);
+  notifyLocalClientOfLeader(step);
 }
 
 /** Handles SNAP by replacing the store and the whole history with the leader's snapshot. */
@@ -136,8 +136,8 @@ export function onSnap(step: Step, role: FollowingRole, message: Snap): void {
   const { state, effects } = step;
   const { history, commitIndex } = state;
   const { of, index, zxid } = message;
-  const isAsked = role.phase === 'discovery' && compareZxids(of, lastZxid(history)) === 0;
-  if (!isAsked || state.installing !== null || state.taking !== null || index <= commitIndex) return;
+  const isExpected = role.phase === 'discovery' && compareZxids(of, lastZxid(history)) === 0;
+  if (!isExpected || state.installing !== null || state.taking !== null || index <= commitIndex) return;
   // No later leader could continue a history that ends in a future epoch.
   if (zxid.epoch > role.epoch) return;
   const meta = { zxid, compactedIndex: index, compactedZxid: zxid };
@@ -157,12 +157,12 @@ export function onSnapshotInstalled(step: Step): void {
   const { installing, history, durability, role } = state;
   assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
-  startAt(state, installing);
+  resetToSnapshot(state, installing);
   resetTo(history, index, { zxid: meta.zxid });
   durability.unstable.length = 0;
   durability.durableIndex = index;
   if (role.name !== 'following') return;
-  role.heardAt = step.now;
+  role.lastMessageAt = step.now;
   enterSynchronization(step, role);
 }
 
@@ -186,14 +186,14 @@ export function onPropose(step: Step, role: FollowingRole, { index, transactions
   if (role.phase === 'discovery' || state.installing !== null || index > next) return;
   const missing = transactions.slice(next - index);
   if (areInOrder(lastZxid(state.history), missing, role.epoch))
-    acknowledge(step, role, appendAll(step, missing));
+    acknowledge(step, role, appendTransactions(step, missing));
 }
 
 /**
  * Returns whether the zxids continue the history without a gap or a future epoch. Only a Byzantine leader
  * violates this, and no correct leader could extend the result.
  */
-function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Reign): boolean {
+function areInOrder(last: Zxid, transactions: readonly Transaction[], epoch: Epoch): boolean {
   let before = last;
   return transactions.every(({ zxid }) => {
     const isNext = zxid.epoch >= before.epoch && compareZxids(zxid, nextZxid(before, zxid.epoch)) === 0;
@@ -243,5 +243,5 @@ function acknowledge(step: Step, role: FollowingRole, write = 0): void {
     next: (installing?.index ?? lastIndex(history)) + 1,
     round: role.round,
   };
-  promise(step, role.to, message, write);
+  sendWhenDurable(step, role.to, message, write);
 }

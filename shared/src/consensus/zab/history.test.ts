@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compactTo, createLog, lastIndex } from '../log/index.js';
-import { append, type History, lastUpTo, zxidAt } from './history.js';
-import { beforeAll, compareZxids, nextZxid, type Zxid } from './zxid.js';
+import { append, type History, lastIndexUpToZxid, zxidAt } from './history.js';
+import { initialZxid, compareZxids, nextZxid, type Zxid } from './zxid.js';
 
 const command = Uint8Array.of(1);
 
 /** Builds a history with `counts[i]` transactions in epoch i + 1. */
 function historyOf(counts: readonly number[]): History {
-  const history: History = createLog({ zxid: beforeAll });
+  const history: History = createLog({ zxid: initialZxid });
   counts.forEach((count, i) => {
     for (let counter = 1; counter <= count; counter++)
       append(history, { zxid: { epoch: i + 1, counter }, command });
@@ -26,14 +26,14 @@ test('finds the last transaction at or before a given zxid', () => {
       const all = Array.from({ length: lastIndex(history) + 1 }, (_, index) => zxidAt(history, index));
       const expected = all.findLastIndex((each) => each !== null && compareZxids(each, zxid) <= 0);
       const offset = Math.min(compacted, lastIndex(history));
-      compactTo(history, offset, { zxid: all[offset] ?? beforeAll });
-      expect(lastUpTo(history, zxid)).toBe(expected < offset ? null : expected);
+      compactTo(history, offset, { zxid: all[offset] ?? initialZxid });
+      expect(lastIndexUpToZxid(history, zxid)).toBe(expected < offset ? null : expected);
     }),
   );
 });
 
 test('run-length encodes the epochs of a history', () => {
-  expect(historyOf([3, 0, 2]).runs).toEqual([
+  expect(historyOf([3, 0, 2]).epochRuns).toEqual([
     [1, 1],
     [4, 3],
   ]);

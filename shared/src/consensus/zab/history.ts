@@ -1,14 +1,14 @@
-import { assert, type Index, type Reign } from '../../core/index.js';
+import { assert, type Index, type Epoch } from '../../core/index.js';
 import { appendEntry, type Log, lastIndex, lastPosition, positionAt } from '../log/index.js';
 import { compareZxids, type Zxid } from './zxid.js';
 
 /** Describes how up to date a server is: its current epoch (f.a in the paper) and its last zxid. */
-export type HistoryEnd = { readonly epoch: Reign; readonly zxid: Zxid };
+export type HistoryPosition = { readonly epoch: Epoch; readonly zxid: Zxid };
 
 /**
  * Compares two histories by epoch and then by last zxid. The result is positive if `a` is more up to date.
  */
-export function compareHistories(a: HistoryEnd, b: HistoryEnd): number {
+export function compareHistories(a: HistoryPosition, b: HistoryPosition): number {
   return a.epoch - b.epoch || compareZxids(a.zxid, b.zxid);
 }
 
@@ -41,8 +41,8 @@ export function append(history: History, transaction: Transaction): Index {
  * that ends with `zxid` matches this one up to that index, because each epoch has a single leader that
  * proposes in order.
  */
-export function lastUpTo(history: History, zxid: Zxid): Index | null {
-  if (compareZxids(zxid, history.covered.zxid) < 0) return null;
+export function lastIndexUpToZxid(history: History, zxid: Zxid): Index | null {
+  if (compareZxids(zxid, history.offsetPosition.zxid) < 0) return null;
   let low = history.offset;
   let high = lastIndex(history);
   while (low < high) {

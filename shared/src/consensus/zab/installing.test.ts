@@ -2,34 +2,34 @@ import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../log/index.js';
 import type { Snap } from './messages.js';
 import {
-  accept,
+  acceptEpoch,
   ack,
   notification,
   propose,
-  reasons,
-  type Server,
+  electionReasons,
+  type TestServer,
   sentTo,
-  solo,
+  createServer,
   synchronize,
   transaction,
-  typesTo,
+  typesSentTo,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
-const snap = { type: 'snap', epoch: 3, of: beforeAll, index: 7, zxid: zxid(2, 4) } as const;
-const receive = (a: Server, change: Partial<Snap> = {}) =>
+const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
+const receive = (a: TestServer, change: Partial<Snap> = {}) =>
   a.step({ type: 'deliver', from: 'c', message: { ...snap, ...change }, snapshot: {} });
 
 /** Creates a follower with one uncommitted transaction that is installing a snapshot up to index 7. */
-function installing(): Server {
-  const a = solo(undefined, { snapshotEveryTransactions: 1 });
+function installing(): TestServer {
+  const a = createServer(undefined, { snapshotEveryTransactions: 1 });
   a.start('b', 'c');
   synchronize(a, 'b', 1);
   a.deliver('b', propose(1, 1, transaction(1, 1)));
   a.flush();
   a.step({ type: 'peerDown', peer: 'b' });
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   receive(a, { of: zxid(1, 1) });
   return a;
 }
@@ -64,9 +64,9 @@ describe('a follower that is installing a snapshot', () => {
       outcomes: [{ index: 1, result: new Uint8Array() }],
     } as const;
     const a = installing();
-    a.state.handedIndex = 1;
+    a.state.dispatchedIndex = 1;
     expect(a.step(executed)).toEqual([]);
-    const b = solo(undefined, { snapshotEveryTransactions: 1 });
+    const b = createServer(undefined, { snapshotEveryTransactions: 1 });
     b.start('b', 'c');
     synchronize(b, 'c', 3);
     b.deliver('c', propose(3, 1, transaction(3, 1)));
@@ -84,13 +84,13 @@ describe('a follower that is installing a snapshot', () => {
     expect(a.state.role.name).toBe('following');
     a.step({ type: 'snapshotInstalled', index: 7 });
     // The leader timeout starts again when the installation ends.
-    expect(reasons(a.fire('tick', 2_000))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    expect(electionReasons(a.fire('tick', 2_000))).toEqual([]);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 });
 
 test('a follower ignores a snapshot that is meant for another history or is already committed', () => {
-  const a = solo();
+  const a = createServer();
   a.start('b', 'c');
   synchronize(a, 'c', 3);
   a.deliver('c', propose(3, 1, transaction(3, 1), transaction(3, 2)));
@@ -112,17 +112,17 @@ test('a follower ignores a snapshot that is meant for another history or is alre
 });
 
 test('a follower ignores a SNAP message without snapshot data', () => {
-  const a = solo();
+  const a = createServer();
   a.start('b', 'c');
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   expect(a.deliver('c', snap)).toEqual([]);
-  expect(typesTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
+  expect(typesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
 });
 
 test('a follower ignores a snapshot that ends in a future epoch', () => {
-  const a = solo();
+  const a = createServer();
   a.start('b', 'c');
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   receive(a, { zxid: zxid(4, 1) });
   expect(a.state.installing).toBeNull();
   receive(a);

@@ -1,78 +1,78 @@
 import {
   beginWrites,
   completeWrites,
-  createMirror,
+  createDiskMirror,
   type DiskMirror,
   type Effect,
   equalBytes,
-  forgetOldest,
+  evictOldest,
   type Index,
   type InvariantChecker,
-  lastIndexHeldBy,
+  durableLastIndexAfter,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Reign,
+  type Epoch,
   type Violation,
-  valueHeldBy,
+  durableValueAfter,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
 import { type Transaction, zxidAt } from './history.js';
 import type { ZabMessage } from './messages.js';
-import { type RuleName, rules } from './rules.js';
+import { type InvariantName, invariants } from './rules.js';
 import type { Epochs, ZabState } from './state.js';
 import { epochsKey } from './step.js';
-import { beforeAll, compareZxids, nextZxid, type Zxid, zxidText } from './zxid.js';
+import { initialZxid, compareZxids, nextZxid, type Zxid, formatZxid } from './zxid.js';
 
 const noEpochs: Epochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
 
-type NodeMemory = {
+type NodeHistory = {
   readonly mirror: DiskMirror;
   epochs: Epochs;
   isLeader: boolean;
   /** The epoch that the node is leading, from phase 2 onwards, or 0. */
-  leads: Reign;
+  leadingEpoch: Epoch;
   offset: Index;
   commitIndex: Index;
   appliedIndex: Index;
-  handedIndex: Index;
+  dispatchedIndex: Index;
 };
 
-type Delivered = { readonly epoch: Reign; readonly command: Uint8Array | null };
-type Logged = { readonly transaction: Transaction; readonly before: Zxid };
-type Found = readonly [rule: RuleName, why: string];
+type Delivered = { readonly epoch: Epoch; readonly command: Uint8Array | null };
+type LoggedTransaction = { readonly transaction: Transaction; readonly before: Zxid };
+type Finding = readonly [rule: InvariantName, why: string];
 
 /**
  * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
  * or commits, not on the history's length.
  */
 export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
-  readonly rules = rules;
+  readonly invariants = invariants;
   readonly #voters: readonly NodeId[];
-  readonly #nodes = new Map<NodeId, NodeMemory>();
-  readonly #leaders = new Map<Reign, NodeId>();
+  readonly #nodes = new Map<NodeId, NodeHistory>();
+  readonly #leaders = new Map<Epoch, NodeId>();
   /** The leader to which each node has promised each recent epoch. */
   readonly #promised = new Map<string, NodeId>();
   /**
    * Every transaction that has appeared in any history, by index. An index is pruned once all nodes have
    * compacted it.
    */
-  readonly #logged = new Map<Index, Logged[]>();
+  readonly #logged = new Map<Index, LoggedTransaction[]>();
   /** The last durable index of each node in each recent epoch. */
-  readonly #held = new Map<Reign, Map<NodeId, Index>>();
+  readonly #durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
   readonly #delivered = new Map<Index, Delivered>();
   /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
-  #counted: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Reign } = {
+  #highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
     index: 0,
-    zxid: beforeAll,
+    zxid: initialZxid,
     epoch: 0,
   };
-  #forgotten: Index = 0;
+  #prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
-    for (const node of voters) this.#nodes.set(node, freshMemory());
+    for (const node of voters) this.#nodes.set(node, createHistory());
   }
 
   afterStep(
@@ -81,49 +81,49 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     event: ProcessEvent<ZabMessage>,
     effects: readonly Effect<ZabMessage>[],
   ): Violation | null {
-    const memory = this.#memoryOf(node);
-    const written = completeWrites(memory.mirror, event);
-    this.#rememberHeld(node, memory);
-    if (event.type === 'start') forgetVolatile(memory, state);
-    if (event.type === 'snapshotInstalled') memory.handedIndex = event.index;
-    beginWrites(memory.mirror, effects);
+    const tracked = this.#historyOf(node);
+    const written = completeWrites(tracked.mirror, event);
+    this.#recordDurableIndex(node, tracked);
+    if (event.type === 'start') resetAfterRestart(tracked, state);
+    if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
+    beginWrites(tracked.mirror, effects);
     const found =
       this.#checkPromised(node, written) ??
-      checkEpochs(memory, state) ??
+      checkEpochs(tracked, state) ??
       this.#checkAppends(node, state, effects) ??
-      this.#checkQuorum(node, memory, state) ??
-      this.#checkLeader(node, memory, state) ??
-      checkWords(state, effects) ??
-      checkPromises(memory.mirror, effects) ??
-      this.#checkCommit(node, memory, state) ??
-      this.#checkDelivered(memory, effects) ??
-      checkIndexes(memory, state);
-    remember(memory, state);
-    if (memory.offset > this.#forgotten) this.#forget();
+      this.#checkQuorum(node, tracked, state) ??
+      this.#checkLeader(node, tracked, state) ??
+      checkSentEpochs(state, effects) ??
+      checkPromises(tracked.mirror, effects) ??
+      this.#checkCommit(node, tracked, state) ??
+      this.#checkDelivered(tracked, effects) ??
+      checkIndexes(tracked, state);
+    remember(tracked, state);
+    if (tracked.offset > this.#prunedIndex) this.#prune();
     return found === null ? null : { rule: found[0], node, why: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#memoryOf(node);
+    const tracked = this.#historyOf(node);
     // A write in progress may or may not survive. The next `start` event shows which did.
-    memory.mirror.pending.length = 0;
-    memory.isLeader = false;
+    tracked.mirror.pending.length = 0;
+    tracked.isLeader = false;
   }
 
-  #memoryOf(node: NodeId): NodeMemory {
-    let memory = this.#nodes.get(node);
-    if (memory === undefined) {
-      memory = freshMemory();
-      this.#nodes.set(node, memory);
+  #historyOf(node: NodeId): NodeHistory {
+    let tracked = this.#nodes.get(node);
+    if (tracked === undefined) {
+      tracked = createHistory();
+      this.#nodes.set(node, tracked);
     }
-    return memory;
+    return tracked;
   }
 
   /**
    * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
    * not sent earlier.
    */
-  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Found | null {
+  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
       if (key !== epochsKey) continue;
       const { acceptedEpoch, acceptedFrom } = value as Epochs;
@@ -131,7 +131,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       const name = `${node} ${acceptedEpoch}`;
       const other = this.#promised.get(name) ?? acceptedFrom;
       this.#promised.set(name, acceptedFrom);
-      forgetOldest(this.#promised, promisesMax);
+      evictOldest(this.#promised, maxPromises);
       if (other !== acceptedFrom)
         return ['one-promise-an-epoch', `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`];
     }
@@ -139,17 +139,17 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   }
 
   /** Checks that a leader enters phase 2 only with the promises of a quorum. */
-  #checkQuorum(node: NodeId, memory: NodeMemory, { role }: ZabState): Found | null {
-    if (role.name !== 'leading' || role.phase === 'discovery' || memory.leads === role.epoch) return null;
+  #checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
+    if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch) return null;
     const { epoch } = role;
     const promised = this.#voters.filter((voter) => this.#promised.get(`${voter} ${epoch}`) === node);
     if (promised.length >= majority(this.#voters.length)) return null;
     return ['epoch-needs-quorum', `only (${promised.join(', ')}) have promised epoch ${epoch} to ${node}`];
   }
 
-  #checkLeader(node: NodeId, memory: NodeMemory, state: ZabState): Found | null {
+  #checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { role, history } = state;
-    if (role.name !== 'leading' || role.phase !== 'broadcast' || memory.isLeader) return null;
+    if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
     const { epoch, initialIndex } = role;
     const other = this.#leaders.get(epoch) ?? node;
     if (other !== node) return ['one-leader-an-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
@@ -159,11 +159,11 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       const who = holders.join(', ');
       return ['epoch-needs-quorum', `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`];
     }
-    const { index, zxid, epoch: counted } = this.#counted;
+    const { index, zxid, epoch: counted } = this.#highestCommit;
     if (counted >= epoch || index <= history.offset) return null;
     const held = zxidAt(history, index);
     if (held !== null && compareZxids(held, zxid) === 0) return null;
-    const what = `${zxidText(zxid)}, which was committed in epoch ${counted}`;
+    const what = `${formatZxid(zxid)}, which was committed in epoch ${counted}`;
     return ['primary-integrity', `${node} leads epoch ${epoch} without ${what}`];
   }
 
@@ -171,26 +171,26 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
    * Records a node's durable index in its current epoch. The record still counts after the node moves to a
    * later epoch, because that epoch's leader has learned of its history.
    */
-  #rememberHeld(node: NodeId, { mirror }: NodeMemory): void {
+  #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
     // Transactions received after promising a later epoch belong to the later leader.
     if (currentEpoch === 0 || currentEpoch !== acceptedEpoch) return;
-    let held = this.#held.get(currentEpoch);
+    let held = this.#durableIndexes.get(currentEpoch);
     if (held === undefined) {
       held = new Map();
-      this.#held.set(currentEpoch, held);
-      forgetOldest(this.#held, epochsMax);
+      this.#durableIndexes.set(currentEpoch, held);
+      evictOldest(this.#durableIndexes, maxEpochs);
     }
-    held.set(node, Math.max(held.get(node) ?? 0, lastIndexHeldBy(mirror, 0)));
+    held.set(node, Math.max(held.get(node) ?? 0, durableLastIndexAfter(mirror, 0)));
   }
 
   /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
-  #holdersOf(epoch: Reign, index: Index): readonly NodeId[] {
-    const held = this.#held.get(epoch);
+  #holdersOf(epoch: Epoch, index: Index): readonly NodeId[] {
+    const held = this.#durableIndexes.get(epoch);
     return this.#voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
   }
 
-  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Found | null {
+  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       let before: Zxid | null = null;
@@ -202,7 +202,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
           state,
           op.index,
           transaction,
-          before ?? zxidAt(state.history, op.index - 1) ?? beforeAll,
+          before ?? zxidAt(state.history, op.index - 1) ?? initialZxid,
         );
         if (found !== null) return found;
         before = transaction.zxid;
@@ -221,11 +221,11 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     index: Index,
     transaction: Transaction,
     before: Zxid,
-  ): Found | null {
+  ): Finding | null {
     const { zxid, command } = transaction;
-    const name = zxidText(zxid);
+    const name = formatZxid(zxid);
     if (compareZxids(zxid, nextZxid(before, zxid.epoch)) !== 0 || zxid.epoch < before.epoch)
-      return ['primary-order', `${name} follows ${zxidText(before)}`];
+      return ['primary-order', `${name} follows ${formatZxid(before)}`];
     let logged = this.#logged.get(index);
     if (logged === undefined) {
       logged = [];
@@ -244,30 +244,30 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
   }
 
-  #checkCommit(node: NodeId, memory: NodeMemory, state: ZabState): Found | null {
+  #checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { commitIndex, history, role } = state;
-    if (commitIndex <= memory.commitIndex) return null;
+    if (commitIndex <= tracked.commitIndex) return null;
     if (role.name !== 'leading') {
-      if (commitIndex <= this.#counted.index) return null;
+      if (commitIndex <= this.#highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
-    const zxid = zxidAt(history, commitIndex) ?? beforeAll;
+    const zxid = zxidAt(history, commitIndex) ?? initialZxid;
     const holders = this.#holdersOf(role.epoch, commitIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`];
     }
-    if (commitIndex > this.#counted.index) this.#counted = { index: commitIndex, zxid, epoch: role.epoch };
+    if (commitIndex > this.#highestCommit.index) this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
   }
 
-  #checkDelivered(memory: NodeMemory, effects: readonly Effect<ZabMessage>[]): Found | null {
+  #checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
-      for (const { index, reign: epoch, command } of effect.entries) {
-        if (index !== memory.handedIndex + 1)
-          return ['agreement', `transaction ${index} is delivered after ${memory.handedIndex}`];
-        memory.handedIndex = index;
+      for (const { index, epoch: epoch, command } of effect.entries) {
+        if (index !== tracked.dispatchedIndex + 1)
+          return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
+        tracked.dispatchedIndex = index;
         const before = this.#delivered.get(index) ?? { epoch, command };
         this.#delivered.set(index, before);
         if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
@@ -280,14 +280,14 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return null;
   }
 
-  #forget(): void {
+  #prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let index = this.#forgotten + 1; index <= lowest; index++) {
+    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
       this.#logged.delete(index);
       this.#delivered.delete(index);
     }
-    this.#forgotten = Math.max(this.#forgotten, lowest);
+    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
   }
 }
 
@@ -296,57 +296,57 @@ const none = new Uint8Array();
  * Number of epochs for which durable indexes are retained. A deposed leader may still commit with
  * acknowledgements from its own epoch.
  */
-const epochsMax = 256;
+const maxEpochs = 256;
 /** Maximum number of promises retained. An epoch ends long before its promises are evicted. */
-const promisesMax = 1_024;
+const maxPromises = 1_024;
 
 function epochsOn({ values }: DiskMirror): Epochs {
   return (values.get(epochsKey) as Epochs | undefined) ?? noEpochs;
 }
 
-function freshMemory(): NodeMemory {
+function createHistory(): NodeHistory {
   return {
-    mirror: createMirror(),
+    mirror: createDiskMirror(),
     epochs: noEpochs,
     isLeader: false,
-    leads: 0,
+    leadingEpoch: 0,
     offset: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    handedIndex: 0,
+    dispatchedIndex: 0,
   };
 }
 
 /** Resets a node's record after a restart. Monotonicity is then checked against the durable state only. */
-function forgetVolatile(memory: NodeMemory, state: ZabState): void {
-  memory.epochs = epochsOn(memory.mirror);
-  memory.isLeader = false;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
-  memory.handedIndex = state.handedIndex;
+function resetAfterRestart(tracked: NodeHistory, state: ZabState): void {
+  tracked.epochs = epochsOn(tracked.mirror);
+  tracked.isLeader = false;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
+  tracked.dispatchedIndex = state.dispatchedIndex;
 }
 
-function checkEpochs({ epochs: before }: NodeMemory, { epochs }: ZabState): Found | null {
+function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Finding | null {
   const { acceptedEpoch, currentEpoch } = epochs;
-  const told = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
+  const previous = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
   if (acceptedEpoch < before.acceptedEpoch || currentEpoch < before.currentEpoch)
-    return ['epoch-never-back', `its epochs fell from ${told} to ${acceptedEpoch} and ${currentEpoch}`];
+    return ['epochs-monotonic', `its epochs fell from ${previous} to ${acceptedEpoch} and ${currentEpoch}`];
   if (currentEpoch <= acceptedEpoch) return null;
-  return ['epoch-never-back', `its currentEpoch ${currentEpoch} is above its acceptedEpoch ${acceptedEpoch}`];
+  return ['epochs-monotonic', `its currentEpoch ${currentEpoch} is above its acceptedEpoch ${acceptedEpoch}`];
 }
 
 /**
  * Checks that a server sends no message in an epoch below its promise, and sends a promise only to the leader
  * that it has recorded.
  */
-function checkWords({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Found | null {
+function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
   const { acceptedEpoch, acceptedFrom } = epochs;
   for (const effect of effects) {
     if (effect.type !== 'send' || !('epoch' in effect.message)) continue;
     const { to, message } = effect;
     if (message.epoch < acceptedEpoch)
       return [
-        'epoch-never-back',
+        'epochs-monotonic',
         `${message.type} of epoch ${message.epoch}, after ${acceptedEpoch} was promised`,
       ];
     if (message.type === 'ackEpoch' && message.isPromise && acceptedFrom !== to)
@@ -358,11 +358,11 @@ function checkWords({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]
 /**
  * Checks that the epoch and the acknowledged transactions behind each message are durable when it is sent.
  */
-function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Found | null {
+function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Finding | null {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { message, after = 0 } = effect;
-    const held = (valueHeldBy(mirror, after, epochsKey) as Epochs | undefined) ?? noEpochs;
+    const held = (durableValueAfter(mirror, after, epochsKey) as Epochs | undefined) ?? noEpochs;
     if ('epoch' in message && message.epoch > held.acceptedEpoch)
       return [
         'promise-needs-disk',
@@ -371,14 +371,14 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
     if (message.type !== 'ack') continue;
     if (message.follows && held.currentEpoch !== message.epoch)
       return ['promise-needs-disk', `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`];
-    const last = lastIndexHeldBy(mirror, after);
+    const last = durableLastIndexAfter(mirror, after);
     if (message.index > last)
       return ['promise-needs-disk', `transactions up to ${message.index} are acknowledged with ${last} on disk`];
   }
   return null;
 }
 
-function checkIndexes(memory: NodeMemory, state: ZabState): Found | null {
+function checkIndexes(tracked: NodeHistory, state: ZabState): Finding | null {
   const { appliedIndex, commitIndex, history } = state;
   const snapshotIndex = state.snapshot?.index ?? 0;
   const last = lastIndex(history);
@@ -387,17 +387,17 @@ function checkIndexes(memory: NodeMemory, state: ZabState): Found | null {
       'index-order',
       `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
     ];
-  if (commitIndex >= memory.commitIndex && appliedIndex >= memory.appliedIndex) return null;
-  const before = `committed ${memory.commitIndex}, applied ${memory.appliedIndex}`;
-  return ['commit-never-back', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
+  if (commitIndex >= tracked.commitIndex && appliedIndex >= tracked.appliedIndex) return null;
+  const before = `committed ${tracked.commitIndex}, applied ${tracked.appliedIndex}`;
+  return ['commit-monotonic', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
 }
 
-function remember(memory: NodeMemory, state: ZabState): void {
+function remember(tracked: NodeHistory, state: ZabState): void {
   const { role } = state;
-  memory.epochs = state.epochs;
-  memory.isLeader = role.name === 'leading' && role.phase === 'broadcast';
-  memory.leads = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
-  memory.offset = state.history.offset;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
+  tracked.epochs = state.epochs;
+  tracked.isLeader = role.name === 'leading' && role.phase === 'broadcast';
+  tracked.leadingEpoch = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
+  tracked.offset = state.history.offset;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
 }

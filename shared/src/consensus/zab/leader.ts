@@ -1,15 +1,15 @@
-import { admitJump, majority, type NodeId, nextCounter, note, type Reign } from '../../core/index.js';
-import { createRequests, lastIndex, promise } from '../log/index.js';
+import { admitJump, majority, type NodeId, nextCounter, note, type Epoch } from '../../core/index.js';
+import { createLeaderRequests, lastIndex, sendWhenDurable } from '../log/index.js';
 import { startTicking } from './follower.js';
 import { compareHistories } from './history.js';
 import type { AckEpoch } from './messages.js';
-import { dropSilent, groupOf, learners } from './observers.js';
-import { ping, synchronizeFollower, tellNewLeader } from './replication.js';
-import { type Follower, type LeadingRole, type LookReason, ownHistory, type ZabState } from './state.js';
+import { dropSilentObservers, followerTableFor, learners } from './observers.js';
+import { sendPing, synchronizeFollower, sendNewLeader } from './replication.js';
+import { type FollowerProgress, type LeadingRole, type ElectionReason, ownHistory, type ZabState } from './state.js';
 import { type Step, writeEpochs } from './step.js';
 
 /** Starts discovery (phase 1) as the prospective leader. */
-export function lead(step: Step): void {
+export function becomeProspectiveLeader(step: Step): void {
   const { state, now } = step;
   const role: LeadingRole = {
     name: 'leading',
@@ -19,28 +19,28 @@ export function lead(step: Step): void {
     observers: {},
     since: now,
     initialIndex: 0,
-    ...createRequests(),
+    ...createLeaderRequests(),
   };
   state.role = role;
   note(step, 'would-lead', { round: state.round });
-  nameEpoch(step, role);
+  proposeEpoch(step, role);
   startTicking(step);
 }
 
-function newFollower(acceptedEpoch: Reign, now: number): Follower {
+function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
   return {
     acceptedEpoch,
     last: null,
     currentEpoch: 0,
     isPromised: false,
-    fetches: 0,
+    snapshotIndex: 0,
     isSynchronizing: false,
     follows: false,
     index: 0,
     next: 1,
     inflight: [],
-    isToldNewLeader: false,
-    heardAt: now,
+    isNewLeaderSent: false,
+    lastMessageAt: now,
     round: 0,
     probe: null,
   };
@@ -55,8 +55,8 @@ export function onFollowerInfo(
   step: Step,
   role: LeadingRole,
   from: NodeId,
-  acceptedEpoch: Reign,
-): LookReason | null {
+  acceptedEpoch: Epoch,
+): ElectionReason | null {
   const { epochs, voters } = step.state;
   if (voters.includes(from) && !admitJump(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
@@ -65,9 +65,9 @@ export function onFollowerInfo(
     writeEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
   }
-  groupOf(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
-  if (role.epoch === 0) nameEpoch(step, role);
-  else promise(step, from, { type: 'leaderInfo', epoch: role.epoch });
+  followerTableFor(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
+  if (role.epoch === 0) proposeEpoch(step, role);
+  else sendWhenDurable(step, from, { type: 'leaderInfo', epoch: role.epoch });
   return null;
 }
 
@@ -75,7 +75,7 @@ export function onFollowerInfo(
  * Proposes a new epoch, higher than any that the followers have promised, once a quorum has sent
  * FOLLOWERINFO.
  */
-function nameEpoch(step: Step, role: LeadingRole): void {
+function proposeEpoch(step: Step, role: LeadingRole): void {
   const { state } = step;
   const followers = Object.entries(role.followers);
   if (followers.length + 1 < majority(state.voters.length)) return;
@@ -86,7 +86,7 @@ function nameEpoch(step: Step, role: LeadingRole): void {
   role.epoch = epoch;
   writeEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
   note(step, 'epoch-promised', { to: self, term: epoch });
-  for (const [node] of followers) promise(step, node, { type: 'leaderInfo', epoch });
+  for (const [node] of followers) sendWhenDurable(step, node, { type: 'leaderInfo', epoch });
 }
 
 /**
@@ -95,14 +95,14 @@ function nameEpoch(step: Step, role: LeadingRole): void {
 export function onAckEpoch(
   step: Step,
   role: LeadingRole,
-  follower: Follower,
+  follower: FollowerProgress,
   from: NodeId,
   message: AckEpoch,
-): LookReason | null {
+): ElectionReason | null {
   follower.last = message.last;
   follower.currentEpoch = message.currentEpoch;
   follower.isPromised = message.isPromise;
-  if (role.phase === 'discovery') return considerPromises(step, role);
+  if (role.phase === 'discovery') return tryStartSynchronization(step, role);
   synchronizeFollower(step, role, from, follower);
   return null;
 }
@@ -112,18 +112,18 @@ export function onAckEpoch(
  * the leader has every committed transaction. Votes alone do not, because a voter may since have followed
  * another leader. Returns a reason to step down if no such quorum is possible.
  */
-export function considerPromises(step: Step, role: LeadingRole): LookReason | null {
+export function tryStartSynchronization(step: Step, role: LeadingRole): ElectionReason | null {
   const { state } = step;
-  const { epochs, durability, voters, linked } = state;
+  const { epochs, durability, voters, connectedVoters } = state;
   if (role.phase !== 'discovery' || role.epoch === 0) return null;
   if (durability.hardStateWrite > durability.durableWrite) return null;
   const answered = Object.values(role.followers).filter(({ last }) => last !== null);
-  const newer = answered.filter((follower) => knowsMoreThanLeader(state, follower));
+  const newer = answered.filter((follower) => isAheadOfLeader(state, follower));
   const willing = answered.filter((follower) => follower.isPromised && !newer.includes(follower));
   const quorum = majority(voters.length);
   if (willing.length + 1 < quorum) {
     const unwilling = answered.length - willing.length;
-    if (linked.length + 1 - unwilling >= quorum) return null;
+    if (connectedVoters.length + 1 - unwilling >= quorum) return null;
     return newer.length > 0 ? 'behind-followers' : 'later-epoch';
   }
   role.phase = 'synchronization';
@@ -134,7 +134,7 @@ export function considerPromises(step: Step, role: LeadingRole): LookReason | nu
   return null;
 }
 
-function knowsMoreThanLeader(state: ZabState, { currentEpoch: epoch, last }: Follower): boolean {
+function isAheadOfLeader(state: ZabState, { currentEpoch: epoch, last }: FollowerProgress): boolean {
   return last !== null && compareHistories({ epoch, zxid: last }, ownHistory(state)) > 0;
 }
 
@@ -142,24 +142,24 @@ function knowsMoreThanLeader(state: ZabState, { currentEpoch: epoch, last }: Fol
  * Pings the followers and repeats unanswered messages on each tick. Returns `no-quorum` if the leader has
  * lost its quorum or discovery has stalled.
  */
-export function onLeaderTick(step: Step, role: LeadingRole): LookReason | null {
+export function onLeaderTick(step: Step, role: LeadingRole): ElectionReason | null {
   const { state, now } = step;
   const { tickMs, syncLimit, initLimit } = state.options;
   const limitMs = tickMs * (role.phase === 'synchronization' ? initLimit : syncLimit);
-  const heard = Object.values(role.followers).filter(({ heardAt }) => now - heardAt <= limitMs);
-  const isAlone = heard.length + 1 < majority(state.voters.length);
+  const responsive = Object.values(role.followers).filter(({ lastMessageAt }) => now - lastMessageAt <= limitMs);
+  const lacksQuorum = responsive.length + 1 < majority(state.voters.length);
   // Discovery gets twice the limit, because it takes two round trips and a disk write.
   const isStuck = role.phase === 'discovery' && now - role.since > 2 * limitMs;
-  if (isStuck || (isAlone && now - role.since > limitMs)) return 'no-quorum';
+  if (isStuck || (lacksQuorum && now - role.since > limitMs)) return 'no-quorum';
   startTicking(step);
   if (role.epoch === 0) return null;
   role.round += 1;
-  dropSilent(role, now, limitMs);
+  dropSilentObservers(role, now, limitMs);
   for (const [node, follower] of learners(role)) {
-    if (follower.last === null) promise(step, node, { type: 'leaderInfo', epoch: role.epoch });
-    else ping(step, role, node, follower);
-    follower.isToldNewLeader = false;
-    tellNewLeader(step, role, node, follower);
+    if (follower.last === null) sendWhenDurable(step, node, { type: 'leaderInfo', epoch: role.epoch });
+    else sendPing(step, role, node, follower);
+    follower.isNewLeaderSent = false;
+    sendNewLeader(step, role, node, follower);
   }
   return null;
 }

@@ -1,25 +1,25 @@
 import { expect, test } from 'vitest';
 import { MessageError } from '../../core/index.js';
-import { spoilt } from '../../testing/index.js';
+import { malformedVariants } from '../../testing/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
 import { describe } from './describe.js';
 import { parseMessage, type ZabMessage } from './messages.js';
-import { transactionsMax } from './options.js';
+import { maxTransactionsPerMessage } from './options.js';
 import { ack, ackEpoch, notification, propose, transaction, voteFor, write, zxid } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
 const synchronize = { type: 'synchronize', epoch: 2, of: zxid(1, 3), keep: zxid(1, 2), index: 2 } as const;
 
 /** One example of each message, with the ZooKeeper name under which it is displayed. */
 const messages: readonly (readonly [kind: string, message: ZabMessage])[] = [
   ['Notification', notification()],
-  ['Notification', notification({ state: 'leading', vote: voteFor('b'), hears: false })],
+  ['Notification', notification({ state: 'leading', vote: voteFor('b'), acked: false })],
   ['FollowerInfo', { type: 'followerInfo', acceptedEpoch: 0 }],
   ['LeaderInfo', { type: 'leaderInfo', epoch: 1 }],
   ['AckEpoch', ackEpoch()],
   ['Trunc', synchronize],
   ['Diff', { ...synchronize, of: zxid(1, 2) }],
-  ['Snap', { type: 'snap', epoch: 2, of: beforeAll, index: 2, zxid: zxid(1, 2) }],
+  ['Snap', { type: 'snap', epoch: 2, of: initialZxid, index: 2, zxid: zxid(1, 2) }],
   ['Propose', propose(1, 1, transaction(1, 1))],
   ['NewLeader', { type: 'newLeader', epoch: 1, index: 0 }],
   ['Ack', ack()],
@@ -30,17 +30,17 @@ const messages: readonly (readonly [kind: string, message: ZabMessage])[] = [
 
 test.each(messages)('parses %s unchanged after encoding, and rejects malformed variants', (kind, message) => {
   expect(parseMessage(decodeValue(encodeValue(message)))).toEqual(message);
-  for (const each of spoilt(message)) expect(() => parseMessage(each)).toThrow(MessageError);
+  for (const each of malformedVariants(message)) expect(() => parseMessage(each)).toThrow(MessageError);
   expect(describe(message).kind).toBe(kind);
 });
 
 test('rejects a PROPOSE with no transactions, too many, or index 0', () => {
   const many = (count: number) => Array.from({ length: count }, () => transaction(1, 1));
-  expect(parseMessage(propose(1, 1, ...many(transactionsMax))).type).toBe('propose');
+  expect(parseMessage(propose(1, 1, ...many(maxTransactionsPerMessage))).type).toBe('propose');
   for (const each of [
     propose(1, 1),
     propose(1, 0, transaction(1, 1)),
-    propose(1, 1, ...many(transactionsMax + 1)),
+    propose(1, 1, ...many(maxTransactionsPerMessage + 1)),
   ])
     expect(() => parseMessage(each)).toThrow(MessageError);
 });

@@ -2,18 +2,18 @@ import * as v from 'valibot';
 import {
   CounterSchema,
   type Index,
-  messageParser,
+  createMessageParser,
   type NodeId,
   NodeNameSchema,
-  type Reign,
+  type Epoch,
 } from '../../core/index.js';
 import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
-import type { HistoryEnd, Transaction } from './history.js';
-import { transactionsMax } from './options.js';
+import type { HistoryPosition, Transaction } from './history.js';
+import { maxTransactionsPerMessage } from './options.js';
 import { type Zxid, zxidSchema } from './zxid.js';
 
 /** A vote in ZAB's leader election: the candidate, with its current epoch and last zxid. */
-export type Vote = HistoryEnd & { readonly leader: NodeId };
+export type Vote = HistoryPosition & { readonly leader: NodeId };
 
 /**
  * A leader election message with the sender's state, history and vote in this round. `vote` is null until the
@@ -24,26 +24,26 @@ export type Notification = {
   readonly type: 'notification';
   readonly round: number;
   readonly state: 'looking' | 'leading';
-  readonly history: HistoryEnd;
+  readonly history: HistoryPosition;
   readonly vote: Vote | null;
-  readonly hears: boolean;
+  readonly acked: boolean;
 };
 /**
  * FOLLOWERINFO (CEPOCH in the paper): a request to follow, with the highest epoch that the sender has
  * promised.
  */
-export type FollowerInfo = { readonly type: 'followerInfo'; readonly acceptedEpoch: Reign };
+export type FollowerInfo = { readonly type: 'followerInfo'; readonly acceptedEpoch: Epoch };
 /** LEADERINFO (NEWEPOCH in the paper): the new epoch that the prospective leader proposes. */
-export type LeaderInfo = { readonly type: 'leaderInfo'; readonly epoch: Reign };
+export type LeaderInfo = { readonly type: 'leaderInfo'; readonly epoch: Epoch };
 /**
  * ACKEPOCH (ACK-E in the paper): acknowledges the new epoch and reports the follower's history. `isPromise`
  * is false if the follower had already promised this epoch to another leader.
  */
 export type AckEpoch = {
   readonly type: 'ackEpoch';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly isPromise: boolean;
-  readonly currentEpoch: Reign;
+  readonly currentEpoch: Epoch;
   readonly last: Zxid;
 };
 /**
@@ -52,7 +52,7 @@ export type AckEpoch = {
  */
 export type Synchronize = {
   readonly type: 'synchronize';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly of: Zxid;
   readonly keep: Zxid;
   readonly index: Index;
@@ -63,7 +63,7 @@ export type Synchronize = {
  */
 export type Snap = {
   readonly type: 'snap';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly of: Zxid;
   readonly index: Index;
   readonly zxid: Zxid;
@@ -71,7 +71,7 @@ export type Snap = {
 /** PROPOSE: consecutive transactions, the first of which belongs at `index` in the history. */
 export type Propose = {
   readonly type: 'propose';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly index: Index;
   readonly transactions: readonly Transaction[];
 };
@@ -79,25 +79,25 @@ export type Propose = {
  * NEWLEADER: asks a follower to adopt the epoch once it has the leader's initial history, which ends at
  * `index`.
  */
-export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Reign; readonly index: Index };
+export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Epoch; readonly index: Index };
 /**
  * ACK: the follower's history is durable up to `index`. `follows` means that it has durably adopted the
  * epoch. `next` is the index that it expects next, and `round` echoes the last ping.
  */
 export type Ack = {
   readonly type: 'ack';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly follows: boolean;
   readonly index: Index;
   readonly next: Index;
   readonly round: number;
 };
 /** COMMIT: all transactions up to `index` are committed. */
-export type Commit = { readonly type: 'commit'; readonly epoch: Reign; readonly index: Index };
+export type Commit = { readonly type: 'commit'; readonly epoch: Epoch; readonly index: Index };
 /** PING: the leader's heartbeat, which repeats the commit index and requests an ACK. */
 export type Ping = {
   readonly type: 'ping';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly round: number;
   readonly committed: Index;
 };
@@ -125,7 +125,7 @@ const transactionEntries = { zxid: zxidSchema, command: commandSchema };
 export const transactionSchema = v.strictObject(transactionEntries);
 
 /** Validates a decoded frame body as a ZAB message. Throws `MessageError` if it is invalid. */
-export const parseMessage = messageParser<ZabMessage>('ZAB', {
+export const parseMessage = createMessageParser<ZabMessage>('ZAB', {
   ...clientSchemas,
   notification: v.strictObject({
     type: v.literal('notification'),
@@ -162,7 +162,7 @@ export const parseMessage = messageParser<ZabMessage>('ZAB', {
     type: v.literal('propose'),
     epoch: number,
     index: v.pipe(number, v.minValue(1)),
-    transactions: v.pipe(v.array(transactionSchema), v.minLength(1), v.maxLength(transactionsMax)),
+    transactions: v.pipe(v.array(transactionSchema), v.minLength(1), v.maxLength(maxTransactionsPerMessage)),
   }),
   newLeader: v.strictObject({ type: v.literal('newLeader'), epoch: number, index: number }),
   ack: v.strictObject({

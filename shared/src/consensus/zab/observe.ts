@@ -1,14 +1,14 @@
-import { majority, type NodeId, type Observation, type Standing } from '../../core/index.js';
-import { countOpen } from '../client/index.js';
+import { majority, type NodeId, type Observation, type LeadershipStatus } from '../../core/index.js';
+import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import { lastZxid } from './history.js';
 import type { ZabState } from './state.js';
-import { zxidText } from './zxid.js';
+import { formatZxid } from './zxid.js';
 
 /** Returns the server's role, leader and epoch. The epoch is `acceptedEpoch`, which never decreases. */
-export function standing({ role, epochs, leader, self, voters }: ZabState): Standing {
+export function leadershipStatus({ role, epochs, leader, self, voters }: ZabState): LeadershipStatus {
   const isObserving = role.name === 'following' && !voters.includes(self);
-  return { role: isObserving ? 'observing' : roleOf(role), reign: epochs.acceptedEpoch, leader };
+  return { role: isObserving ? 'observing' : roleOf(role), epoch: epochs.acceptedEpoch, leader };
 }
 
 function roleOf(role: ZabState['role']): string {
@@ -20,23 +20,23 @@ function roleOf(role: ZabState['role']): string {
 export function observe(state: ZabState): Observation {
   const { history, epochs, role } = state;
   return {
-    ...standing(state),
+    ...leadershipStatus(state),
     firstIndex: history.offset + 1,
     lastIndex: lastIndex(history),
     commitIndex: state.commitIndex,
     appliedIndex: state.appliedIndex,
-    logReigns: history.runs.map(([index, epoch]) => [index, epoch] as const),
-    ...votesShown(state),
-    ...(role.name === 'leading' ? { progress: progressShown(role.followers) } : {}),
+    logEpochs: history.epochRuns.map(([index, epoch]) => [index, epoch] as const),
+    ...observeVotes(state),
+    ...(role.name === 'leading' ? { progress: observeProgress(role.followers) } : {}),
     detail: {
       phase: role.name === 'looking' ? 'election' : role.phase,
       acceptedEpoch: epochs.acceptedEpoch,
       currentEpoch: epochs.currentEpoch,
-      lastZxid: zxidText(lastZxid(history)),
+      lastZxid: formatZxid(lastZxid(history)),
       round: state.round,
       durableIndex: state.durability.durableIndex,
       snapshotIndex: state.snapshot?.index ?? 0,
-      pendingRequests: role.name === 'leading' ? countOpen(role) : 0,
+      pendingRequests: role.name === 'leading' ? countOpenRequests(role) : 0,
     },
   };
 }
@@ -45,25 +45,25 @@ export function observe(state: ZabState): Observation {
  * Returns a candidate's supporters: its voters during the election, then the servers that have promised its
  * epoch, and then those that have adopted it.
  */
-function votesShown({ role, self, voters }: ZabState): Pick<Observation, 'votes' | 'votesNeeded'> {
+function observeVotes({ role, self, voters }: ZabState): Pick<Observation, 'votes' | 'votesNeeded'> {
   const votesNeeded = majority(voters.length);
   if (role.name === 'looking') {
-    const alike = voters.filter((voter) => role.heard[voter]?.vote?.leader === self);
-    return role.vote?.leader === self ? { votes: yesOf([self, ...alike]), votesNeeded } : {};
+    const alike = voters.filter((voter) => role.notifications[voter]?.vote?.leader === self);
+    return role.vote?.leader === self ? { votes: yesVotes([self, ...alike]), votesNeeded } : {};
   }
   if (role.name === 'following' || role.phase === 'broadcast') return {};
   const isFollowed = role.phase === 'synchronization';
   const who = Object.entries(role.followers).filter(([, { isPromised, follows }]) =>
     isFollowed ? follows : isPromised,
   );
-  return { votes: yesOf([self, ...who.map(([node]) => node)]), votesNeeded };
+  return { votes: yesVotes([self, ...who.map(([node]) => node)]), votesNeeded };
 }
 
-function yesOf(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
+function yesVotes(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
   return Object.fromEntries(nodes.map((node) => [node, 'yes']));
 }
 
-function progressShown(
+function observeProgress(
   followers: Readonly<Record<NodeId, { readonly index: number; readonly next: number }>>,
 ): NonNullable<Observation['progress']> {
   return Object.fromEntries(

@@ -1,34 +1,34 @@
 import type { NodeId } from '../../core/index.js';
-import type { Follower, LeadingRole, ZabState } from './state.js';
+import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
 
 /**
  * Maximum number of observers that a leader keeps up to date. It exceeds a typical class size, and further
  * tabs read from other servers.
  */
-export const observersMax = 64;
+export const maxObservers = 64;
 
 /**
  * Returns whether the leader accepts `node` as a follower or an observer. Any tab may be an observer, but
  * only with local reads on, an established leader and a free slot.
  */
-export function isWelcome({ voters, role, options }: ZabState, node: NodeId): boolean {
+export function mayFollow({ voters, role, options }: ZabState, node: NodeId): boolean {
   if (voters.includes(node)) return true;
   if (!options.localReads || role.name !== 'leading' || role.phase !== 'broadcast') return false;
-  return node in role.observers || Object.keys(role.observers).length < observersMax;
+  return node in role.observers || Object.keys(role.observers).length < maxObservers;
 }
 
 /** Returns the table in which the leader tracks `node`: `followers` for a voter, otherwise `observers`. */
-export function groupOf({ voters }: ZabState, role: LeadingRole, node: NodeId): { [node: NodeId]: Follower } {
+export function followerTableFor({ voters }: ZabState, role: LeadingRole, node: NodeId): { [node: NodeId]: FollowerProgress } {
   return voters.includes(node) ? role.followers : role.observers;
 }
 
 /** Returns all followers and observers, which both receive proposals and commits. */
-export function learners({ followers, observers }: LeadingRole): readonly (readonly [NodeId, Follower])[] {
+export function learners({ followers, observers }: LeadingRole): readonly (readonly [NodeId, FollowerProgress])[] {
   return [...Object.entries(followers), ...Object.entries(observers)];
 }
 
 /** Removes observers that have been silent for longer than `limitMs`, to free their slots. */
-export function dropSilent({ observers }: LeadingRole, now: number, limitMs: number): void {
-  for (const [node, { heardAt }] of Object.entries(observers))
-    if (now - heardAt > limitMs) delete observers[node];
+export function dropSilentObservers({ observers }: LeadingRole, now: number, limitMs: number): void {
+  for (const [node, { lastMessageAt }] of Object.entries(observers))
+    if (now - lastMessageAt > limitMs) delete observers[node];
 }

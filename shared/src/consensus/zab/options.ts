@@ -1,8 +1,8 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptions } from '../client/index.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../client/index.js';
 
 /** Hard limit on the number of transactions in one message. */
-export const transactionsMax = 4_096;
+export const maxTransactionsPerMessage = 4_096;
 
 /** ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds of cluster time. */
 export type ZabOptions = ClientOptions & {
@@ -42,11 +42,11 @@ export type ZabOptions = ClientOptions & {
  * The default value and valid range of each ZAB option. The minimum `syncLimit` of four ticks allows for lost
  * pings, a disk write and a round trip.
  */
-export const ranges = {
+export const optionSpecs = {
   tickMs: { byDefault: 50, min: 20, max: 250 },
   syncLimit: { byDefault: 8, min: 4, max: 20 },
   initLimit: { byDefault: 40, min: 4, max: 100 },
-  transactionsPerMessageMax: { byDefault: 512, min: 1, max: transactionsMax },
+  transactionsPerMessageMax: { byDefault: 512, min: 1, max: maxTransactionsPerMessage },
   bytesPerMessageMax: { byDefault: 128 * 1024, min: 1_024, max: 1024 * 1024 },
   inflightMessagesMax: { byDefault: 8, min: 1, max: 256 },
   snapshotEveryTransactions: { byDefault: 4_096, min: 1, max: 1_000_000 },
@@ -55,12 +55,12 @@ export const ranges = {
   pendingRequestsMax: { byDefault: 4_096, min: 64, max: 65_536 },
   outstandingMax: { byDefault: 16_384, min: 64, max: 1_000_000 },
   localReads: false,
-  ...clientOptions,
+  ...clientOptionSpecs,
 } as const;
 
 /** Validates user-supplied ZAB options and fills in defaults. Throws `OptionsError` if they are invalid. */
 export function parseOptions(given: unknown): ZabOptions {
-  const options = parseNamed('zab', ranges, given);
+  const options = parseNamedOptions('zab', optionSpecs, given);
   const { syncLimit, initLimit } = options;
   if (syncLimit > initLimit) throw new OptionsError('syncLimit must not be above initLimit.');
   checkClientOptions(options);

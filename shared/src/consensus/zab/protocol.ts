@@ -1,9 +1,9 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import { sampleOptions } from './draw-options.js';
+import { manifest } from './facts.js';
+import { mutator } from './forge.js';
 import type { Transaction } from './history.js';
 import { ZabChecker } from './invariants.js';
 import { parseMessage, type ZabMessage } from './messages.js';
@@ -37,31 +37,31 @@ const sendersWithObservers: Senders<ZabMessage> = {
 
 /** The ZAB protocol definition, as used by the runtime and the simulator. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: zabServer },
-    client: { ...facts.instances.client, process: leaderClient },
+    server: { ...manifest.instances.server, process: zabServer },
+    client: { ...manifest.instances.client, process: leaderClient },
   },
   parseMessage,
   senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
-  forgery: { ...facts.forgery, ...forgery },
+  mutator: { ...manifest.mutator, ...mutator },
   describe,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const { zxid, command } = write.value as Transaction;
-    return { index: write.index, reign: zxid.epoch, command };
+    return { index: write.index, epoch: zxid.epoch, command };
   },
-  bears: {
+  faultModel: {
     links: ({ tickMs, syncLimit }) => ({
       roundTripMs: (tickMs * syncLimit) / 2,
       heartbeatMs: tickMs,
-      halfLinks: true,
+      toleratesPartialConnectivity: true,
     }),
-    drawOptions,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...manifest.invariants,
     createChecker: (voters) => new ZabChecker(voters),
-    provingNotes: ['epoch-promised'],
+    evidenceNotes: ['epoch-promised'],
   },
 };

@@ -1,7 +1,7 @@
 import { type Index, majority } from '../../core/index.js';
-import { answerRetry, type ClientRequests, type PendingRead } from '../client/index.js';
-import { beginReads, endReads, query } from '../log/index.js';
-import { ping } from './replication.js';
+import { respondRetry, type ClientRequests, type PendingRead } from '../client/index.js';
+import { startReadRound, completeReadRound, query } from '../log/index.js';
+import { sendPing } from './replication.js';
 import type { LeadingRole } from './state.js';
 import type { Step } from './step.js';
 
@@ -21,15 +21,15 @@ export function addReads(step: Step, role: LeadingRole, reads: readonly PendingR
 export function readLocally(step: Step, seen: Index, { client, requests }: ClientRequests): void {
   const { state } = step;
   const { appliedIndex } = state;
-  if (appliedIndex < seen) return answerRetry(step, client, requests);
+  if (appliedIndex < seen) return respondRetry(step, client, requests);
   const reads = requests.map(({ request, body: operation }) => ({ client, request, operation }));
   query(step, state, reads, appliedIndex);
 }
 
 export function startRound(step: Step, role: LeadingRole): void {
-  if (!beginReads(role, step.state.commitIndex)) return;
+  if (!startReadRound(role, step.state.commitIndex)) return;
   for (const [node, follower] of Object.entries(role.followers)) {
-    if (follower.last !== null) ping(step, role, node, follower);
+    if (follower.last !== null) sendPing(step, role, node, follower);
   }
   confirmRound(step, role);
 }
@@ -39,6 +39,6 @@ export function confirmRound(step: Step, role: LeadingRole): void {
     ({ follows, round }) => follows && round >= role.readRound,
   );
   if (answered.length + 1 < majority(step.state.voters.length)) return;
-  endReads(step, role);
+  completeReadRound(step, role);
   startRound(step, role);
 }

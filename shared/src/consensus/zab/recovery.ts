@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskImage, NodeNameSchema } from '../../core/index.js';
-import { lastIndex, resetTo, restoreEntries, startAt } from '../log/index.js';
+import { CounterSchema, type DiskContents, NodeNameSchema } from '../../core/index.js';
+import { lastIndex, resetTo, restoreEntries, resetToSnapshot } from '../log/index.js';
 import { append } from './history.js';
 import { transactionSchema } from './messages.js';
 import type { ZabState } from './state.js';
@@ -22,14 +22,14 @@ const metaSchema = v.strictObject({
  * Restores the epochs and the history from disk. The commit index is volatile and restarts at the snapshot's
  * index. Throws if the disk contents are invalid.
  */
-export function recover(state: ZabState, disk: DiskImage): void {
+export function recover(state: ZabState, disk: DiskContents): void {
   const epochs = disk.values[epochsKey];
   if (epochs !== undefined) state.epochs = v.parse(epochsSchema, epochs);
   const { history } = state;
   if (disk.snapshot !== null) {
     const { index } = disk.snapshot;
     const meta = v.parse(metaSchema, disk.snapshot.meta);
-    startAt(state, { index, meta });
+    resetToSnapshot(state, { index, meta });
     resetTo(history, meta.compactedIndex, { zxid: meta.compactedZxid });
   }
   restoreEntries(history, disk, (value) => append(history, v.parse(transactionSchema, value)));

@@ -5,27 +5,27 @@ import {
   ack,
   ackEpoch,
   electAgain,
-  elected,
-  established,
-  five,
+  prospectiveLeader,
+  establishedLeader,
+  fiveVoters,
   propose,
-  reasons,
-  type Server,
+  electionReasons,
+  type TestServer,
   sentTo,
-  solo,
+  createServer,
   synchronize,
   transaction,
-  typesTo,
+  typesSentTo,
   write,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
 /**
  * Summarises the messages sent to a follower: a proposal as `[index, length]`, and any other message as its
  * type.
  */
-const told = (effects: readonly Effect<ZabMessage>[], to: string): readonly unknown[] =>
+const summarizeSent = (effects: readonly Effect<ZabMessage>[], to: string): readonly unknown[] =>
   sentTo(effects, to).map((message) =>
     message.type === 'propose' ? [message.index, message.transactions.length] : message.type,
   );
@@ -34,8 +34,8 @@ const told = (effects: readonly Effect<ZabMessage>[], to: string): readonly unkn
  * Creates a leader that has committed `count` transactions with `b` and has just received FOLLOWERINFO from
  * `c`.
  */
-function joined(count: number, options: object): Server {
-  const a = established(undefined, options);
+function joined(count: number, options: object): TestServer {
+  const a = establishedLeader(undefined, options);
   for (let index = 1; index <= count; index++) a.deliver('z', write(index));
   a.flush();
   for (let index = 1; index <= count; index++) a.deliver('b', ack({ index, next: index + 1 }));
@@ -46,17 +46,17 @@ function joined(count: number, options: object): Server {
 describe('replication by a ZAB leader', () => {
   test('limits in-flight proposals and sends more as they are acknowledged', () => {
     const a = joined(5, { transactionsPerMessageMax: 1, inflightMessagesMax: 2 });
-    expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], [2, 1], 'newLeader']);
-    expect(told(a.deliver('c', ack({ index: 0, next: 2 })), 'c')).toEqual([]);
-    expect(told(a.deliver('c', ack({ index: 1, next: 3 })), 'c')).toEqual([[3, 1]]);
-    expect(told(a.deliver('c', ack({ index: 3, next: 4 })), 'c')).toEqual([
+    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], [2, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('c', ack({ index: 0, next: 2 })), 'c')).toEqual([]);
+    expect(summarizeSent(a.deliver('c', ack({ index: 1, next: 3 })), 'c')).toEqual([[3, 1]]);
+    expect(summarizeSent(a.deliver('c', ack({ index: 3, next: 4 })), 'c')).toEqual([
       [4, 1],
       [5, 1],
     ]);
   });
 
   test('sends NEWLEADER after the initial history and repeats it on each tick until it is acknowledged', () => {
-    const a = solo(undefined, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
+    const a = createServer(undefined, { transactionsPerMessageMax: 1, inflightMessagesMax: 1 });
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1), transaction(1, 2)));
@@ -65,10 +65,10 @@ describe('replication by a ZAB leader', () => {
     electAgain(a, ['b']);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.flush();
-    expect(told(a.deliver('b', ackEpoch({ epoch: 2 })), 'b')).toEqual(['synchronize', [1, 1]]);
+    expect(summarizeSent(a.deliver('b', ackEpoch({ epoch: 2 })), 'b')).toEqual(['synchronize', [1, 1]]);
     const answer = { epoch: 2, follows: false } as const;
-    expect(told(a.deliver('b', ack({ ...answer, index: 1, next: 2 })), 'b')).toEqual([[2, 1], 'newLeader']);
-    expect(told(a.deliver('b', ack({ ...answer, index: 2, next: 3 })), 'b')).toEqual([]);
+    expect(summarizeSent(a.deliver('b', ack({ ...answer, index: 1, next: 2 })), 'b')).toEqual([[2, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('b', ack({ ...answer, index: 2, next: 3 })), 'b')).toEqual([]);
     expect(sentTo(a.fire('tick', 50), 'b')).toEqual([
       { type: 'ping', epoch: 2, round: 1, committed: 0 },
       { type: 'newLeader', epoch: 2, index: 2 },
@@ -76,16 +76,16 @@ describe('replication by a ZAB leader', () => {
     a.flush();
     a.deliver('b', ack({ epoch: 2, index: 2, next: 3 }));
     expect(a.state.leader).toBe('a');
-    expect(typesTo(a.fire('tick', 50), 'b')).toEqual(['ping']);
+    expect(typesSentTo(a.fire('tick', 50), 'b')).toEqual(['ping']);
     // The new epoch's counter starts at 1.
     expect(sentTo(a.deliver('z', write(1)), 'b')).toMatchObject([{ transactions: [{ zxid: zxid(2, 1) }] }]);
   });
 
   test('sends proposals to a follower from its ACKEPOCH onwards, even before it adopts the epoch', () => {
     const a = joined(0, {});
-    expect(told(a.deliver('z', write(1)), 'c')).toEqual([]);
-    expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], 'newLeader']);
-    expect(told(a.deliver('z', write(2)), 'c')).toEqual([[2, 1]]);
+    expect(summarizeSent(a.deliver('z', write(1)), 'c')).toEqual([]);
+    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('z', write(2)), 'c')).toEqual([[2, 1]]);
   });
 
   test('records in the trace whether it synchronizes a follower by DIFF, TRUNC or SNAP', () => {
@@ -120,8 +120,8 @@ describe('replication by a ZAB leader', () => {
 
   test('resends only the DIFF for a duplicate ACKEPOCH', () => {
     const a = joined(2, {});
-    expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 2], 'newLeader']);
-    expect(told(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize']);
+    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 2], 'newLeader']);
+    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize']);
   });
 
   test('sends COMMIT only to followers that are being synchronized', () => {
@@ -129,14 +129,14 @@ describe('replication by a ZAB leader', () => {
     a.deliver('z', write(1));
     a.flush();
     const effects = a.deliver('b', ack({ index: 1, next: 2 }));
-    expect([typesTo(effects, 'b'), typesTo(effects, 'c')]).toEqual([['commit'], []]);
+    expect([typesSentTo(effects, 'b'), typesSentTo(effects, 'c')]).toEqual([['commit'], []]);
   });
 
   test('resends nothing to a follower that has received everything but not yet persisted it', () => {
     const a = joined(2, {});
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
-    expect(told(a.deliver('c', ack({ follows: false, next: 3, round: 2 })), 'c')).toEqual([]);
+    expect(summarizeSent(a.deliver('c', ack({ follows: false, next: 3, round: 2 })), 'c')).toEqual([]);
   });
 
   test('skips retransmitting transactions that a later ACK covers', () => {
@@ -144,17 +144,17 @@ describe('replication by a ZAB leader', () => {
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
     const lost = ack({ follows: false, next: 1, round: 2 });
-    expect(told(a.deliver('c', lost), 'c')).toEqual([[1, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('c', lost), 'c')).toEqual([[1, 1], 'newLeader']);
     // The first two transactions were only delayed.
-    expect(told(a.deliver('c', ack({ index: 2, next: 3 })), 'c')).toEqual([[3, 1]]);
+    expect(summarizeSent(a.deliver('c', ack({ index: 2, next: 3 })), 'c')).toEqual([[3, 1]]);
   });
 
   test('resends from a follower’s next index only after it answers a ping sent after the proposals', () => {
     const a = joined(4, { transactionsPerMessageMax: 1 });
     a.deliver('c', ackEpoch());
     a.fire('tick', 50);
-    expect(told(a.deliver('c', ack({ index: 1, next: 3, round: 0 })), 'c')).toEqual([]);
-    expect(told(a.deliver('c', ack({ index: 1, next: 3, round: 1 })), 'c')).toEqual([
+    expect(summarizeSent(a.deliver('c', ack({ index: 1, next: 3, round: 0 })), 'c')).toEqual([]);
+    expect(summarizeSent(a.deliver('c', ack({ index: 1, next: 3, round: 1 })), 'c')).toEqual([
       [3, 1],
       [4, 1],
     ]);
@@ -167,7 +167,7 @@ describe('replication by a ZAB leader', () => {
     a.step({ type: 'snapshotTaken', index: 2 });
     const sends = (effects: readonly Effect<ZabMessage>[]) =>
       effects.flatMap((effect) => (effect.type === 'sendSnapshot' ? [effect.message] : []));
-    const snap = { type: 'snap', epoch: 1, of: beforeAll, index: 2, zxid: zxid(1, 2) };
+    const snap = { type: 'snap', epoch: 1, of: initialZxid, index: 2, zxid: zxid(1, 2) };
     expect(sends(a.deliver('c', ackEpoch()))).toEqual([snap]);
     expect(sends(a.deliver('c', ackEpoch()))).toEqual([]);
     a.step({ type: 'snapshotSent', to: 'c', ok: false });
@@ -175,38 +175,38 @@ describe('replication by a ZAB leader', () => {
   });
 
   test('restarts discovery when it gets an ACK from a follower that it has dropped', () => {
-    const a = established();
+    const a = establishedLeader();
     a.step({ type: 'peerDown', peer: 'b' });
     expect(sentTo(a.deliver('b', ack()), 'b')).toEqual([{ type: 'leaderInfo', epoch: 1 }]);
     expect(a.deliver('b', ack({ epoch: 3 }))).toEqual([]);
   });
 
   test('waits initLimit ticks for followers during synchronization', () => {
-    const a = elected();
+    const a = prospectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     a.deliver('b', ackEpoch());
-    expect(reasons(a.fire('tick', 2_000))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    expect(electionReasons(a.fire('tick', 2_000))).toEqual([]);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
   test('steps down if a majority keeps sending FOLLOWERINFO but never promises', () => {
-    const a = elected();
+    const a = prospectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     for (let ticks = 0; ticks < 16; ticks++) {
-      expect(reasons(a.fire('tick', 50))).toEqual([]);
+      expect(electionReasons(a.fire('tick', 50))).toEqual([]);
       a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     }
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
   test('steps down when only a minority has responded within syncLimit ticks', () => {
-    const a = established(five);
+    const a = establishedLeader(fiveVoters);
     a.nowMs += 300;
     a.deliver('b', ack());
-    expect(reasons(a.fire('tick', 100))).toEqual([]);
+    expect(electionReasons(a.fire('tick', 100))).toEqual([]);
     // c and d have now timed out, which leaves only a and b out of five.
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    expect(electionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 });

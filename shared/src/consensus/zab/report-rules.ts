@@ -1,13 +1,13 @@
-import { type ReportRule, ruleNamed } from '../../core/index.js';
-import { type RuleName, rules } from './rules.js';
+import { type TraceInvariant, getInvariant } from '../../core/index.js';
+import { type InvariantName, invariants } from './rules.js';
 
-const rule = (name: RuleName) => ruleNamed(rules, name);
+const invariant = (name: InvariantName) => getInvariant(invariants, name);
 
 /** The ZAB invariants that can be checked from the roles, promises and digests in traces. */
-export const reportRules: readonly ReportRule[] = [
-  { ...rule('one-leader-an-epoch'), kind: 'leads', role: 'leading' },
-  { ...rule('one-promise-an-epoch'), kind: 'votes', note: 'epoch-promised' },
-  { ...rule('agreement'), kind: 'applied' },
-  { ...rule('commit-never-back'), kind: 'in-order' },
-  { ...rule('epoch-never-back'), kind: 'reign-rises' },
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...invariant('one-leader-an-epoch'), kind: 'leads', role: 'leading' },
+  { ...invariant('one-promise-an-epoch'), kind: 'votes', note: 'epoch-promised' },
+  { ...invariant('agreement'), kind: 'applied' },
+  { ...invariant('commit-monotonic'), kind: 'in-order' },
+  { ...invariant('epochs-monotonic'), kind: 'epoch-monotonic' },
 ];

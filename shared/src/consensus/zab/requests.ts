@@ -1,24 +1,24 @@
 import type { NodeId } from '../../core/index.js';
 import {
-  answerRetry,
+  respondRetry,
   type ClientRequest,
   type ClientRequests,
-  hopsMax,
-  takeRequests,
-  track,
+  maxHops,
+  acceptClientRequests,
+  trackWrites,
 } from '../client/index.js';
 import { bytesBetween, lastIndex } from '../log/index.js';
-import { advance } from './broadcast.js';
+import { advanceCommit } from './broadcast.js';
 import { lastZxid, type Transaction } from './history.js';
 import { learners } from './observers.js';
 import { addReads, readLocally } from './reads.js';
 import { replicateTo } from './replication.js';
 import type { LeadingRole } from './state.js';
-import { appendAll, type Step, send } from './step.js';
+import { appendTransactions, type Step, send } from './step.js';
 import { nextZxid } from './zxid.js';
 
 /** Maximum total size of a leader's uncommitted transactions, in bytes. */
-const outstandingBytesMax = 16 * 1024 * 1024;
+const maxOutstandingBytes = 16 * 1024 * 1024;
 
 /**
  * Handles client requests. Local reads are served on any server. A non-leader forwards other requests, or
@@ -29,24 +29,24 @@ export function onClientRequests(step: Step, message: ClientRequests): void {
   const { client, hops, seen, requests } = message;
   if (seen !== undefined && requests.every(({ mode }) => mode === 'read'))
     return readLocally(step, seen, message);
-  if (role.name === 'leading' && role.phase === 'broadcast') return take(step, role, client, requests);
+  if (role.name === 'leading' && role.phase === 'broadcast') return acceptRequests(step, role, client, requests);
   // The leader accepts forwarded requests only from voters.
-  const mayPassOn = voters.includes(self) && hops < hopsMax;
-  if (leader === null || !mayPassOn) return answerRetry(step, client, requests);
+  const mayForward = voters.includes(self) && hops < maxHops;
+  if (leader === null || !mayForward) return respondRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
-function take(step: Step, role: LeadingRole, client: NodeId, requests: readonly ClientRequest[]): void {
+function acceptRequests(step: Step, role: LeadingRole, client: NodeId, requests: readonly ClientRequest[]): void {
   const { history, commitIndex, options } = step.state;
-  const { pendingRequestsMax: pendingMax, outstandingMax } = options;
+  const { pendingRequestsMax: maxPending, outstandingMax } = options;
   const last = lastIndex(history);
-  const room = {
-    pendingMax,
+  const capacity = {
+    maxPending,
     writes: outstandingMax - (last - commitIndex),
-    bytes: outstandingBytesMax - bytesBetween(history, commitIndex, last),
+    bytes: maxOutstandingBytes - bytesBetween(history, commitIndex, last),
     commitIndex,
   };
-  const { writes, reads } = takeRequests(step, role, client, requests, room);
+  const { writes, reads } = acceptClientRequests(step, role, client, requests, capacity);
   propose(step, role, client, writes);
   addReads(step, role, reads);
 }
@@ -55,14 +55,14 @@ function take(step: Step, role: LeadingRole, client: NodeId, requests: readonly 
 function propose(step: Step, role: LeadingRole, client: NodeId, writes: readonly ClientRequest[]): void {
   if (writes.length === 0) return;
   const { history } = step.state;
-  track(role, client, writes, lastIndex(history) + 1);
+  trackWrites(role, client, writes, lastIndex(history) + 1);
   const transactions: Transaction[] = [];
   let last = lastZxid(history);
   for (const { body } of writes) {
     last = nextZxid(last, role.epoch);
     transactions.push({ zxid: last, command: body });
   }
-  appendAll(step, transactions);
+  appendTransactions(step, transactions);
   for (const [node, follower] of learners(role)) replicateTo(step, role, node, follower);
-  advance(step, role);
+  advanceCommit(step, role);
 }

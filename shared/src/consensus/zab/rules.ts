@@ -1,11 +1,11 @@
-import { rulesOf } from '../../core/index.js';
+import { defineInvariants } from '../../core/index.js';
 
-const sentences = {
+const descriptions = {
   'one-leader-an-epoch': 'At most one leader is established in an epoch.',
   'epoch-needs-quorum':
     'A leader is established only after a quorum has its epoch and its initial history on disk.',
   'one-promise-an-epoch': 'A server promises an epoch to at most one leader, even across crashes.',
-  'epoch-never-back':
+  'epochs-monotonic':
     'The accepted and current epochs of a server never decrease, and it adopts only epochs that it has promised.',
   'primary-integrity':
     'The history of an established leader contains every transaction committed in earlier epochs.',
@@ -18,12 +18,12 @@ const sentences = {
     'A transaction is committed only when it is durable on a quorum that has adopted the leader’s epoch.',
   'promise-needs-disk': 'A server sends an epoch or an acknowledgement only after it is on disk.',
   'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-never-back': 'The commit index and the applied index never decrease within an incarnation.',
+  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
 } as const;
-export type RuleName = keyof typeof sentences;
+export type InvariantName = keyof typeof descriptions;
 
 /**
  * ZAB's invariants: the properties from sections 3 and 5 of the paper, and further checks on the
  * implementation.
  */
-export const rules = rulesOf(sentences);
+export const invariants = defineInvariants(descriptions);

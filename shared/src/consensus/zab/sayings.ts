@@ -1,18 +1,18 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
-import type { NodeId, SayingLater } from '../../core/index.js';
+import type { NodeId, LazyClaim } from '../../core/index.js';
 import type { ZabMessage } from './messages.js';
-import { zxidText } from './zxid.js';
+import { formatZxid } from './zxid.js';
 
 /**
  * Extracts the claims that a correct ZAB server never contradicts: one transaction per zxid, and one promised
  * leader per epoch.
  */
-export function sayings(message: ZabMessage, self: NodeId): readonly SayingLater[] {
+export function claims(message: ZabMessage, self: NodeId): readonly LazyClaim[] {
   if (message.type === 'propose')
     return message.transactions.flatMap(({ zxid, command }) =>
       zxid.epoch === message.epoch
-        ? [{ slot: `transaction ${zxidText(zxid)}`, what: () => commandDigest(command) }]
+        ? [{ slot: `transaction ${formatZxid(zxid)}`, what: () => commandDigest(command) }]
         : [],
     );
   if (message.type !== 'ackEpoch' || !message.isPromise) return [];

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { propose, type Server, solo, synchronize, transaction, zxid } from './testing/index.js';
+import { propose, type TestServer, createServer, synchronize, transaction, zxid } from './testing/index.js';
 
 /** Creates a follower with `count` transactions, all committed and passed to the store. */
-function follower(count: number, options: object): Server {
-  const a = solo(undefined, options);
+function follower(count: number, options: object): TestServer {
+  const a = createServer(undefined, options);
   a.start('b', 'c');
   synchronize(a, 'c', 1);
   for (let index = 1; index <= count; index++) a.deliver('c', propose(1, index, transaction(1, index)));
@@ -14,7 +14,7 @@ function follower(count: number, options: object): Server {
   return a;
 }
 
-const applied = (a: Server, index: number) =>
+const applied = (a: TestServer, index: number) =>
   a.step({ type: 'executed', digest: '', outcomes: [{ index, result: new Uint8Array() }] });
 
 describe('ZAB snapshots', () => {
@@ -77,7 +77,7 @@ describe('a restarted server', () => {
   const disk = { ...emptyDisk, snapshot: { index: 3, meta }, log: [2, 3, 4].map(entry) };
 
   test('restores its snapshot and the history after the compaction point', () => {
-    const a = solo();
+    const a = createServer();
     a.step({ type: 'start', disk });
     expect(a.state).toMatchObject({
       commitIndex: 3,
@@ -91,9 +91,9 @@ describe('a restarted server', () => {
   });
 
   test('throws if the stored history has a gap or ends before the snapshot', () => {
-    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow('no gap');
-    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches the snapshot index');
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow('no gap');
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches the snapshot index');
     const wrong = { ...disk, snapshot: { index: 3, meta: { ...meta, zxid: 4 } } };
-    expect(() => solo().step({ type: 'start', disk: wrong })).toThrow();
+    expect(() => createServer().step({ type: 'start', disk: wrong })).toThrow();
   });
 });

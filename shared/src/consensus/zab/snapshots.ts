@@ -1,5 +1,5 @@
 import { assert } from '../../core/index.js';
-import { compactTo, settleSnapshot, snapshotIfDue } from '../log/index.js';
+import { compactTo, completeSnapshot, snapshotIfDue } from '../log/index.js';
 import { zxidAt } from './history.js';
 import type { Step } from './step.js';
 
@@ -15,6 +15,6 @@ export function takeSnapshotIfDue(step: Step): void {
 }
 
 export function onSnapshotTaken({ state }: Step): void {
-  const { compactedIndex, compactedZxid: zxid } = settleSnapshot(state);
+  const { compactedIndex, compactedZxid: zxid } = completeSnapshot(state);
   compactTo(state.history, compactedIndex, { zxid });
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { Effect, NodeId } from '../../core/index.js';
-import { Solo, sent } from '../../testing/index.js';
+import { ProcessHarness, sentMessages } from '../../testing/index.js';
 import { lastZxid } from './history.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import type { ZabState } from './state.js';
-import { five, reasons, write, zxid } from './testing/index.js';
+import { fiveVoters, electionReasons, write, zxid } from './testing/index.js';
 import { zabServer } from './zab.js';
 
 type Message = readonly [from: NodeId, to: NodeId, message: ZabMessage];
@@ -13,27 +13,27 @@ type Message = readonly [from: NodeId, to: NodeId, message: ZabMessage];
 /** Five ZAB servers whose links and messages the test controls. Disk writes complete immediately. */
 class Cluster {
   readonly #servers = new Map(
-    five.map((self) => {
-      const init = { self, voters: five, options: parseOptions({}) };
-      return [self as NodeId, new Solo<ZabState, ZabMessage>(zabServer, init)];
+    fiveVoters.map((self) => {
+      const init = { self, voters: fiveVoters, options: parseOptions({}) };
+      return [self as NodeId, new ProcessHarness<ZabState, ZabMessage>(zabServer, init)];
     }),
   );
   readonly #links = new Set<string>();
-  #underWay: Message[] = [];
+  #inFlight: Message[] = [];
   /** Each election start as a server and a reason, such as `a leader-gone`. */
   readonly reasons: string[] = [];
   /** Selects the messages to hold back instead of delivering. */
-  isKept: (message: Message) => boolean = () => false;
-  readonly kept: Message[] = [];
+  shouldHold: (message: Message) => boolean = () => false;
+  readonly held: Message[] = [];
 
-  server(name: NodeId): Solo<ZabState, ZabMessage> {
+  server(name: NodeId): ProcessHarness<ZabState, ZabMessage> {
     const server = this.#servers.get(name);
     if (server === undefined) throw new RangeError(`there is no server ${name}`);
     return server;
   }
 
   start(...names: readonly NodeId[]): void {
-    for (const name of names) this.#did(name, this.server(name).start());
+    for (const name of names) this.#collectEffects(name, this.server(name).start());
   }
 
   link(up: boolean, ...pairs: readonly string[]): void {
@@ -45,30 +45,30 @@ class Cluster {
       ] as const) {
         if (up) this.#links.add(self + peer);
         else this.#links.delete(self + peer);
-        this.#did(self, this.server(self).step({ type: up ? 'peerUp' : 'peerDown', peer }));
+        this.#collectEffects(self, this.server(self).step({ type: up ? 'peerUp' : 'peerDown', peer }));
       }
     }
     this.#run();
   }
 
   deliver(...messages: readonly Message[]): void {
-    for (const [from, to, message] of messages) this.#did(to, this.server(to).deliver(from, message));
+    for (const [from, to, message] of messages) this.#collectEffects(to, this.server(to).deliver(from, message));
     this.#run();
   }
 
-  #did(self: NodeId, effects: readonly Effect<ZabMessage>[]): void {
+  #collectEffects(self: NodeId, effects: readonly Effect<ZabMessage>[]): void {
     const all = [...effects, ...this.server(self).flush()];
-    for (const reason of reasons(all)) this.reasons.push(`${self} ${reason}`);
-    for (const [to, message] of sent(all)) this.#underWay.push([self, to, message]);
+    for (const reason of electionReasons(all)) this.reasons.push(`${self} ${reason}`);
+    for (const [to, message] of sentMessages(all)) this.#inFlight.push([self, to, message]);
   }
 
   /** Delivers messages until none are in flight. */
   #run(): void {
-    for (let next = this.#underWay.shift(); next !== undefined; next = this.#underWay.shift()) {
+    for (let next = this.#inFlight.shift(); next !== undefined; next = this.#inFlight.shift()) {
       const [from, to, message] = next;
       if (!this.#links.has(from + to)) continue;
-      if (this.isKept(next)) this.kept.push(next);
-      else this.#did(to, this.server(to).deliver(from, message));
+      if (this.shouldHold(next)) this.held.push(next);
+      else this.#collectEffects(to, this.server(to).deliver(from, message));
     }
   }
 }
@@ -76,11 +76,11 @@ class Cluster {
 test('a server elected by a stale vote does not truncate transactions committed since', () => {
   const cluster = new Cluster();
   // a receives the vote of b but not its later change. The vote of c is delayed.
-  cluster.isKept = ([from, to, message]) => {
+  cluster.shouldHold = ([from, to, message]) => {
     const vote = message.type === 'notification' ? message.vote : null;
     return to === 'a' && vote !== null && (vote.leader === 'a') === (from === 'c');
   };
-  cluster.start(...five);
+  cluster.start(...fiveVoters);
   cluster.link(true, 'ab', 'ac');
   expect(cluster.server('b').state.role).toMatchObject({ name: 'looking', vote: { leader: 'a' } });
   cluster.link(true, 'bd', 'be', 'de');
@@ -88,7 +88,7 @@ test('a server elected by a stale vote does not truncate transactions committed 
   cluster.deliver(['z', 'e', write(1)]);
   for (const name of ['b', 'd', 'e'])
     expect(lastZxid(cluster.server(name).state.history)).toEqual(zxid(1, 1));
-  cluster.deliver(...cluster.kept.filter(([from]) => from === 'c'));
+  cluster.deliver(...cluster.held.filter(([from]) => from === 'c'));
   expect(cluster.server('a').state.role.name).toBe('leading');
   cluster.reasons.length = 0;
   cluster.link(false, 'be', 'bd');

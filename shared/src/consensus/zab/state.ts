@@ -5,32 +5,32 @@ import {
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
+  type Epoch,
   seedRandom,
 } from '../../core/index.js';
 import type { PendingQuery } from '../client/index.js';
 import {
-  type Applying,
-  createApplying,
+  type ApplyState,
+  createApplyState,
   createDurability,
   createLog,
   type Durability,
-  type Requests,
+  type LeaderRequests,
 } from '../log/index.js';
-import { type History, type HistoryEnd, lastZxid } from './history.js';
+import { type History, type HistoryPosition, lastZxid } from './history.js';
 import type { Vote } from './messages.js';
 import type { ZabOptions } from './options.js';
-import { beforeAll, type Zxid } from './zxid.js';
+import { initialZxid, type Zxid } from './zxid.js';
 
 /** The phases 1 to 3 of the ZAB paper. */
 export type Phase = 'discovery' | 'synchronization' | 'broadcast';
 
 /** The reason why a server has started a leader election. */
-export type LookReason =
+export type ElectionReason =
   | 'started'
   | 'leader-silent'
   | 'leader-gone'
-  | 'leader-looks'
+  | 'leader-looking'
   | 'candidate-gone'
   | 'epoch-refused'
   | 'no-quorum'
@@ -38,13 +38,13 @@ export type LookReason =
   | 'later-epoch';
 
 /** The history and vote that another server has reported in the current election round. */
-export type Heard = {
-  readonly history: HistoryEnd;
+export type ReceivedVote = {
+  readonly history: HistoryPosition;
   readonly vote: Vote | null;
   /**
    * True if that server has also received this server's notification, so the link works in both directions.
    */
-  readonly hears: boolean;
+  readonly acked: boolean;
 };
 
 /** The state of a server during leader election (phase 0). */
@@ -52,7 +52,7 @@ export type LookingRole = {
   readonly name: 'looking';
   /** The best candidate that this server could follow, possibly itself, or null if there is none yet. */
   vote: Vote | null;
-  readonly heard: { [node: NodeId]: Heard };
+  readonly notifications: { [node: NodeId]: ReceivedVote };
   /** True while this server has a quorum of votes and waits one tick for a better candidate. */
   isSettling: boolean;
   /** Time at which this server cast its vote or last received a message from its candidate. */
@@ -64,21 +64,21 @@ export type FollowingRole = {
   readonly to: NodeId;
   phase: Phase;
   /** The leader's epoch once this follower has accepted it, otherwise 0. */
-  epoch: Reign;
-  heardAt: number;
+  epoch: Epoch;
+  lastMessageAt: number;
   /** The round number of the latest ping. */
   round: number;
 };
 
 /** The leader's record of one follower or observer. */
-export type Follower = {
-  acceptedEpoch: Reign;
+export type FollowerProgress = {
+  acceptedEpoch: Epoch;
   /** The follower's last zxid as reported in ACKEPOCH, or null before that message. */
   last: Zxid | null;
-  currentEpoch: Reign;
+  currentEpoch: Epoch;
   isPromised: boolean;
   /** Index of the last snapshot sent to the follower, or 0 if none was sent. */
-  fetches: Index;
+  snapshotIndex: Index;
   /**
    * True once the follower has been sent DIFF or TRUNC, or has installed a snapshot, and is receiving
    * proposals.
@@ -96,8 +96,8 @@ export type Follower = {
   /** The last index of each unacknowledged PROPOSE message. */
   readonly inflight: Index[];
   /** True if NEWLEADER has been sent since the last tick. */
-  isToldNewLeader: boolean;
-  heardAt: number;
+  isNewLeaderSent: boolean;
+  lastMessageAt: number;
   /** The highest ping round that the follower has acknowledged. */
   round: number;
   /**
@@ -108,14 +108,14 @@ export type Follower = {
 };
 
 /** The state of a prospective or established leader. Its pings serve as the confirmation rounds for reads. */
-export type LeadingRole = Requests & {
+export type LeadingRole = LeaderRequests & {
   readonly name: 'leading';
   phase: Phase;
   /** The leader's epoch, or 0 until a quorum has sent FOLLOWERINFO. */
-  epoch: Reign;
-  readonly followers: { [node: NodeId]: Follower };
+  epoch: Epoch;
+  readonly followers: { [node: NodeId]: FollowerProgress };
   /** Non-voting servers, which are replicated to like followers but never count towards a quorum. */
-  readonly observers: { [node: NodeId]: Follower };
+  readonly observers: { [node: NodeId]: FollowerProgress };
   /** Time at which this server became the prospective leader. */
   readonly since: number;
   /** The last index of the history with which the epoch starts. */
@@ -140,22 +140,22 @@ export type Epochs = {
    * The highest epoch that the server has promised (f.p in the paper). It follows no leader of an earlier
    * epoch.
    */
-  readonly acceptedEpoch: Reign;
+  readonly acceptedEpoch: Epoch;
   /** The one leader to which `acceptedEpoch` was promised, or null. */
   readonly acceptedFrom: NodeId | null;
   /** The epoch of the last leader whose history the server has adopted (f.a in the paper). */
-  readonly currentEpoch: Reign;
+  readonly currentEpoch: Epoch;
 };
 
 /** The state of a ZAB server. It is plain data. */
 export type ZabState = JumpGuard &
-  Applying<SnapshotMeta> & {
+  ApplyState<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: ZabOptions;
     readonly random: RandomState;
     /** The voters to which this server currently has a link. */
-    readonly linked: NodeId[];
+    readonly connectedVoters: NodeId[];
     epochs: Epochs;
     readonly history: History;
     /** The highest election round that this server has seen. */
@@ -167,9 +167,9 @@ export type ZabState = JumpGuard &
      * How many times in a row this server was elected but failed to lead, and the time until which it may not
      * be a candidate.
      */
-    inVain: { readonly times: number; readonly untilMs: number };
+    candidacyBackoff: { readonly times: number; readonly untilMs: number };
     /** The followers to which a snapshot is being sent. */
-    readonly transfers: NodeId[];
+    readonly snapshotRecipients: NodeId[];
     readonly durability: Durability;
     nextQuery: number;
     /** The local reads that are waiting for the store's result. */
@@ -184,21 +184,21 @@ export function createState({ self, voters, options, seed }: ProcessInit<ZabOpti
     voters,
     options,
     random: seedRandom(seed, 'zab'),
-    linked: [],
+    connectedVoters: [],
     epochs: { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 },
-    history: createLog({ zxid: beforeAll }),
-    ...createApplying(),
+    history: createLog({ zxid: initialZxid }),
+    ...createApplyState(),
     round: 0,
-    role: { name: 'looking', vote: null, heard: {}, isSettling: false, since: 0 },
+    role: { name: 'looking', vote: null, notifications: {}, isSettling: false, since: 0 },
     leader: null,
-    inVain: { times: 0, untilMs: 0 },
-    transfers: [],
+    candidacyBackoff: { times: 0, untilMs: 0 },
+    snapshotRecipients: [],
     durability: createDurability(),
     nextQuery: 1,
     queries: [],
   };
 }
 
-export function ownHistory({ epochs, history }: ZabState): HistoryEnd {
+export function ownHistory({ epochs, history }: ZabState): HistoryPosition {
   return { epoch: epochs.currentEpoch, zxid: lastZxid(history) };
 }

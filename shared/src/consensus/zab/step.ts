@@ -1,10 +1,10 @@
-import type { Index, NodeId, WriteId, WritingStepOf } from '../../core/index.js';
-import { type Committed, commitEntries, writeEntry, writeHardState } from '../log/index.js';
+import type { Index, NodeId, WriteId, WritingStepContext } from '../../core/index.js';
+import { type CommittedEntry, commitEntries, writeEntry, writeHardState } from '../log/index.js';
 import { append, type Transaction } from './history.js';
 import type { ZabMessage } from './messages.js';
 import type { Epochs, ZabState } from './state.js';
 
-export type Step = WritingStepOf<ZabState, ZabMessage>;
+export type Step = WritingStepContext<ZabState, ZabMessage>;
 
 export const voteTimer = 'vote';
 export const settleTimer = 'settle';
@@ -25,7 +25,7 @@ export function writeEpochs(step: Step, epochs: Epochs): void {
  * Appends transactions to the in-memory history and adds them to this step's write. Returns the write's id,
  * or 0 if there are none.
  */
-export function appendAll(step: Step, transactions: readonly Transaction[]): WriteId {
+export function appendTransactions(step: Step, transactions: readonly Transaction[]): WriteId {
   let write = 0;
   for (const transaction of transactions)
     write = writeEntry(step, append(step.state.history, transaction), transaction);
@@ -33,6 +33,6 @@ export function appendAll(step: Step, transactions: readonly Transaction[]): Wri
 }
 
 export function commitUpTo(step: Step, index: Index): void {
-  const read = ({ zxid, command }: Transaction): Committed => ({ reign: zxid.epoch, command });
+  const read = ({ zxid, command }: Transaction): CommittedEntry => ({ epoch: zxid.epoch, command });
   commitEntries(step, step.state.history, index, read);
 }

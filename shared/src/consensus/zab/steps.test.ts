@@ -1,34 +1,34 @@
 import { expect, test } from 'vitest';
 import { emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { told } from '../../testing/index.js';
+import { formatEffects } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
   ack,
   ackEpoch,
-  five,
+  fiveVoters,
   notification,
   propose,
-  type Server,
-  solo,
+  type TestServer,
+  createServer,
   transaction,
   voteFor,
   write,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
 /** An action on a server, and the exact effects that it is expected to produce. */
-type Case = readonly [what: (a: Server) => Parameters<typeof told<ZabMessage>>[0], does: readonly string[]];
+type Case = readonly [action: (a: TestServer) => Parameters<typeof formatEffects<ZabMessage>>[0], expectedEffects: readonly string[]];
 
-function play(a: Server, cases: readonly Case[]): void {
-  for (const [what, does] of cases) expect(told(what(a))).toEqual(does);
+function runCases(a: TestServer, cases: readonly Case[]): void {
+  for (const [action, expectedEffects] of cases) expect(formatEffects(action(a))).toEqual(expectedEffects);
 }
 
-const start = (a: Server) => a.step({ type: 'start', disk: emptyDisk });
-const flush = (a: Server) => a.flush();
-const up = (peer: string) => (a: Server) => a.step({ type: 'peerUp', peer });
-const deliver = (from: string, message: ZabMessage) => (a: Server) => a.deliver(from, message);
-const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
+const start = (a: TestServer) => a.step({ type: 'start', disk: emptyDisk });
+const flush = (a: TestServer) => a.flush();
+const up = (peer: string) => (a: TestServer) => a.step({ type: 'peerUp', peer });
+const deliver = (from: string, message: ZabMessage) => (a: TestServer) => a.deliver(from, message);
+const fire = (timer: string, afterMs: number) => (a: TestServer) => a.fire(timer, afterMs);
 
 /** Reproduces the server's first `count` random delays before resending its vote, in ms. */
 function waits(count: number): readonly number[] {
@@ -36,25 +36,25 @@ function waits(count: number): readonly number[] {
   return Array.from({ length: count }, () => nextInt(random, 50, 100));
 }
 
-const nothing = 'epoch 0, zxid {epoch 0, counter 0}';
-const says = (round: number, vote: string, hears: boolean, history = nothing): string =>
-  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, acked ${hears}`;
-const itself = `{leader a, ${nothing}}`;
-const leads = `notification, round 2, state leading, history {${nothing}}, vote ${itself}, acked true`;
+const emptyHistory = 'epoch 0, zxid {epoch 0, counter 0}';
+const lookingNotification = (round: number, vote: string, acked: boolean, history = emptyHistory): string =>
+  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, acked ${acked}`;
+const itself = `{leader a, ${emptyHistory}}`;
+const leadingNotification = `notification, round 2, state leading, history {${emptyHistory}}, vote ${itself}, acked true`;
 
 test('a leader emits the expected effects from election through discovery to its first commit', () => {
   const [first, second, third, fourth] = waits(4);
   const vote = voteFor('a');
-  play(solo(five), [
+  runCases(createServer(fiveVoters), [
     [start, ['looking, round 1, reason started', `vote in ${first} ms`]],
-    [up('b'), [`b <- ${says(1, 'null', false)}`]],
-    [up('c'), [`c <- ${says(1, 'null', false)}`]],
-    [deliver('b', notification()), [`b <- ${says(1, 'null', true)}`]],
+    [up('b'), [`b <- ${lookingNotification(1, 'null', false)}`]],
+    [up('c'), [`c <- ${lookingNotification(1, 'null', false)}`]],
+    [deliver('b', notification()), [`b <- ${lookingNotification(1, 'null', true)}`]],
     [
       deliver('c', notification()),
-      [`b <- ${says(1, itself, true)}`, `c <- ${says(1, itself, true)}`, `vote in ${second} ms`],
+      [`b <- ${lookingNotification(1, itself, true)}`, `c <- ${lookingNotification(1, itself, true)}`, `vote in ${second} ms`],
     ],
-    [up('d'), [`d <- ${says(1, itself, false)}`]],
+    [up('d'), [`d <- ${lookingNotification(1, itself, false)}`]],
     [deliver('b', notification({ vote })), []],
     [deliver('c', notification({ vote })), ['settle in 50 ms']],
     [deliver('c', notification({ vote })), []],
@@ -63,18 +63,18 @@ test('a leader emits the expected effects from election through discovery to its
       deliver('b', notification({ round: 2 })),
       [
         'no settle',
-        `b <- ${says(2, 'null', true)}`,
-        `c <- ${says(2, 'null', false)}`,
-        `d <- ${says(2, 'null', false)}`,
+        `b <- ${lookingNotification(2, 'null', true)}`,
+        `c <- ${lookingNotification(2, 'null', false)}`,
+        `d <- ${lookingNotification(2, 'null', false)}`,
         `vote in ${third} ms`,
       ],
     ],
     [
       deliver('c', notification({ round: 2 })),
       [
-        `b <- ${says(2, itself, true)}`,
-        `c <- ${says(2, itself, true)}`,
-        `d <- ${says(2, itself, false)}`,
+        `b <- ${lookingNotification(2, itself, true)}`,
+        `c <- ${lookingNotification(2, itself, true)}`,
+        `d <- ${lookingNotification(2, itself, false)}`,
         `vote in ${fourth} ms`,
       ],
     ],
@@ -82,7 +82,7 @@ test('a leader emits the expected effects from election through discovery to its
     [deliver('c', notification({ round: 2, vote })), ['settle in 50 ms']],
     [
       fire('settle', 50),
-      ['no vote', 'no settle', 'would-lead, round 2', 'tick in 50 ms', `b <- ${leads}`, `c <- ${leads}`],
+      ['no vote', 'no settle', 'would-lead, round 2', 'tick in 50 ms', `b <- ${leadingNotification}`, `c <- ${leadingNotification}`],
     ],
     [deliver('b', { type: 'followerInfo', acceptedEpoch: 0 }), []],
     [
@@ -143,14 +143,14 @@ test('a leader emits the expected effects from election through discovery to its
 });
 
 test('a follower emits the expected effects as it synchronizes, commits, truncates and starts a new election', () => {
-  const a = solo();
+  const a = createServer();
   a.start('b', 'c');
   const newLeader = { type: 'newLeader', epoch: 2, index: 2 } as const;
   const two = propose(2, 1, transaction(1, 1), transaction(1, 2));
   const [, second, third, fourth] = waits(4);
   const held = 'epoch 2, zxid {epoch 1, counter 1}';
-  const diff = { type: 'synchronize', epoch: 2, of: beforeAll, keep: beforeAll, index: 0 } as const;
-  play(a, [
+  const diff = { type: 'synchronize', epoch: 2, of: initialZxid, keep: initialZxid, index: 0 } as const;
+  runCases(a, [
     [
       deliver('c', notification({ state: 'leading', vote: voteFor('c') })),
       ['no vote', 'c <- followerInfo, acceptedEpoch 0', 'tick in 50 ms'],
@@ -213,8 +213,8 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
       [
         'no tick',
         'looking, round 2, reason leader-silent',
-        `b <- ${says(2, 'null', false, held)}`,
-        `c <- ${says(2, 'null', false, held)}`,
+        `b <- ${lookingNotification(2, 'null', false, held)}`,
+        `c <- ${lookingNotification(2, 'null', false, held)}`,
         `vote in ${second} ms`,
       ],
     ],
@@ -222,8 +222,8 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
       deliver('b', notification({ round: 2, vote: voteFor('b', { epoch: 2, zxid: zxid(1, 1) }) })),
       [
         'votes-for, to b, round 2, epoch 2, zxid 1/1',
-        `b <- ${says(2, `{leader b, ${held}}`, true, held)}`,
-        `c <- ${says(2, `{leader b, ${held}}`, false, held)}`,
+        `b <- ${lookingNotification(2, `{leader b, ${held}}`, true, held)}`,
+        `c <- ${lookingNotification(2, `{leader b, ${held}}`, false, held)}`,
         `vote in ${third} ms`,
       ],
     ],
@@ -238,8 +238,8 @@ test('a follower emits the expected effects as it synchronizes, commits, truncat
         'b <- followerInfo, acceptedEpoch 2',
         'no tick',
         'looking, round 3, reason epoch-refused',
-        `b <- ${says(3, 'null', false, held)}`,
-        `c <- ${says(3, 'null', false, held)}`,
+        `b <- ${lookingNotification(3, 'null', false, held)}`,
+        `c <- ${lookingNotification(3, 'null', false, held)}`,
         `vote in ${fourth} ms`,
       ],
     ],

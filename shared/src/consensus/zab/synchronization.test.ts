@@ -1,34 +1,34 @@
 import { describe, expect, test } from 'vitest';
-import { sent } from '../../testing/index.js';
+import { sentMessages } from '../../testing/index.js';
 import { lastIndex } from '../log/index.js';
 import { lastZxid } from './history.js';
 import {
-  accept,
+  acceptEpoch,
   ack,
   ackEpoch,
   electAgain,
-  elected,
-  established,
+  prospectiveLeader,
+  establishedLeader,
   propose,
-  type Server,
+  type TestServer,
   sentTo,
-  solo,
+  createServer,
   synchronize,
   transaction,
-  typesTo,
+  typesSentTo,
   write,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
 describe('a follower in the synchronization phase', () => {
   test('adopts the epoch once it has the initial history, and acknowledges when both are durable', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 2);
     a.deliver('c', propose(2, 1, transaction(1, 1)));
     const early = a.deliver('c', { type: 'newLeader', epoch: 2, index: 2 });
-    expect(sent(early)).toMatchObject([['c', { type: 'ack', follows: false, next: 2 }]]);
+    expect(sentMessages(early)).toMatchObject([['c', { type: 'ack', follows: false, next: 2 }]]);
     a.deliver('c', propose(2, 2, transaction(1, 2)));
     const effects = a.deliver('c', { type: 'newLeader', epoch: 2, index: 2 });
     expect(effects.findLast(({ type }) => type === 'send')).toMatchObject({
@@ -39,7 +39,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('delivers transactions that are committed around NEWLEADER', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1)));
@@ -54,15 +54,15 @@ describe('a follower in the synchronization phase', () => {
    * Creates a follower with three transactions of epoch 1, one of them committed, that is joining `b` in
    * epoch 2.
    */
-  function withThree(): Server {
-    const a = solo();
+  function withThree(): TestServer {
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1), transaction(1, 2), transaction(1, 3)));
     a.deliver('c', { type: 'commit', epoch: 1, index: 1 });
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
-    accept(a, 'b', 2);
+    acceptEpoch(a, 'b', 2);
     return a;
   }
   const truncate = { type: 'synchronize', epoch: 2, of: zxid(1, 3), keep: zxid(1, 2), index: 2 } as const;
@@ -75,7 +75,7 @@ describe('a follower in the synchronization phase', () => {
     a.deliver('b', truncate);
     expect(lastZxid(a.state.history)).toEqual(zxid(2, 1));
     // After discovery restarts, it reports its new last zxid and ignores a TRUNC for the old one.
-    expect(sent(a.deliver('b', { type: 'leaderInfo', epoch: 2 }))).toMatchObject([
+    expect(sentMessages(a.deliver('b', { type: 'leaderInfo', epoch: 2 }))).toMatchObject([
       ['b', { last: zxid(2, 1) }],
     ]);
     a.deliver('b', truncate);
@@ -85,7 +85,7 @@ describe('a follower in the synchronization phase', () => {
   test.each([
     ['names a different zxid at the index', { keep: zxid(1, 9) }, 'zxid to keep'],
     ['names an index beyond the history', { index: 9 }, 'zxid to keep'],
-    ['would drop a committed transaction', { keep: beforeAll, index: 0 }, 'never truncated'],
+    ['would drop a committed transaction', { keep: initialZxid, index: 0 }, 'never truncated'],
   ])('throws on a TRUNC that %s', (_what, change, reason) => {
     expect(() => withThree().deliver('b', { ...truncate, ...change })).toThrow(reason);
   });
@@ -99,7 +99,7 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('does not count a truncated transaction as durable when its write completes later', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1), transaction(1, 2)));
@@ -111,29 +111,29 @@ describe('a follower in the synchronization phase', () => {
   });
 
   test('installs a snapshot and keeps answering pings meanwhile', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 3);
-    const snap = { type: 'snap', epoch: 3, of: beforeAll, index: 7, zxid: zxid(2, 4) } as const;
+    acceptEpoch(a, 'c', 3);
+    const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
     const effects = a.step({ type: 'deliver', from: 'c', message: snap, snapshot: {} });
     expect(effects).toMatchObject([{ type: 'installSnapshot', index: 7, ops: [] }]);
-    expect(sent(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 9 }))).toMatchObject([
+    expect(sentMessages(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 9 }))).toMatchObject([
       ['c', { type: 'ack', index: 0, next: 8, round: 1 }],
     ]);
-    expect(sent(a.step({ type: 'snapshotInstalled', index: 7 }))).toMatchObject([
+    expect(sentMessages(a.step({ type: 'snapshotInstalled', index: 7 }))).toMatchObject([
       ['c', { type: 'ack', index: 7, next: 8 }],
     ]);
     expect(a.state).toMatchObject({ commitIndex: 7, appliedIndex: 7 });
   });
 
   test('resends ACKEPOCH after a corrupt snapshot', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 3);
-    const snap = { type: 'snap', epoch: 3, of: beforeAll, index: 7, zxid: zxid(2, 4) } as const;
+    acceptEpoch(a, 'c', 3);
+    const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
     a.step({ type: 'deliver', from: 'c', message: snap, snapshot: {} });
     a.step({ type: 'snapshotRejected', reason: 'damaged' });
-    expect(typesTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
+    expect(typesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
   });
 });
 
@@ -142,9 +142,9 @@ describe('a leader in the synchronization phase', () => {
    * Creates a leader of epoch 1 that has committed `count` transactions with `b` and compacted all but the
    * last `trailing`.
    */
-  function compacted(count: number, trailing = 0): Server {
+  function compacted(count: number, trailing = 0): TestServer {
     const options = { snapshotEveryTransactions: count, snapshotTrailingTransactions: trailing };
-    const a = established(undefined, options);
+    const a = establishedLeader(undefined, options);
     for (let index = 1; index <= count; index++) a.deliver('z', write(index));
     a.flush();
     a.deliver('b', ack({ index: count, next: count + 1 }));
@@ -167,14 +167,14 @@ describe('a leader in the synchronization phase', () => {
   });
 
   test('sends a DIFF that spans several epochs to a follower from an earlier epoch', () => {
-    const a = solo();
+    const a = createServer();
     a.start('b', 'c');
     synchronize(a, 'c', 1);
     a.deliver('c', propose(1, 1, transaction(1, 1), transaction(1, 2)));
     a.deliver('c', { type: 'newLeader', epoch: 1, index: 2 });
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
-    accept(a, 'b', 2);
+    acceptEpoch(a, 'b', 2);
     a.deliver('b', { type: 'synchronize', epoch: 2, of: zxid(1, 2), keep: zxid(1, 2), index: 2 });
     a.deliver('b', propose(2, 3, transaction(2, 1)));
     a.deliver('b', { type: 'newLeader', epoch: 2, index: 2 });
@@ -193,39 +193,39 @@ describe('a leader in the synchronization phase', () => {
   });
 
   test('resynchronizes a follower that rejoins with less than it had acknowledged', () => {
-    const a = established();
+    const a = establishedLeader();
     a.deliver('z', write(1));
     a.flush();
     a.deliver('b', ack({ index: 1, next: 2 }));
     expect(a.state.commitIndex).toBe(1);
     // The follower's disk has lost an acknowledged transaction.
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
-    expect(typesTo(a.deliver('b', ackEpoch()), 'b')).toEqual(['synchronize', 'propose', 'newLeader']);
+    expect(typesSentTo(a.deliver('b', ackEpoch()), 'b')).toEqual(['synchronize', 'propose', 'newLeader']);
   });
 
   test('continues with a follower that restarted discovery during a snapshot transfer', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
     a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 });
-    expect(typesTo(a.deliver('c', ackEpoch()), 'c')).toEqual([]);
-    expect(typesTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
+    expect(typesSentTo(a.deliver('c', ackEpoch()), 'c')).toEqual([]);
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
   });
 
   test('restarts discovery for a follower that did not install the snapshot', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
-    const standing = ack({ follows: false, index: 0, next: 1 });
-    expect(typesTo(a.deliver('c', standing), 'c')).toEqual([]);
+    const idleAck = ack({ follows: false, index: 0, next: 1 });
+    expect(typesSentTo(a.deliver('c', idleAck), 'c')).toEqual([]);
     a.step({ type: 'snapshotSent', to: 'c', ok: true });
     // The missing transactions are compacted, so the leader sends LEADERINFO once.
-    expect(typesTo(a.deliver('c', standing), 'c')).toEqual(['leaderInfo']);
-    expect(typesTo(a.deliver('z', write(2)), 'c')).toEqual([]);
+    expect(typesSentTo(a.deliver('c', idleAck), 'c')).toEqual(['leaderInfo']);
+    expect(typesSentTo(a.deliver('z', write(2)), 'c')).toEqual([]);
   });
 
   test('continues with a follower that acknowledges the snapshot before the transfer is reported complete', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
-    expect(typesTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
   });
 
   test('sends no proposals after a snapshot until the follower has installed it', () => {
@@ -234,15 +234,15 @@ describe('a leader in the synchronization phase', () => {
     a.step({ type: 'snapshotSent', to: 'c', ok: true });
     a.deliver('z', write(2));
     a.fire('tick', 50);
-    expect(typesTo(a.deliver('c', ack({ follows: false, next: 2, round: 1 })), 'c')).toEqual([]);
-    expect(typesTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual([
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, next: 2, round: 1 })), 'c')).toEqual([]);
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual([
       'propose',
       'newLeader',
     ]);
   });
 
   test('serves clients only after a majority has adopted its epoch', () => {
-    const a = elected();
+    const a = prospectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     a.deliver('b', ackEpoch());
@@ -256,7 +256,7 @@ describe('a leader in the synchronization phase', () => {
   });
 
   test('is not established before its own epoch is durable', () => {
-    const a = elected();
+    const a = prospectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     a.deliver('b', ackEpoch());

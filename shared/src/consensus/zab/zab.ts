@@ -1,14 +1,14 @@
 import {
   type Effect,
   type NodeId,
-  type Outcome,
+  type ApplyResult,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, mayAsk } from '../client/index.js';
-import { markDurable, noteApplied } from '../log/index.js';
-import { advance, onAck } from './broadcast.js';
+import { respondToApplied, respondToQuery, isAuthorizedRequest } from '../client/index.js';
+import { markDurable, recordApplied } from '../log/index.js';
+import { advanceCommit, onAck } from './broadcast.js';
 import {
   endElection,
   lookForLeader,
@@ -29,13 +29,13 @@ import {
   onSnapshotInstalled,
   onSnapshotRejected,
   onSynchronize,
-  repeatRequest,
+  sendDiscoveryRequest,
   startTicking,
 } from './follower.js';
-import { considerPromises, onAckEpoch, onFollowerInfo, onLeaderTick } from './leader.js';
+import { tryStartSynchronization, onAckEpoch, onFollowerInfo, onLeaderTick } from './leader.js';
 import type { ServerMessage, ZabMessage } from './messages.js';
-import { observe, standing } from './observe.js';
-import { groupOf, isWelcome, learners } from './observers.js';
+import { observe, leadershipStatus } from './observe.js';
+import { followerTableFor, mayFollow, learners } from './observers.js';
 import type { ZabOptions } from './options.js';
 import { recover } from './recovery.js';
 import { onClientRequests } from './requests.js';
@@ -44,7 +44,7 @@ import {
   createState,
   type FollowingRole,
   type LeadingRole,
-  type LookReason,
+  type ElectionReason,
   type ZabState,
 } from './state.js';
 import { type Step, settleTimer, tickTimer, voteTimer } from './step.js';
@@ -54,7 +54,7 @@ export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
   create: createState,
   step,
   observe,
-  standing,
+  leadershipStatus,
 };
 
 function step(state: ZabState, event: ProcessEvent<ZabMessage>): Effect<ZabMessage>[] {
@@ -80,13 +80,13 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
       markDurable(state.durability, event.write);
       if (role.name === 'looking') return onOwnHistoryWritten(step, role);
       if (role.name !== 'leading') return;
-      lookIf(step, considerPromises(step, role));
-      return advance(step, role);
+      startElectionIf(step, tryStartSynchronization(step, role));
+      return advanceCommit(step, role);
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      answerQueried(step, state, event.query, event.result);
-      if (role.name === 'leading') answerQueried(step, role, event.query, event.result);
+      respondToQuery(step, state, event.query, event.result);
+      if (role.name === 'leading') respondToQuery(step, role, event.query, event.result);
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
@@ -99,7 +99,7 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      state.transfers.splice(0, state.transfers.length, ...state.transfers.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(0, state.snapshotRecipients.length, ...state.snapshotRecipients.filter((to) => to !== event.to));
       return;
     case 'clockJumped':
       return onClockJumped(step);
@@ -109,14 +109,14 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
   }
 }
 
-function lookIf(step: Step, reason: LookReason | null): void {
+function startElectionIf(step: Step, reason: ElectionReason | null): void {
   if (reason !== null) lookForLeader(step, reason);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: Step, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.history, outcomes);
-  if (state.role.name === 'leading') answerExecuted(step, state.role, outcomes);
+  recordApplied(state, state.history, outcomes);
+  if (state.role.name === 'leading') respondToApplied(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
@@ -126,14 +126,14 @@ function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
  */
 function onClockJumped({ state: { role }, now }: Step): void {
   if (role.name === 'looking') role.since = now;
-  else if (role.name === 'following') role.heardAt = now;
-  else for (const [, follower] of learners(role)) follower.heardAt = now;
+  else if (role.name === 'following') role.lastMessageAt = now;
+  else for (const [, follower] of learners(role)) follower.lastMessageAt = now;
 }
 
 function onPeerUp(step: Step, peer: NodeId): void {
-  const { voters, linked } = step.state;
-  if (!voters.includes(peer) || linked.includes(peer)) return;
-  linked.push(peer);
+  const { voters, connectedVoters } = step.state;
+  if (!voters.includes(peer) || connectedVoters.includes(peer)) return;
+  connectedVoters.push(peer);
   onVoterUp(step, peer);
 }
 
@@ -143,15 +143,15 @@ function onPeerUp(step: Step, peer: NodeId): void {
  */
 function onPeerDown(step: Step, peer: NodeId): void {
   const { state } = step;
-  const { linked, role } = state;
-  if (linked.includes(peer)) linked.splice(linked.indexOf(peer), 1);
+  const { connectedVoters, role } = state;
+  if (connectedVoters.includes(peer)) connectedVoters.splice(connectedVoters.indexOf(peer), 1);
   if (role.name === 'looking') return onVoterDown(step, role, peer);
   if (role.name === 'following') {
     if (role.to === peer) lookForLeader(step, 'leader-gone');
     return;
   }
-  delete groupOf(state, role, peer)[peer];
-  lookIf(step, considerPromises(step, role));
+  delete followerTableFor(state, role, peer)[peer];
+  startElectionIf(step, tryStartSynchronization(step, role));
 }
 
 function onTimeout(step: Step, timer: string): void {
@@ -160,9 +160,9 @@ function onTimeout(step: Step, timer: string): void {
     if (timer === voteTimer) onVoteTimeout(step, role);
     else if (timer === settleTimer && role.isSettling) endElection(step, role, self);
   } else if (timer === tickTimer) {
-    if (role.name === 'leading') return lookIf(step, onLeaderTick(step, role));
+    if (role.name === 'leading') return startElectionIf(step, onLeaderTick(step, role));
     if (isLeaderSilent(step, role)) return lookForLeader(step, 'leader-silent');
-    repeatRequest(step, role);
+    sendDiscoveryRequest(step, role);
     startTicking(step);
   }
 }
@@ -170,35 +170,35 @@ function onTimeout(step: Step, timer: string): void {
 function onDeliver(step: Step, from: NodeId, message: ZabMessage): void {
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, step.state.voters)) onClientRequests(step, message);
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
       return;
     case 'controlRequest':
     case 'clusterServers':
     case 'clientResponses':
       return;
     default:
-      if (isWelcome(step.state, from)) onServerMessage(step, from, message);
+      if (mayFollow(step.state, from)) onServerMessage(step, from, message);
   }
 }
 
 function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
   const { role } = step.state;
   if (message.type === 'notification') return onNotification(step, from, message);
-  if (role.name === 'leading') return onFollower(step, role, from, message);
-  if (role.name === 'following' && role.to === from) onLeader(step, role, message);
+  if (role.name === 'leading') return onFollowerMessage(step, role, from, message);
+  if (role.name === 'following' && role.to === from) onLeaderMessage(step, role, message);
 }
 
 type FromFollower = Exclude<ServerMessage, { type: 'notification' }>;
 
-function onFollower(step: Step, role: LeadingRole, from: NodeId, message: FromFollower): void {
+function onFollowerMessage(step: Step, role: LeadingRole, from: NodeId, message: FromFollower): void {
   if (message.type === 'followerInfo')
-    return lookIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
+    return startElectionIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
   if (message.epoch !== role.epoch) return;
-  const follower = groupOf(step.state, role, from)[from];
+  const follower = followerTableFor(step.state, role, from)[from];
   // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
-  if (follower === undefined) return lookIf(step, onFollowerInfo(step, role, from, message.epoch));
-  follower.heardAt = step.now;
-  if (message.type === 'ackEpoch') lookIf(step, onAckEpoch(step, role, follower, from, message));
+  if (follower === undefined) return startElectionIf(step, onFollowerInfo(step, role, from, message.epoch));
+  follower.lastMessageAt = step.now;
+  if (message.type === 'ackEpoch') startElectionIf(step, onAckEpoch(step, role, follower, from, message));
   if (message.type === 'ack') onAck(step, role, from, follower, message);
 }
 
@@ -206,14 +206,14 @@ function onFollower(step: Step, role: LeadingRole, from: NodeId, message: FromFo
  * Handles a message from the leader. Except for LEADERINFO, messages are ignored unless they carry the
  * accepted epoch.
  */
-function onLeader(step: Step, role: FollowingRole, message: FromFollower): void {
+function onLeaderMessage(step: Step, role: FollowingRole, message: FromFollower): void {
   if (message.type === 'leaderInfo') {
-    role.heardAt = step.now;
+    role.lastMessageAt = step.now;
     if (!onLeaderInfo(step, role, message)) lookForLeader(step, 'epoch-refused');
     return;
   }
   if (message.type === 'followerInfo' || role.epoch === 0 || message.epoch !== role.epoch) return;
-  role.heardAt = step.now;
+  role.lastMessageAt = step.now;
   switch (message.type) {
     case 'synchronize':
       return onSynchronize(step, role, message);

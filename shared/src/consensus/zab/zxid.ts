@@ -1,14 +1,14 @@
 import * as v from 'valibot';
-import { CounterSchema, type Reign } from '../../core/index.js';
+import { CounterSchema, type Epoch } from '../../core/index.js';
 
 /**
  * A ZAB transaction id: the epoch of the leader that proposed it, and a counter that starts at 1 in each
  * epoch.
  */
-export type Zxid = { readonly epoch: Reign; readonly counter: number };
+export type Zxid = { readonly epoch: Epoch; readonly counter: number };
 
 /** The zxid that precedes the first transaction. */
-export const beforeAll: Zxid = { epoch: 0, counter: 0 };
+export const initialZxid: Zxid = { epoch: 0, counter: 0 };
 
 /** Compares two zxids by epoch and then by counter. The result is positive if `a` is later. */
 export function compareZxids(a: Zxid, b: Zxid): number {
@@ -16,12 +16,12 @@ export function compareZxids(a: Zxid, b: Zxid): number {
 }
 
 /** Returns the zxid that the leader of `epoch` assigns after `last`. */
-export function nextZxid(last: Zxid, epoch: Reign): Zxid {
+export function nextZxid(last: Zxid, epoch: Epoch): Zxid {
   return { epoch, counter: last.epoch === epoch ? last.counter + 1 : 1 };
 }
 
 /** Formats a zxid as `epoch/counter`, such as `3/17`. */
-export function zxidText({ epoch, counter }: Zxid): string {
+export function formatZxid({ epoch, counter }: Zxid): string {
   return `${epoch}/${counter}`;
 }
 

@@ -1,2 +1,2 @@
 export { TestCluster } from './test-cluster.js';
-export { ack, ping, pingReq, response, TestDetector } from './test-detector.js';
+export { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './test-detector.js';

@@ -11,8 +11,8 @@ type Body =
       ? Omit<E, 'now'>
       : never
     : never;
-type Due = { readonly at: number; readonly happen: () => void };
-type Said = {
+type ScheduledTask = { readonly at: number; readonly run: () => void };
+type Indication = {
   readonly at: number;
   readonly by: NodeId;
   readonly type: Suspicion['type'];
@@ -27,14 +27,14 @@ const messageMs = 10;
  */
 export class TestCluster {
   readonly nodes: readonly NodeId[];
-  readonly said: Said[] = [];
+  readonly indications: Indication[] = [];
   now = 0;
   readonly #states = new Map<NodeId, DetectorState>();
   readonly #cuts = new Set<string>();
   readonly #frozen = new Map<NodeId, (() => void)[]>();
   readonly #timers = new Map<string, number>();
   readonly #checker = new DetectorChecker();
-  #due: Due[] = [];
+  #due: ScheduledTask[] = [];
 
   constructor(count: number, options: Partial<DetectorOptions> = {}) {
     this.nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -50,7 +50,7 @@ export class TestCluster {
       this.#step(self, { type: 'start', disk: emptyDisk });
       for (const peer of this.nodes) if (peer !== self) this.#step(self, { type: 'peerUp', peer });
     }
-    this.pass(5_000);
+    this.advanceTime(5_000);
   }
 
   cut(from: NodeId, to: NodeId): void {
@@ -72,16 +72,16 @@ export class TestCluster {
     this.#frozen.set(node, held);
     this.#after(forMs, () => {
       this.#frozen.delete(node);
-      for (const happen of held) happen();
+      for (const run of held) run();
     });
   }
 
-  pass(forMs: number): void {
+  advanceTime(forMs: number): void {
     const until = this.now + forMs;
     for (let [next] = this.#due; next !== undefined && next.at <= until; [next] = this.#due) {
       this.#due.shift();
       this.now = next.at;
-      next.happen();
+      next.run();
     }
     this.now = until;
   }
@@ -118,7 +118,7 @@ export class TestCluster {
       }
       if (effect.type === 'indicate') {
         const { type, node: of } = effect.output as Suspicion;
-        this.said.push({ at: this.now, by: node, type, of });
+        this.indications.push({ at: this.now, by: node, type, of });
       }
       if (effect.type === 'setTimer') this.#setTimer(node, effect.timer, effect.afterMs);
       if (effect.type === 'send') this.#send(node, effect.to, effect.message);
@@ -141,9 +141,9 @@ export class TestCluster {
     });
   }
 
-  #after(ms: number, happen: () => void): void {
+  #after(ms: number, run: () => void): void {
     const at = this.now + ms;
     const before = this.#due.findLastIndex((other) => other.at <= at);
-    this.#due.splice(before + 1, 0, { at, happen });
+    this.#due.splice(before + 1, 0, { at, run });
   }
 }

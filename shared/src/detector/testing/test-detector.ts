@@ -8,7 +8,7 @@ import {
 } from '../../core/index.js';
 import { detector } from '../detector.js';
 import { incarnationKey } from '../incarnation.js';
-import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse, Update, Verdict } from '../messages.js';
+import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse, MemberUpdate, StatusReport } from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
 import type { DetectorState } from '../state.js';
 
@@ -18,10 +18,10 @@ type Body =
       ? Omit<E, 'now'>
       : never
     : never;
-type Said = {
+type PiggybackOptions = {
   readonly incarnation?: number;
   readonly accuses?: number;
-  readonly updates?: readonly Update[];
+  readonly updates?: readonly MemberUpdate[];
 };
 
 type Typed<Type extends DetectorMessage['type']> = Extract<DetectorMessage, { readonly type: Type }>;
@@ -61,7 +61,7 @@ export class TestDetector {
   }
 
   /** Creates a detector whose first incarnation number is durable and whose peers all answer pings. */
-  static begun(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
+  static createStarted(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = new TestDetector(others, options);
     for (const node of others) made.answering.add(node);
     made.persisted();
@@ -72,10 +72,10 @@ export class TestDetector {
    * Creates a detector whose sampling windows are full of regular 500 ms heartbeats, the last of which has
    * just arrived.
    */
-  static settled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
-    const made = TestDetector.begun(others, { windowSize: 20, ...options });
-    made.pass(20_000);
-    made.forget();
+  static createSettled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
+    const made = TestDetector.createStarted(others, { windowSize: 20, ...options });
+    made.advanceTime(20_000);
+    made.clearEffects();
     return made;
   }
 
@@ -85,16 +85,16 @@ export class TestDetector {
   }
 
   event(body: Body): void {
-    this.#carryOut(detector.step(this.state, { ...body, now: this.now }));
+    this.#performEffects(detector.step(this.state, { ...body, now: this.now }));
     this.#answer();
   }
 
-  hear(from: NodeId, message: DetectorMessage): void {
+  receive(from: NodeId, message: DetectorMessage): void {
     this.event({ type: 'deliver', from, message });
   }
 
   /** Advances the clock by `forMs`, firing timers when they are due. */
-  pass(forMs: number): void {
+  advanceTime(forMs: number): void {
     const until = this.now + forMs;
     for (;;) {
       const [next] = [...this.#timers].filter(([, due]) => due <= until).sort(([, a], [, b]) => a - b);
@@ -133,8 +133,8 @@ export class TestDetector {
    */
   timeline(forMs: number): string[] {
     return Array.from({ length: forMs }, (_, i) => {
-      this.forget();
-      this.pass(1);
+      this.clearEffects();
+      this.advanceTime(1);
       const asked = this.sent('pingReq').map(({ to, message }) => `asks ${to} for ${message.target}`);
       return [...asked, ...this.notes(), ...this.indicated()].map((what) => `${i + 1} ${what}`);
     }).flat();
@@ -146,16 +146,16 @@ export class TestDetector {
     );
   }
 
-  forget(): void {
+  clearEffects(): void {
     this.effects = [];
   }
 
-  verdict(node: NodeId): string {
+  statusOf(node: NodeId): string {
     const member = this.state.members[node];
     return member === undefined ? 'unknown' : `${member.status} ${member.incarnation}`;
   }
 
-  #carryOut(effects: readonly Effect<DetectorMessage>[]): void {
+  #performEffects(effects: readonly Effect<DetectorMessage>[]): void {
     for (const effect of effects) {
       this.effects.push(effect);
       if (effect.type === 'setTimer') {
@@ -175,40 +175,40 @@ export class TestDetector {
       this.event({
         type: 'deliver',
         from,
-        message: ack(next.sequence, { incarnation: this.incarnations[from] ?? 1 }),
+        message: makeAck(next.sequence, { incarnation: this.incarnations[from] ?? 1 }),
       });
     }
   }
 }
 
-const unheard: Verdict = { status: 'alive', incarnation: 0 };
+const initialStatus: StatusReport = { status: 'alive', incarnation: 0 };
 
-function carried({ incarnation = 1, accuses, updates = [] }: Said): {
+function carried({ incarnation = 1, accuses, updates = [] }: PiggybackOptions): {
   readonly incarnation: number;
   readonly accuses: number | null;
-  readonly updates: readonly Update[];
+  readonly updates: readonly MemberUpdate[];
 } {
   return { incarnation, accuses: accuses ?? null, updates };
 }
 
-export function ping(sequence: number, said: Said = {}, onBehalfOf: NodeId | null = null): Ping {
-  return { type: 'ping', sequence, onBehalfOf, ...carried(said) };
+export function makePing(sequence: number, piggyback: PiggybackOptions = {}, onBehalfOf: NodeId | null = null): Ping {
+  return { type: 'ping', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function ack(sequence: number, said: Said = {}, onBehalfOf: NodeId | null = null): Ack {
-  return { type: 'ack', sequence, onBehalfOf, ...carried(said) };
+export function makeAck(sequence: number, piggyback: PiggybackOptions = {}, onBehalfOf: NodeId | null = null): Ack {
+  return { type: 'ack', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function pingReq(sequence: number, target: NodeId, held: Verdict = unheard, said: Said = {}): PingReq {
-  return { type: 'pingReq', sequence, target, held, ...carried(said) };
+export function makePingReq(sequence: number, target: NodeId, held: StatusReport = initialStatus, piggyback: PiggybackOptions = {}): PingReq {
+  return { type: 'pingReq', sequence, target, held, ...carried(piggyback) };
 }
 
-export function response(
+export function makePingReqResponse(
   sequence: number,
   target: NodeId,
   reached: boolean,
-  held: Verdict = unheard,
-  said: Said = {},
+  held: StatusReport = initialStatus,
+  piggyback: PiggybackOptions = {},
 ): PingReqResponse {
-  return { type: 'pingReqResponse', sequence, target, reached, held, ...carried(said) };
+  return { type: 'pingReqResponse', sequence, target, reached, held, ...carried(piggyback) };
 }

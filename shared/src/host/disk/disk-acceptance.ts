@@ -1,5 +1,5 @@
 import { assert } from '../../core/index.js';
-import type { Disk, StoredImage, StoredOp } from '../ports.js';
+import type { Disk, StoredContents, StoredOp } from '../ports.js';
 import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
 
 /**
@@ -39,9 +39,9 @@ const snapshot = (index: number, meta: Uint8Array, data: Uint8Array): StoredOp =
   data,
 });
 
-function open(disk: Disk, area: string): Promise<StoredImage> {
+function open(disk: Disk, area: string): Promise<StoredContents> {
   return new Promise((resolve, reject) => {
-    disk.open(area, (error, image) => (error === null ? resolve(image) : reject(error)));
+    disk.open(area, (error, contents) => (error === null ? resolve(contents) : reject(error)));
   });
 }
 
@@ -76,7 +76,7 @@ async function errorOf(promise: Promise<unknown>): Promise<DiskErrorCode | 'none
 }
 
 /** Formats an area's contents on one line, for comparisons and failure messages. */
-function inWords({ values, log, snapshot: taken }: StoredImage): string {
+function formatContents({ values, log, snapshot: taken }: StoredContents): string {
   const keys = [...values.keys()].sort();
   return [
     ...keys.map((key) => `${key}=${values.get(key)?.join('.')}`),
@@ -90,14 +90,14 @@ function equal(found: string, expected: string): void {
 }
 
 async function expectArea(disk: Disk, area: string, expected: string): Promise<void> {
-  equal(inWords(await open(disk, area)), expected);
+  equal(formatContents(await open(disk, area)), expected);
 }
 
 /**
  * The conformance tests that every `Disk` implementation must pass. They use no platform APIs, so they also
  * run in browsers.
  */
-export const diskAcceptance: readonly DiskCase[] = [
+export const diskAcceptanceCases: readonly DiskCase[] = [
   {
     name: 'opens an unwritten area as empty and does not list it',
     run: async (makeDisk) => {
@@ -109,35 +109,35 @@ export const diskAcceptance: readonly DiskCase[] = [
   {
     name: 'reads back values, log and snapshot as written',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await write(disk, 'a', set('term', 7), set('이름', 1, 2), set('', 9), append(1), append(2, 255, 0));
       await write(disk, 'a', snapshot(1, bytes(5), bytes(6, 7)), set('term', 8));
       const expected = '=9 term=8 이름=1.2 #1: #2:255.0 snapshot 1:5/6.7';
       await expectArea(disk, 'a', expected);
       await close(disk);
-      await expectArea(await under.start(), 'a', expected);
+      await expectArea(await fixture.start(), 'a', expected);
     },
   },
   {
     name: 'applies the operations of a batch in order',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await write(disk, 'a', append(1, 1), append(2, 2), set('k', 1), set('k', 2));
       await write(disk, 'a', { kind: 'truncateFrom', index: 2 }, append(2, 3), append(3, 4));
       await expectArea(disk, 'a', 'k=2 #1:1 #2:3 #3:4');
-      await under.kill();
-      await expectArea(await under.start(), 'a', 'k=2 #1:1 #2:3 #3:4');
+      await fixture.kill();
+      await expectArea(await fixture.start(), 'a', 'k=2 #1:1 #2:3 #3:4');
     },
   },
   {
     name: 'truncates and compacts the log at, inside and beyond its ends, and then appends',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await write(disk, 'a', append(5, 5), append(6, 6), append(7, 7), append(8, 8));
       await write(disk, 'a', { kind: 'compactTo', index: 5 });
@@ -150,26 +150,26 @@ export const diskAcceptance: readonly DiskCase[] = [
       await write(disk, 'a', { kind: 'truncateFrom', index: 1 }, append(2, 2), append(3, 3));
       await expectArea(disk, 'a', '#2:2 #3:3');
       await close(disk);
-      await expectArea(await under.start(), 'a', '#2:2 #3:3');
+      await expectArea(await fixture.start(), 'a', '#2:2 #3:3');
     },
   },
   {
     name: 'replaces the previous snapshot and leaves the log unchanged',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await write(disk, 'a', append(1, 1), append(2, 2), snapshot(1, bytes(1), bytes(1)));
       await write(disk, 'a', snapshot(2, bytes(), bytes(2)), { kind: 'compactTo', index: 1 });
       await close(disk);
-      await expectArea(await under.start(), 'a', '#2:2 snapshot 2:/2');
+      await expectArea(await fixture.start(), 'a', '#2:2 snapshot 2:/2');
     },
   },
   {
     name: 'rejects a whole batch that leaves a gap in the log, and is broken afterwards',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       const before = write(disk, 'a', append(1, 1));
       const refused = errorOf(write(disk, 'a', set('k', 1), append(2, 2), append(4, 4)));
@@ -178,8 +178,8 @@ export const diskAcceptance: readonly DiskCase[] = [
       equal(await refused, 'refused');
       equal(await after, 'broken');
       equal(await errorOf(write(disk, 'a', append(2, 2))), 'broken');
-      await under.kill();
-      await expectArea(await under.start(), 'a', '#1:1');
+      await fixture.kill();
+      await expectArea(await fixture.start(), 'a', '#1:1');
     },
   },
   {
@@ -192,8 +192,8 @@ export const diskAcceptance: readonly DiskCase[] = [
   {
     name: 'keeps areas independent, lists them in order and removes them completely',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       for (const area of ['r2/server', 'r1/server', 'r1/client']) await open(disk, area);
       await write(disk, 'r2/server', set('k', 2), append(1, 2));
       await write(disk, 'r1/server', set('k', 1), append(7, 1));
@@ -204,7 +204,7 @@ export const diskAcceptance: readonly DiskCase[] = [
       await write(disk, 'r1/server', append(1, 9));
       await remove(disk, 'r1/client');
       await close(disk);
-      const again = await under.start();
+      const again = await fixture.start();
       equal((await list(again)).join(), 'r1/server,r2/server');
       await expectArea(again, 'r2/server', 'k=2 #1:2');
       await expectArea(again, 'r1/server', '#1:9');
@@ -238,41 +238,41 @@ export const diskAcceptance: readonly DiskCase[] = [
       const disk = await (await makeDisk()).start();
       await open(disk, 'a');
       const first = write(disk, 'a', append(1, 1));
-      const image = open(disk, 'a');
+      const contents = open(disk, 'a');
       const second = write(disk, 'a', append(2, 2), { kind: 'compactTo', index: 1 });
       await Promise.all([first, second]);
-      equal(inWords(await image), '#1:1');
+      equal(formatContents(await contents), '#1:1');
     },
   },
   {
     name: 'groups concurrent writes to all areas into few flushes and completes them all',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       const areas = ['a', 'b', 'c', 'd'];
       for (const area of areas) await open(disk, area);
-      const before = await under.stats();
+      const before = await fixture.stats();
       const writes: Promise<void>[] = [];
       for (let index = 1; index <= 100; index += 1) {
         for (const area of areas) writes.push(write(disk, area, append(index, index)));
       }
       await Promise.all(writes);
-      const after = await under.stats();
+      const after = await fixture.stats();
       equal(String(after.writes - before.writes), '400');
       assert(after.bytes > before.bytes, 'bytes are counted');
       const flushes = after.flushes - before.flushes;
       assert(flushes >= 1 && flushes <= 40, `400 writes share few flushes, these took ${flushes}`);
       await close(disk);
-      equal(String((await open(await under.start(), 'd')).log.length), '100');
+      equal(String((await open(await fixture.start(), 'd')).log.length), '100');
     },
   },
   {
     name: 'keeps every completed batch and no partial batch after a kill',
     run: async (makeDisk) => {
-      const under = await makeDisk();
+      const fixture = await makeDisk();
       let last = 0;
       for (let round = 0; round < 3; round += 1) {
-        const disk = await under.start();
+        const disk = await fixture.start();
         const { log, values } = await open(disk, 'a');
         const found = values.get('x')?.[0] ?? 0;
         equal(String(values.get('y')?.[0] ?? 0), String(found));
@@ -287,43 +287,43 @@ export const diskAcceptance: readonly DiskCase[] = [
             });
           }
         });
-        await under.kill();
+        await fixture.kill();
       }
     },
   },
   {
     name: 'keeps a batch of 2,000 entries and a 1 MiB snapshot after a kill',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       const ops = Array.from({ length: 2000 }, (_, at) => append(at + 1, at & 0xff, at >> 8));
       const data = Uint8Array.from({ length: 1024 * 1024 }, (_, at) => (at * 31) & 0xff);
       await write(disk, 'a', ...ops, snapshot(500, bytes(1), data));
-      await under.kill();
-      const image = await open(await under.start(), 'a');
-      equal(String(image.log.length), '2000');
+      await fixture.kill();
+      const contents = await open(await fixture.start(), 'a');
+      equal(String(contents.log.length), '2000');
       assert(
-        image.log.every(({ index, value: [low = 0, high = 0] }) => index === low + high * 256 + 1),
+        contents.log.every(({ index, value: [low = 0, high = 0] }) => index === low + high * 256 + 1),
         'entries are those that were written',
       );
-      assert(image.snapshot?.data.every((byte, at) => byte === data[at]) === true, 'the snapshot is the one that was written');
-      equal(String(image.snapshot.data.length), String(data.length));
+      assert(contents.snapshot?.data.every((byte, at) => byte === data[at]) === true, 'the snapshot is the one that was written');
+      equal(String(contents.snapshot.data.length), String(data.length));
     },
   },
   {
     name: 'reports a platform write failure and stays broken until reopened',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await write(disk, 'a', append(1, 1));
-      await under.failNextWrite();
+      await fixture.failNextWrite();
       equal(await errorOf(write(disk, 'a', append(2, 2))), 'io');
       equal(await errorOf(write(disk, 'a', append(3, 3))), 'broken');
       equal(await errorOf(open(disk, 'a')), 'broken');
-      await under.kill();
-      const again = await under.start();
+      await fixture.kill();
+      const again = await fixture.start();
       await expectArea(again, 'a', '#1:1');
       await write(again, 'a', append(2, 9));
       await expectArea(again, 'a', '#1:1 #2:9');
@@ -343,8 +343,8 @@ export const diskAcceptance: readonly DiskCase[] = [
   {
     name: 'keeps the latest data after many overwrites, before and after a kill',
     run: async (makeDisk) => {
-      const under = await makeDisk();
-      const disk = await under.start();
+      const fixture = await makeDisk();
+      const disk = await fixture.start();
       await open(disk, 'a');
       await open(disk, 'keep');
       await write(disk, 'keep', set('k', 1), append(3, 4), snapshot(2, bytes(3), bytes(4)));
@@ -368,13 +368,13 @@ export const diskAcceptance: readonly DiskCase[] = [
       const expected = '#381:125 #382:126 #383:127 #384:128';
       const check = async (opened: Disk): Promise<void> => {
         const { values, log } = await open(opened, 'a');
-        equal(inWords({ values: new Map(), log, snapshot: null }), expected);
+        equal(formatContents({ values: new Map(), log, snapshot: null }), expected);
         equal(String(values.get('big')?.length), String(filler.length));
         await expectArea(opened, 'keep', 'k=1 #3:4 snapshot 2:3/4');
       };
       await check(disk);
-      await under.kill();
-      await check(await under.start());
+      await fixture.kill();
+      await check(await fixture.start());
     },
   },
 ];

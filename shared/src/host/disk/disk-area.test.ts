@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { diskBatchBytesMax, snapshotBytesMax } from '../limits.js';
+import { maxDiskBatchBytes, maxSnapshotBytes } from '../limits.js';
 import type { StoredOp } from '../ports.js';
-import { bytesOf, DiskArea } from './disk-area.js';
+import { batchBytes, DiskArea } from './disk-area.js';
 
 const value = (size: number): Uint8Array => new Uint8Array(size);
 const set = (key: string, size: number): StoredOp => ({ kind: 'set', key, value: value(size) });
@@ -23,8 +23,8 @@ function areaOf(...ops: readonly StoredOp[]): DiskArea {
 
 describe('batch validation', () => {
   /** Validates a batch against a log with entries 3 to 5. */
-  const refusal = (...ops: readonly StoredOp[]): string | null =>
-    areaOf(append(3), append(4), append(5)).refusal(ops);
+  const validate = (...ops: readonly StoredOp[]): string | null =>
+    areaOf(append(3), append(4), append(5)).validate(ops);
 
   it.each<[string, readonly StoredOp[]]>([
     ['after a gap', [append(7)]],
@@ -35,7 +35,7 @@ describe('batch validation', () => {
     ['out of order after a truncation beyond the end', [truncateFrom(9), append(9)]],
     ['out of order after a compaction before the start', [compactTo(1), append(2)]],
   ])('rejects an entry %s', (_where, ops) => {
-    expect(refusal(...ops)).toMatch(/^append of \d to a log that ends at \d$/);
+    expect(validate(...ops)).toMatch(/^append of \d to a log that ends at \d$/);
   });
 
   it.each<[string, readonly StoredOp[]]>([
@@ -45,16 +45,16 @@ describe('batch validation', () => {
     ['any index after the whole log was compacted', [compactTo(5), append(90), append(91)]],
     ['any index after the whole log was truncated', [truncateFrom(1), append(20), append(21)]],
   ])('accepts %s', (_which, ops) => {
-    expect(refusal(...ops)).toBeNull();
+    expect(validate(...ops)).toBeNull();
   });
 
   it('rejects a snapshot or a batch that exceeds its size limit', () => {
-    expect(refusal(snapshot(3, snapshotBytesMax))).toBeNull();
-    expect(refusal(snapshot(3, snapshotBytesMax + 1))).toContain('a snapshot of');
-    const half = value(diskBatchBytesMax / 2);
+    expect(validate(snapshot(3, maxSnapshotBytes))).toBeNull();
+    expect(validate(snapshot(3, maxSnapshotBytes + 1))).toContain('a snapshot of');
+    const half = value(maxDiskBatchBytes / 2);
     const halves: readonly StoredOp[] = ['a', 'b'].map((key) => ({ kind: 'set', key, value: half }));
-    expect(refusal(...halves)).toBeNull();
-    expect(refusal(...halves, set('c', 1))).toContain('a batch of more than');
+    expect(validate(...halves)).toBeNull();
+    expect(validate(...halves, set('c', 1))).toContain('a batch of more than');
   });
 });
 
@@ -68,8 +68,8 @@ describe('DiskArea size', () => {
     const held = [set('k', 30), set('other', 20), append(2, 200), append(3, 300), snapshot(2, 50)];
     expect(area.bytes).toBe(areaOf(...held).bytes);
     expect(area.clone().bytes).toBe(area.bytes);
-    expect(area.bytes).toBeGreaterThan(bytesOf(held));
-    expect(area.bytes).toBeLessThan(bytesOf(held) + 200);
+    expect(area.bytes).toBeGreaterThan(batchBytes(held));
+    expect(area.bytes).toBeLessThan(batchBytes(held) + 200);
   });
 });
 

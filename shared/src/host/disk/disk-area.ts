@@ -1,9 +1,9 @@
 import type { Index } from '../../core/index.js';
-import { diskBatchBytesMax, snapshotBytesMax } from '../limits.js';
-import type { StoredImage, StoredOp } from '../ports.js';
+import { maxDiskBatchBytes, maxSnapshotBytes } from '../limits.js';
+import type { StoredContents, StoredOp } from '../ports.js';
 
 /** The contents of an area that was never written. Also returned by a failed `open`. */
-export const emptyImage: StoredImage = { values: new Map(), log: [], snapshot: null };
+export const emptyContents: StoredContents = { values: new Map(), log: [], snapshot: null };
 
 /** Approximate storage overhead per key, index or operation. Used to decide when to compact. */
 const overheadBytes = 16;
@@ -17,7 +17,7 @@ type Entry = { readonly index: Index; readonly value: Uint8Array };
 export class DiskArea {
   readonly #values = new Map<string, Uint8Array>();
   #log: Entry[] = [];
-  #snapshot: StoredImage['snapshot'] = null;
+  #snapshot: StoredContents['snapshot'] = null;
   #bytes = 0;
 
   /** Approximate size of the area when serialised. */
@@ -33,7 +33,7 @@ export class DiskArea {
    * Returns the reason why a batch must be rejected (it leaves a gap in the log or is too large), or null if
    * it is valid.
    */
-  refusal(ops: readonly StoredOp[]): string | null {
+  validate(ops: readonly StoredOp[]): string | null {
     let first = this.#log[0]?.index ?? 1;
     let last = first + this.#log.length - 1;
     for (const op of ops) {
@@ -45,11 +45,11 @@ export class DiskArea {
         last = Math.max(first - 1, Math.min(last, op.index - 1));
       } else if (op.kind === 'compactTo') {
         first = Math.max(first, Math.min(op.index, last) + 1);
-      } else if (op.kind === 'snapshot' && op.data.length > snapshotBytesMax) {
-        return `a snapshot of ${op.data.length} bytes, where ${snapshotBytesMax} are allowed`;
+      } else if (op.kind === 'snapshot' && op.data.length > maxSnapshotBytes) {
+        return `a snapshot of ${op.data.length} bytes, where ${maxSnapshotBytes} are allowed`;
       }
     }
-    return bytesOf(ops) > diskBatchBytesMax ? `a batch of more than ${diskBatchBytesMax} bytes` : null;
+    return batchBytes(ops) > maxDiskBatchBytes ? `a batch of more than ${maxDiskBatchBytes} bytes` : null;
   }
 
   /** Applies a batch that has passed `validate`. Retains the buffers without copying them. */
@@ -64,12 +64,12 @@ export class DiskArea {
   }
 
   /** Returns a copy of the current contents that later operations do not change. */
-  image(): StoredImage {
+  contents(): StoredContents {
     return { values: new Map(this.#values), log: this.#log.slice(), snapshot: this.#snapshot };
   }
 
   ops(): Iterable<StoredOp> {
-    return opsOf({ values: this.#values, log: this.#log, snapshot: this.#snapshot });
+    return contentsToOps({ values: this.#values, log: this.#log, snapshot: this.#snapshot });
   }
 
   #applyOne(op: StoredOp): void {
@@ -106,18 +106,18 @@ export class DiskArea {
 }
 
 /** Yields the operations that recreate the given contents in an empty area. */
-export function* opsOf({ values, log, snapshot }: StoredImage): Generator<StoredOp> {
+export function* contentsToOps({ values, log, snapshot }: StoredContents): Generator<StoredOp> {
   for (const [key, value] of values) yield { kind: 'set', key, value };
   if (snapshot !== null) yield { kind: 'snapshot', ...snapshot };
   for (const { index, value } of log) yield { kind: 'append', index, value };
 }
 
-function snapshotBytes(snapshot: StoredImage['snapshot']): number {
+function snapshotBytes(snapshot: StoredContents['snapshot']): number {
   return snapshot === null ? 0 : snapshot.meta.length + snapshot.data.length + overheadBytes;
 }
 
 /** Returns the total size of the values, entries and snapshots in a batch. */
-export function bytesOf(ops: readonly StoredOp[]): number {
+export function batchBytes(ops: readonly StoredOp[]): number {
   let bytes = 0;
   for (const op of ops) {
     if (op.kind === 'snapshot') bytes += op.meta.length + op.data.length;

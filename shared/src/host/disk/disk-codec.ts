@@ -1,6 +1,6 @@
-import type { DiskImage, DiskOp } from '../../core/index.js';
+import type { DiskContents, DiskOp } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import type { StoredImage, StoredOp } from '../ports.js';
+import type { StoredContents, StoredOp } from '../ports.js';
 
 /** Encodes the values in a protocol's disk operations. */
 export function encodeOps(ops: readonly DiskOp[]): StoredOp[] {
@@ -12,19 +12,19 @@ export function encodeOps(ops: readonly DiskOp[]): StoredOp[] {
 /**
  * Decodes an area's contents for a protocol's `start` event. Throws a `WireError` if the bytes are corrupt.
  */
-export function decodeImage(image: StoredImage, digestOf?: (snapshot: Uint8Array) => string): DiskImage {
+export function decodeDiskContents(contents: StoredContents, digestOf?: (snapshot: Uint8Array) => string): DiskContents {
   const values: { [key: string]: unknown } = {};
-  for (const [key, value] of image.values) values[key] = decodeValue(value);
+  for (const [key, value] of contents.values) values[key] = decodeValue(value);
   return {
     values,
-    log: image.log.map(({ index, value }) => ({ index, value: decodeValue(value) })),
+    log: contents.log.map(({ index, value }) => ({ index, value: decodeValue(value) })),
     snapshot:
-      image.snapshot === null
+      contents.snapshot === null
         ? null
         : {
-            index: image.snapshot.index,
-            meta: decodeValue(image.snapshot.meta),
-            ...(digestOf === undefined ? {} : { digest: digestOf(image.snapshot.data) }),
+            index: contents.snapshot.index,
+            meta: decodeValue(contents.snapshot.meta),
+            ...(digestOf === undefined ? {} : { digest: digestOf(contents.snapshot.data) }),
           },
   };
 }

@@ -17,7 +17,7 @@ export type DiskErrorCode =
   | 'corrupt'
   | 'held'
   | 'lost'
-  | 'succeeded'
+  | 'superseded'
   | 'closed';
 
 export class DiskError extends Error {

@@ -1,23 +1,23 @@
-import { diskGroupBytesMax } from '../limits.js';
+import { maxDiskGroupBytes } from '../limits.js';
 import type { Disk, StoredOp } from '../ports.js';
-import { bytesOf } from './disk-area.js';
+import { batchBytes } from './disk-area.js';
 
 /** Replaces an area's contents with `ops`, discarding anything left by an interrupted earlier attempt. */
-export function fillArea(
+export function overwriteArea(
   disk: Disk,
   area: string,
   ops: readonly StoredOp[],
   done: (error: Error | null) => void,
 ): void {
-  disk.remove(area, (stuck) => {
-    if (stuck !== null) return done(stuck);
-    disk.open(area, (refused) => {
-      if (refused !== null) return done(refused);
-      const batches = cut(ops);
+  disk.remove(area, (removeError) => {
+    if (removeError !== null) return done(removeError);
+    disk.open(area, (openError) => {
+      if (openError !== null) return done(openError);
+      const batches = splitIntoBatches(ops);
       batches.forEach((batch, i) => {
         // Writes complete in order and all fail after a failure, so the last result covers them all.
-        disk.write(area, batch, (failed) => {
-          if (i === batches.length - 1) done(failed);
+        disk.write(area, batch, (writeError) => {
+          if (i === batches.length - 1) done(writeError);
         });
       });
     });
@@ -25,12 +25,12 @@ export function fillArea(
 }
 
 /** Splits operations into at least one batch, because a whole log may exceed the batch size limit. */
-function cut(ops: readonly StoredOp[]): StoredOp[][] {
+function splitIntoBatches(ops: readonly StoredOp[]): StoredOp[][] {
   const batches: StoredOp[][] = [[]];
   let bytes = 0;
   for (const op of ops) {
-    const more = bytesOf([op]);
-    if (bytes > 0 && bytes + more > diskGroupBytesMax) {
+    const more = batchBytes([op]);
+    if (bytes > 0 && bytes + more > maxDiskGroupBytes) {
       batches.push([]);
       bytes = 0;
     }

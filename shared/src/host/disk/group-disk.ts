@@ -1,7 +1,7 @@
 import { assert } from '../../core/index.js';
-import { diskGroupBytesMax } from '../limits.js';
-import type { Disk, StoredImage, StoredOp } from '../ports.js';
-import { bytesOf, DiskArea, emptyImage } from './disk-area.js';
+import { maxDiskGroupBytes } from '../limits.js';
+import type { Disk, StoredContents, StoredOp } from '../ports.js';
+import { batchBytes, DiskArea, emptyContents } from './disk-area.js';
 import { DiskError, type DiskStats } from './disk-error.js';
 
 /** The changes of one `write` or `remove` call. `ops` is null for a removal. */
@@ -25,14 +25,14 @@ export type DiskDevice = {
   close(done: () => void): void;
 };
 
-export type GroupDiskOptions = {
+export type GroupCommitDiskOptions = {
   readonly device: DiskDevice;
   /** The device's contents when it was opened. The disk mutates this map. */
   readonly areas: Map<string, DiskArea>;
   /** Runs a callback in a later turn of the event loop. */
   readonly defer: (callback: () => void) => void;
   /** Whether a commit waits until the end of the turn, so that all writes of that turn share one flush. */
-  readonly gathers: boolean;
+  readonly defersCommit: boolean;
 };
 
 /** A queued call. `error` is set in advance if the call was rejected. */
@@ -46,8 +46,8 @@ type Task = {
  * Implements `Disk` with group commit. Keeps all areas in memory, validates each batch on arrival, and
  * commits together all batches that arrived during the previous commit.
  */
-export class GroupDisk implements Disk {
-  readonly #options: GroupDiskOptions;
+export class GroupCommitDisk implements Disk {
+  readonly #options: GroupCommitDiskOptions;
   readonly #areas: Map<string, DiskArea>;
   readonly #opened = new Set<string>();
   #waiting: Task[] = [];
@@ -60,7 +60,7 @@ export class GroupDisk implements Disk {
   #flushes = 0;
   #bytes = 0;
 
-  constructor(options: GroupDiskOptions) {
+  constructor(options: GroupCommitDiskOptions) {
     this.#options = options;
     this.#areas = options.areas;
   }
@@ -69,20 +69,20 @@ export class GroupDisk implements Disk {
     return { writes: this.#writes, flushes: this.#flushes, bytes: this.#bytes };
   }
 
-  open(area: string, done: (error: Error | null, image: StoredImage) => void): void {
+  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void {
     this.#opened.add(area);
     // Copy now, so that the result excludes writes made after this call.
-    const image = this.#areas.get(area)?.image() ?? emptyImage;
-    this.#push(null, null, (error) => done(error, error === null ? image : emptyImage));
+    const contents = this.#areas.get(area)?.contents() ?? emptyContents;
+    this.#push(null, null, (error) => done(error, error === null ? contents : emptyContents));
   }
 
   write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void {
     this.#writes += 1;
-    const refusal = this.#opened.has(area)
-      ? (this.#areas.get(area) ?? new DiskArea()).refusal(ops)
+    const rejection = this.#opened.has(area)
+      ? (this.#areas.get(area) ?? new DiskArea()).validate(ops)
       : 'the area was not opened before it was written';
-    if (refusal !== null) {
-      return this.#push(null, new DiskError('refused', `area ${area}: ${refusal}`), done);
+    if (rejection !== null) {
+      return this.#push(null, new DiskError('refused', `area ${area}: ${rejection}`), done);
     }
     this.#push({ area, ops }, null, done);
   }
@@ -114,7 +114,7 @@ export class GroupDisk implements Disk {
     this.#waiting.push({ batch: known === null ? batch : null, error: known, finish });
     if (this.#busy) return;
     this.#busy = true;
-    if (this.#options.gathers) this.#options.defer(() => this.#commit());
+    if (this.#options.defersCommit) this.#options.defer(() => this.#commit());
     else this.#commit();
   }
 
@@ -123,7 +123,7 @@ export class GroupDisk implements Disk {
     assert(group.length > 0, 'a commit group is not empty');
     const batches = group.flatMap(({ batch }) => (batch === null ? [] : [batch]));
     if (batches.length === 0 || this.#failure !== null) {
-      if (this.#options.gathers) this.#finish(group);
+      if (this.#options.defersCommit) this.#finish(group);
       else this.#options.defer(() => this.#finish(group));
       return;
     }
@@ -142,8 +142,8 @@ export class GroupDisk implements Disk {
     let bytes = 0;
     let count = 0;
     for (const { batch } of this.#waiting) {
-      bytes += bytesOf(batch?.ops ?? []);
-      if (count > 0 && bytes > diskGroupBytesMax) break;
+      bytes += batchBytes(batch?.ops ?? []);
+      if (count > 0 && bytes > maxDiskGroupBytes) break;
       count += 1;
     }
     return this.#waiting.splice(0, count);
@@ -153,7 +153,7 @@ export class GroupDisk implements Disk {
   #finish(group: readonly Task[], failure: DiskError | null = this.#broken()): void {
     for (const { error, finish } of group) finish(error ?? failure);
     if (this.#waiting.length === 0) this.#busy = false;
-    else if (this.#options.gathers) this.#options.defer(() => this.#commit());
+    else if (this.#options.defersCommit) this.#options.defer(() => this.#commit());
     else this.#commit();
   }
 
@@ -194,9 +194,9 @@ export function applyBatch(areas: Map<string, DiskArea>, { area: name, ops }: Di
  * written there.
  */
 export function replayBatch(areas: Map<string, DiskArea>, batch: DiskBatch): void {
-  const refusal = (areas.get(batch.area) ?? new DiskArea()).refusal(batch.ops ?? []);
-  if (refusal !== null)
-    throw new DiskError('corrupt', `the disk's records contradict each other: ${refusal}`);
+  const rejection = (areas.get(batch.area) ?? new DiskArea()).validate(batch.ops ?? []);
+  if (rejection !== null)
+    throw new DiskError('corrupt', `the disk's records contradict each other: ${rejection}`);
   applyBatch(areas, batch);
 }
 
@@ -208,7 +208,7 @@ function* inBatches(area: string, content: DiskArea): Generator<DiskBatch> {
   let bytes = 0;
   for (const op of content.ops()) {
     ops.push(op);
-    bytes += bytesOf([op]);
+    bytes += batchBytes([op]);
     if (bytes < rewriteBatchBytes) continue;
     yield { area, ops };
     ops = [];

@@ -1,25 +1,25 @@
 import {
   type AnyProtocol,
-  type Exclusive,
-  forgetOldest,
+  type ExclusiveClaim,
+  evictOldest,
   type NodeId,
   type RunId,
   type Signed,
-  sayingLengthMax,
+  maxClaimLength,
 } from '../../core/index.js';
-import { readStatement, statementBytes } from '../../evidence/index.js';
-import { evidenceSignatureBytesMax } from '../../trace/index.js';
-import { type Frame, statementsPerFrameMax } from '../../wire/index.js';
-import type { LabClock } from '../lab/lab-clock.js';
+import { decodeStatement, encodeStatement } from '../../evidence/index.js';
+import { maxEvidenceSignatureBytes } from '../../trace/index.js';
+import { type Frame, maxStatementsPerFrame } from '../../wire/index.js';
+import type { ClusterClock } from '../lab/lab-clock.js';
 import type { Crypto } from '../ports.js';
 import {
-  type Contradiction,
-  type Statement,
-  Statements,
-  type StatementsImage,
-  statementBytesMax,
+  type EquivocationProof,
+  type SignedStatement,
+  StatementStore,
+  type StatementsCheckpoint,
+  maxStatementBytes,
 } from './statements.js';
-import { type TokensImage, TokensOfEach } from './tokens.js';
+import { type RateLimiterCheckpoint, PerNodeRateLimiter } from './tokens.js';
 
 export type EvidenceFrame = Extract<Frame, { kind: 'statementsWanted' | 'statements' }>;
 
@@ -30,42 +30,42 @@ export type EvidenceContext = {
   readonly voters: readonly NodeId[];
   readonly protocol: AnyProtocol;
   readonly crypto: Crypto;
-  readonly clock: LabClock;
+  readonly clock: ClusterClock;
   readonly send: (to: NodeId, frame: EvidenceFrame) => void;
-  readonly found: (contradiction: Contradiction) => void;
+  readonly onEvidence: (contradiction: EquivocationProof) => void;
 };
 
 /**
  * Rate limits, per voter so that a Byzantine node cannot use up the budget of the others. One second of
  * equivocation yields more than enough evidence.
  */
-const questionsPerSecond = 8;
-const answersPerSecond = 8;
-const checksPerSecond = 8;
+const requestsPerSecond = 8;
+const repliesPerSecond = 8;
+const verificationsPerSecond = 8;
 /** Maximum number of dependencies remembered per voter. The oldest are evicted. */
-const restsMax = 1_024;
+const maxDependencies = 1_024;
 /**
  * Maximum number of recently requested slots that are remembered: what all voters can trigger in one second.
  */
-const askedMax = 1_024;
+const maxRequestedSlots = 1_024;
 /**
  * Interval after which a slot may be requested again, because the request or all replies may have been lost.
  * In cluster ms.
  */
-const askAgainMs = 500;
+const requestRetryMs = 500;
 
 /** Records that the statement by `by` in `slot` depends on another node having signed `what`. */
-type Resting = { readonly what: string; readonly by: NodeId; readonly slot: string };
+type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: string };
 /** A signer and a slot, in which that signer may make only one statement. */
 type Slot = readonly [NodeId, string];
 
-export type EvidenceImage = {
-  readonly statements: StatementsImage;
-  readonly rests: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Resting])[]])[];
+export type EvidenceCheckpoint = {
+  readonly statements: StatementsCheckpoint;
+  readonly rests: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Dependency])[]])[];
   readonly asked: readonly (readonly [key: string, atMs: number])[];
-  readonly questions: TokensImage;
-  readonly answers: TokensImage;
-  readonly checks: TokensImage;
+  readonly questions: RateLimiterCheckpoint;
+  readonly answers: RateLimiterCheckpoint;
+  readonly checks: RateLimiterCheckpoint;
 };
 
 /**
@@ -76,48 +76,48 @@ export type EvidenceImage = {
  * exposed when other nodes' statements depend on different versions, at which point this runtime requests the
  * originals from its peers. No requests are sent while all nodes are correct, and no `Process` is involved.
  */
-export class Evidence {
+export class EvidenceCollector {
   readonly #context: EvidenceContext;
-  readonly #statements = new Statements();
+  readonly #statements = new StatementStore();
   /** The first dependency that each voter declared, by voter and then by the slot it depends on. */
-  readonly #rests = new Map<NodeId, Map<string, Resting>>();
+  readonly #dependencies = new Map<NodeId, Map<string, Dependency>>();
   /** The time at which each slot was last requested. */
-  readonly #asked = new Map<string, number>();
-  readonly #questions = new TokensOfEach(questionsPerSecond);
-  readonly #answers = new TokensOfEach(answersPerSecond);
-  readonly #checks = new TokensOfEach(checksPerSecond);
+  readonly #requestedAtMs = new Map<string, number>();
+  readonly #requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
+  readonly #replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
+  readonly #verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
 
   constructor(context: EvidenceContext) {
     this.#context = context;
   }
 
-  image(): EvidenceImage {
+  checkpoint(): EvidenceCheckpoint {
     return {
-      statements: this.#statements.image(),
-      rests: [...this.#rests].map(([by, slots]) => [by, [...slots]] as const),
-      asked: [...this.#asked],
-      questions: this.#questions.image(),
-      answers: this.#answers.image(),
-      checks: this.#checks.image(),
+      statements: this.#statements.checkpoint(),
+      rests: [...this.#dependencies].map(([by, slots]) => [by, [...slots]] as const),
+      asked: [...this.#requestedAtMs],
+      questions: this.#requestLimiter.checkpoint(),
+      answers: this.#replyLimiter.checkpoint(),
+      checks: this.#verificationLimiter.checkpoint(),
     };
   }
 
-  restore({ statements, rests, asked, questions, answers, checks }: EvidenceImage): void {
+  restore({ statements, rests, asked, questions, answers, checks }: EvidenceCheckpoint): void {
     this.#statements.restore(statements);
-    for (const [by, slots] of rests) this.#rests.set(by, new Map(slots));
-    for (const [key, atMs] of asked) this.#asked.set(key, atMs);
-    this.#questions.restore(questions);
-    this.#answers.restore(answers);
-    this.#checks.restore(checks);
+    for (const [by, slots] of rests) this.#dependencies.set(by, new Map(slots));
+    for (const [key, atMs] of asked) this.#requestedAtMs.set(key, atMs);
+    this.#requestLimiter.restore(questions);
+    this.#replyLimiter.restore(answers);
+    this.#verificationLimiter.restore(checks);
   }
 
   /** Records the statements in a delivered message whose signatures have been verified. */
-  heard(from: NodeId, message: unknown): void {
-    for (const part of this.#context.protocol.signed?.partsOf(message) ?? []) {
-      const said = this.#exclusive(part);
-      if (said === null) continue;
-      this.#hold(part.signer, said, () => this.#statementOf(part, from));
-      if (said.rests !== undefined) this.#rest(part.signer, said, said.rests);
+  observe(from: NodeId, message: unknown): void {
+    for (const part of this.#context.protocol.signed?.statementsIn(message) ?? []) {
+      const claim = this.#exclusive(part);
+      if (claim === null) continue;
+      this.#record(part.signer, claim, () => this.#statementOf(part, from));
+      if (claim.basis !== undefined) this.#recordDependency(part.signer, claim, claim.basis);
     }
   }
 
@@ -125,129 +125,129 @@ export class Evidence {
    * Handles a statement request or reply. `colluders` is non-empty if this node is Byzantine. It then
    * withholds its colluders' statements but otherwise replies normally, because silence would expose it.
    */
-  receive(from: NodeId, frame: EvidenceFrame, club: readonly NodeId[] = []): void {
+  receive(from: NodeId, frame: EvidenceFrame, colluders: readonly NodeId[] = []): void {
     const { voters, self } = this.#context;
     if (!voters.includes(from) || from === self) return;
-    if (frame.kind === 'statementsWanted') this.#answer(from, frame, club);
-    else if (club.length === 0)
-      for (const [bytes, signature] of frame.statements) this.#check({ bytes, signature, from });
+    if (frame.kind === 'statementsWanted') this.#reply(from, frame, colluders);
+    else if (colluders.length === 0)
+      for (const [bytes, signature] of frame.statements) this.#verifyAndRecord({ bytes, signature, from });
   }
 
-  #exclusive(part: Signed<unknown>): Exclusive | null {
+  #exclusive(part: Signed<unknown>): ExclusiveClaim | null {
     const { protocol, voters } = this.#context;
     if (part.signature === null || !voters.includes(part.signer)) return null;
-    const said = protocol.signed?.exclusive?.(part, voters) ?? null;
-    return said === null || said.slot.length > sayingLengthMax ? null : said;
+    const claim = protocol.signed?.claimOf?.(part, voters) ?? null;
+    return claim === null || claim.slot.length > maxClaimLength ? null : claim;
   }
 
-  #statementOf(part: Signed<unknown>, from: NodeId): Statement {
+  #statementOf(part: Signed<unknown>, from: NodeId): SignedStatement {
     const { room, run } = this.#context;
     // Copy the signature, which is a view into a possibly large frame.
     return {
-      bytes: statementBytes(room, run, part),
+      bytes: encodeStatement(room, run, part),
       signature: (part.signature ?? new Uint8Array()).slice(),
       from,
     };
   }
 
-  #hold(signer: NodeId, said: Exclusive, make: () => Statement): void {
-    const isNews = this.#statements.held(signer, said.slot) === undefined;
-    const contradiction = this.#statements.hold(signer, said, make);
-    const resting = this.#restingOn(keyOf(signer, said.slot));
+  #record(signer: NodeId, claim: ExclusiveClaim, make: () => SignedStatement): void {
+    const isNew = this.#statements.get(signer, claim.slot) === undefined;
+    const contradiction = this.#statements.add(signer, claim, make);
+    const dependents = this.#dependentsOf(keyOf(signer, claim.slot));
     if (contradiction !== null) {
-      this.#context.found(contradiction);
+      this.#context.onEvidence(contradiction);
       // A colluder will have endorsed both versions, each to the nodes that received it, so request those
       // statements too.
-      this.#ask(signer, resting.map(slotOf));
+      this.#requestStatements(signer, dependents.map(slotOf));
     }
-    const other = resting.find(({ what }) => what !== said.what);
-    if (isNews && other !== undefined) this.#ask(signer, [[signer, said.slot], slotOf(other)]);
+    const other = dependents.find(({ what }) => what !== claim.what);
+    if (isNew && other !== undefined) this.#requestStatements(signer, [[signer, claim.slot], slotOf(other)]);
   }
 
   /**
    * Records that a statement by `by` depends on another signer's statement, which may conflict with what this
    * or a third node received.
    */
-  #rest(by: NodeId, { slot }: Exclusive, on: NonNullable<Exclusive['rests']>): void {
+  #recordDependency(by: NodeId, { slot }: ExclusiveClaim, on: NonNullable<ExclusiveClaim['basis']>): void {
     if (on.signer === this.#context.self) return;
     const key = keyOf(on.signer, on.slot);
-    const [first] = this.#restingOn(key);
-    const resting = { what: on.what, by, slot };
-    const own = this.#rests.get(by) ?? new Map<string, Resting>();
-    this.#rests.set(by, own);
-    if (!own.has(key)) remember(own, key, resting, restsMax);
-    const before = this.#statements.held(on.signer, on.slot) ?? first;
+    const [first] = this.#dependentsOf(key);
+    const dependents = { what: on.what, by, slot };
+    const own = this.#dependencies.get(by) ?? new Map<string, Dependency>();
+    this.#dependencies.set(by, own);
+    if (!own.has(key)) remember(own, key, dependents, maxDependencies);
+    const before = this.#statements.get(on.signer, on.slot) ?? first;
     // Either the signer equivocated or `by` cites a statement that was never made. Request both.
     if (before !== undefined && before.what !== on.what)
-      this.#ask(by, [[on.signer, on.slot], slotOf(resting)]);
+      this.#requestStatements(by, [[on.signer, on.slot], slotOf(dependents)]);
   }
 
-  #restingOn(key: string): readonly Resting[] {
-    return [...this.#rests.values()].flatMap((slots) => slots.get(key) ?? []);
+  #dependentsOf(key: string): readonly Dependency[] {
+    return [...this.#dependencies.values()].flatMap((slots) => slots.get(key) ?? []);
   }
 
   /**
    * Requests slots from all other voters. The request counts against the rate limit of `cause`, whose
    * statement triggered it.
    */
-  #ask(because: NodeId, slots: readonly Slot[]): void {
+  #requestStatements(cause: NodeId, slots: readonly Slot[]): void {
     const { voters, self, run, clock, send } = this.#context;
     const nowMs = clock.nowMs();
     const isOpen = ([node, name]: Slot): boolean => {
-      const lastMs = this.#asked.get(keyOf(node, name));
+      const lastMs = this.#requestedAtMs.get(keyOf(node, name));
       return (
         node !== self &&
         !this.#statements.isProven(node, name) &&
-        (lastMs === undefined || nowMs - lastMs >= askAgainMs)
+        (lastMs === undefined || nowMs - lastMs >= requestRetryMs)
       );
     };
-    const open = slots.filter(isOpen).slice(0, statementsPerFrameMax);
-    if (open.length === 0 || !this.#questions.spend(because, nowMs)) return;
+    const open = slots.filter(isOpen).slice(0, maxStatementsPerFrame);
+    if (open.length === 0 || !this.#requestLimiter.tryConsume(cause, nowMs)) return;
     for (const [node, name] of open) {
-      this.#asked.delete(keyOf(node, name));
-      remember(this.#asked, keyOf(node, name), nowMs, askedMax);
+      this.#requestedAtMs.delete(keyOf(node, name));
+      remember(this.#requestedAtMs, keyOf(node, name), nowMs, maxRequestedSlots);
     }
     for (const to of voters) if (to !== self) send(to, { kind: 'statementsWanted', run, slots: open });
   }
 
-  #answer(
+  #reply(
     to: NodeId,
     { slots }: Extract<EvidenceFrame, { kind: 'statementsWanted' }>,
-    club: readonly NodeId[],
+    colluders: readonly NodeId[],
   ): void {
     const { run, clock, send } = this.#context;
     const statements = slots.flatMap(([signer, slot]) => {
-      const held = club.includes(signer) ? undefined : this.#statements.held(signer, slot);
+      const held = colluders.includes(signer) ? undefined : this.#statements.get(signer, slot);
       return held === undefined ? [] : [[held.statement.bytes, held.statement.signature] as const];
     });
-    if (statements.length === 0 || !this.#answers.spend(to, clock.nowMs())) return;
-    send(to, { kind: 'statements', run, statements: statements.slice(0, statementsPerFrameMax) });
+    if (statements.length === 0 || !this.#replyLimiter.tryConsume(to, clock.nowMs())) return;
+    send(to, { kind: 'statements', run, statements: statements.slice(0, maxStatementsPerFrame) });
   }
 
   /** Records a statement from a peer's reply if it was requested, is new and has a valid signature. */
-  #check(statement: Statement): void {
+  #verifyAndRecord(statement: SignedStatement): void {
     const { crypto, clock } = this.#context;
     const read = this.#read(statement);
     if (read === null) return;
-    const { signer, said } = read;
-    if (!this.#asked.has(keyOf(signer, said.slot)) || this.#statements.isProven(signer, said.slot)) return;
-    if (this.#statements.held(signer, said.slot)?.what === said.what) return;
-    if (!this.#checks.spend(statement.from, clock.nowMs())) return;
+    const { signer, claim } = read;
+    if (!this.#requestedAtMs.has(keyOf(signer, claim.slot)) || this.#statements.isProven(signer, claim.slot)) return;
+    if (this.#statements.get(signer, claim.slot)?.what === claim.what) return;
+    if (!this.#verificationLimiter.tryConsume(statement.from, clock.nowMs())) return;
     const copy = { ...statement, bytes: statement.bytes.slice(), signature: statement.signature.slice() };
-    crypto.verify(signer, copy.bytes, copy.signature, (holds) => {
-      if (holds) this.#hold(signer, said, () => copy);
+    crypto.verify(signer, copy.bytes, copy.signature, (isValid) => {
+      if (isValid) this.#record(signer, claim, () => copy);
     });
   }
 
-  #read({ bytes, signature }: Statement): { readonly signer: NodeId; readonly said: Exclusive } | null {
-    if (bytes.length > statementBytesMax || signature.length > evidenceSignatureBytesMax) return null;
-    const part = readStatement(bytes, this.#context.room, this.#context.run);
-    const said = part === null ? null : this.#exclusive({ ...part, signature });
-    return part === null || said === null ? null : { signer: part.signer, said };
+  #read({ bytes, signature }: SignedStatement): { readonly signer: NodeId; readonly claim: ExclusiveClaim } | null {
+    if (bytes.length > maxStatementBytes || signature.length > maxEvidenceSignatureBytes) return null;
+    const part = decodeStatement(bytes, this.#context.room, this.#context.run);
+    const claim = part === null ? null : this.#exclusive({ ...part, signature });
+    return part === null || claim === null ? null : { signer: part.signer, claim };
   }
 }
 
-function slotOf({ by, slot }: Resting): Slot {
+function slotOf({ by, slot }: Dependency): Slot {
   return [by, slot];
 }
 
@@ -255,7 +255,7 @@ function keyOf(signer: NodeId, slot: string): string {
   return `${signer} ${slot}`;
 }
 
-function remember<Value>(map: Map<string, Value>, key: string, value: Value, most: number): void {
+function remember<Value>(map: Map<string, Value>, key: string, value: Value, maxSize: number): void {
   map.set(key, value);
-  forgetOldest(map, most);
+  evictOldest(map, maxSize);
 }

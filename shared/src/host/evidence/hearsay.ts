@@ -1,21 +1,21 @@
-import { forgetOldest, type NodeId, type SayingLater, sayingLengthMax } from '../../core/index.js';
-import { sayingsMax, type TraceBody } from '../../trace/index.js';
+import { evictOldest, type NodeId, type LazyClaim, maxClaimLength } from '../../core/index.js';
+import { maxClaimsPerEvent, type TraceBody } from '../../trace/index.js';
 
 /** Number of recently reported claims remembered per sender, to avoid reporting repeats. */
-const rememberedMax = 256;
-const sendersMax = 32;
+const maxRememberedClaims = 256;
+const maxSenders = 32;
 
-type Said = Map<string, { readonly rank: number; readonly what: string }>;
+type ClaimsBySlot = Map<string, { readonly rank: number; readonly what: string }>;
 /**
  * `last` is the highest-ranked claim, which is evicted by any claim of lower rank. It is null until the
  * buffer is full.
  */
-type Waiting = { readonly said: Said; last: { readonly slot: string; readonly rank: number } | null };
+type PendingClaims = { readonly claimsBySlot: ClaimsBySlot; last: { readonly slot: string; readonly rank: number } | null };
 
 /** The most recently reported claims of each sender. */
-export type HearsayImage = readonly (readonly [
+export type UnsignedClaimsCheckpoint = readonly (readonly [
   from: NodeId,
-  sayings: readonly (readonly [slot: string, what: string])[],
+  claims: readonly (readonly [slot: string, what: string])[],
 ])[];
 
 /**
@@ -23,63 +23,63 @@ export type HearsayImage = readonly (readonly [
  * many, every receiver keeps the same slots, chosen by a hash of the slot name, because two nodes' claims can
  * be compared only for slots that both report.
  */
-export class Hearsay {
-  readonly #waiting = new Map<NodeId, Waiting>();
-  readonly #told = new Map<NodeId, Map<string, string>>();
+export class UnsignedClaims {
+  readonly #waiting = new Map<NodeId, PendingClaims>();
+  readonly #reported = new Map<NodeId, Map<string, string>>();
 
   /** Pending claims are not saved, because a checkpoint is taken only after the trace has been flushed. */
-  image(): HearsayImage {
-    return [...this.#told].map(([from, sayings]) => [from, [...sayings]] as const);
+  checkpoint(): UnsignedClaimsCheckpoint {
+    return [...this.#reported].map(([from, claims]) => [from, [...claims]] as const);
   }
 
-  restore(image: HearsayImage): void {
-    for (const [from, sayings] of image) this.#told.set(from, new Map(sayings));
+  restore(checkpoint: UnsignedClaimsCheckpoint): void {
+    for (const [from, claims] of checkpoint) this.#reported.set(from, new Map(claims));
   }
 
   /** Buffers a sender's claims. A claim's `what` is evaluated only if its slot may be sampled. */
-  heard(from: NodeId, sayings: readonly SayingLater[]): void {
-    if (sayings.length === 0) return;
+  add(from: NodeId, claims: readonly LazyClaim[]): void {
+    if (claims.length === 0) return;
     let waiting = this.#waiting.get(from);
     if (waiting === undefined) {
-      if (this.#waiting.size >= sendersMax) return;
-      waiting = { said: new Map(), last: null };
+      if (this.#waiting.size >= maxSenders) return;
+      waiting = { claimsBySlot: new Map(), last: null };
       this.#waiting.set(from, waiting);
     }
-    for (const { slot, what } of sayings) {
+    for (const { slot, what } of claims) {
       const rank = rankOf(slot);
-      const { said, last } = waiting;
+      const { claimsBySlot, last } = waiting;
       if (last !== null && last.rank <= rank) continue;
       const content = what();
-      if (slot.length > sayingLengthMax || content.length > sayingLengthMax) continue;
-      if (this.#told.get(from)?.get(slot) === content) continue;
-      if (last !== null) said.delete(last.slot);
-      said.set(slot, { rank, what: content });
-      waiting.last = said.size >= sayingsMax ? lastOf(said) : null;
+      if (slot.length > maxClaimLength || content.length > maxClaimLength) continue;
+      if (this.#reported.get(from)?.get(slot) === content) continue;
+      if (last !== null) claimsBySlot.delete(last.slot);
+      claimsBySlot.set(slot, { rank, what: content });
+      waiting.last = claimsBySlot.size >= maxClaimsPerEvent ? highestRanked(claimsBySlot) : null;
     }
   }
 
   /** Removes the pending claims and returns them as trace events. */
-  take(): Extract<TraceBody, { type: 'told' }>[] {
+  drain(): Extract<TraceBody, { type: 'told' }>[] {
     const bodies: Extract<TraceBody, { type: 'told' }>[] = [];
-    for (const [from, { said }] of this.#waiting) {
-      const sayings = [...said].map(([slot, { what }]) => [slot, what] as const);
-      if (sayings.length > 0) bodies.push({ type: 'told', from, sayings });
-      this.#remember(from, sayings);
+    for (const [from, { claimsBySlot }] of this.#waiting) {
+      const claims = [...claimsBySlot].map(([slot, { what }]) => [slot, what] as const);
+      if (claims.length > 0) bodies.push({ type: 'told', from, claims });
+      this.#remember(from, claims);
     }
     this.#waiting.clear();
     return bodies;
   }
 
-  #remember(from: NodeId, sayings: readonly (readonly [string, string])[]): void {
-    const told = this.#told.get(from) ?? new Map<string, string>();
-    this.#told.delete(from);
-    this.#told.set(from, told);
-    for (const [slot, what] of sayings) {
-      told.delete(slot);
-      told.set(slot, what);
-      forgetOldest(told, rememberedMax);
+  #remember(from: NodeId, claims: readonly (readonly [string, string])[]): void {
+    const reported = this.#reported.get(from) ?? new Map<string, string>();
+    this.#reported.delete(from);
+    this.#reported.set(from, reported);
+    for (const [slot, what] of claims) {
+      reported.delete(slot);
+      reported.set(slot, what);
+      evictOldest(reported, maxRememberedClaims);
     }
-    forgetOldest(this.#told, sendersMax);
+    evictOldest(this.#reported, maxSenders);
   }
 }
 
@@ -92,8 +92,8 @@ function rankOf(slot: string): number {
   return (hash ^ (hash >>> 13)) >>> 0;
 }
 
-function lastOf(said: Said): { readonly slot: string; readonly rank: number } {
+function highestRanked(claimsBySlot: ClaimsBySlot): { readonly slot: string; readonly rank: number } {
   let last = { slot: '', rank: -1 };
-  for (const [slot, { rank }] of said) if (rank > last.rank) last = { slot, rank };
+  for (const [slot, { rank }] of claimsBySlot) if (rank > last.rank) last = { slot, rank };
   return last;
 }

@@ -1,48 +1,48 @@
-import { forgetOldest, type NodeId, type Saying } from '../../core/index.js';
-import { evidenceBytesMax } from '../../trace/index.js';
+import { evictOldest, type NodeId, type Claim } from '../../core/index.js';
+import { maxEvidenceBytes } from '../../trace/index.js';
 
 /** Number of most recent slots remembered per signer. Covers a few windows of sequence numbers. */
-const slotsPerSignerMax = 1_024;
+const maxSlotsPerSigner = 1_024;
 /**
  * Maximum size of a stored statement. Larger statements consist of small ones, which expose any conflict
  * themselves.
  */
-export const statementBytesMax = evidenceBytesMax;
+export const maxStatementBytes = maxEvidenceBytes;
 /** Number of proven equivocations after which no more are reported for a signer. */
-const provenPerSignerMax = 8;
+const maxProofsPerSigner = 8;
 
 /** A signed statement: the signed bytes, the signature, and the node from which this node received it. */
-export type Statement = {
+export type SignedStatement = {
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
   readonly from: NodeId;
 };
 
 /** Two conflicting statements that one node signed for the same slot. A correct node signs at most one. */
-export type Contradiction = {
+export type EquivocationProof = {
   readonly signer: NodeId;
   readonly slot: string;
-  readonly statements: readonly [Statement, Statement];
+  readonly statements: readonly [SignedStatement, SignedStatement];
 };
 
-type Held = { readonly what: string; readonly statement: Statement; isProven: boolean };
-type Signer = { readonly slots: Map<string, Held>; provenCount: number };
+type StoredStatement = { readonly what: string; readonly statement: SignedStatement; isProven: boolean };
+type Signer = { readonly slots: Map<string, StoredStatement>; provenCount: number };
 
 /** The stored statements of each signer, by slot. */
-export type StatementsImage = readonly {
+export type StatementsCheckpoint = readonly {
   readonly signer: NodeId;
   readonly provenCount: number;
-  readonly slots: readonly (readonly [slot: string, Held])[];
+  readonly slots: readonly (readonly [slot: string, StoredStatement])[];
 }[];
 
 /**
  * Stores the first verified statement of each signer in each slot. The limit is per signer, so a Byzantine
  * node can evict only its own statements.
  */
-export class Statements {
+export class StatementStore {
   readonly #signers = new Map<NodeId, Signer>();
 
-  image(): StatementsImage {
+  checkpoint(): StatementsCheckpoint {
     return [...this.#signers].map(([signer, { provenCount, slots }]) => ({
       signer,
       provenCount,
@@ -50,13 +50,13 @@ export class Statements {
     }));
   }
 
-  restore(image: StatementsImage): void {
-    for (const { signer, provenCount, slots } of image)
+  restore(checkpoint: StatementsCheckpoint): void {
+    for (const { signer, provenCount, slots } of checkpoint)
       this.#signers.set(signer, { provenCount, slots: new Map(slots) });
   }
 
   /** Returns the stored statement of a signer in a slot, if any. */
-  held(signer: NodeId, slot: string): { readonly what: string; readonly statement: Statement } | undefined {
+  get(signer: NodeId, slot: string): { readonly what: string; readonly statement: SignedStatement } | undefined {
     return this.#signers.get(signer)?.slots.get(slot);
   }
 
@@ -67,31 +67,31 @@ export class Statements {
   isProven(signer: NodeId, slot: string): boolean {
     const known = this.#signers.get(signer);
     if (known === undefined) return false;
-    return known.provenCount >= provenPerSignerMax || known.slots.get(slot)?.isProven === true;
+    return known.provenCount >= maxProofsPerSigner || known.slots.get(slot)?.isProven === true;
   }
 
   /**
    * Adds a statement, calling `make` only if it is new. Returns a proof if it conflicts with the stored one,
    * at most once per slot.
    */
-  hold(signer: NodeId, { slot, what }: Saying, make: () => Statement): Contradiction | null {
+  add(signer: NodeId, { slot, what }: Claim, make: () => SignedStatement): EquivocationProof | null {
     const known = this.#signer(signer);
-    const held = known.slots.get(slot);
-    if (held?.what === what || this.isProven(signer, slot)) return null;
+    const existing = known.slots.get(slot);
+    if (existing?.what === what || this.isProven(signer, slot)) return null;
     const statement = make();
-    if (statement.bytes.length > statementBytesMax) return null;
-    if (held === undefined) {
+    if (statement.bytes.length > maxStatementBytes) return null;
+    if (existing === undefined) {
       known.slots.set(slot, { what, statement, isProven: false });
-      forgetOldest(known.slots, slotsPerSignerMax);
+      evictOldest(known.slots, maxSlotsPerSigner);
       return null;
     }
-    held.isProven = true;
+    existing.isProven = true;
     known.provenCount += 1;
-    return { signer, slot, statements: [held.statement, statement] };
+    return { signer, slot, statements: [existing.statement, statement] };
   }
 
   #signer(node: NodeId): Signer {
-    const known = this.#signers.get(node) ?? { slots: new Map<string, Held>(), provenCount: 0 };
+    const known = this.#signers.get(node) ?? { slots: new Map<string, StoredStatement>(), provenCount: 0 };
     this.#signers.set(node, known);
     return known;
   }

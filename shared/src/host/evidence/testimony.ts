@@ -2,53 +2,53 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type NodeId } from '../../core/index.js';
 import type { SignedBytes, TraceBody } from '../../trace/index.js';
 import { decodeFrame, encodeFrame } from '../../wire/index.js';
-import type { HostContext } from '../context.js';
-import { evidenceFrameBytesMax, evidenceFramesMax, slowMotionBulkTransitMs } from '../limits.js';
+import type { RuntimeContext } from '../context.js';
+import { maxEvidenceFrameBytes, maxEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
-import { Inbox, type InboxImage } from '../messages/inbox.js';
+import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
 import type { RunSpec } from '../run-spec.js';
-import { Evidence, type EvidenceFrame, type EvidenceImage } from './evidence.js';
-import { Hearsay, type HearsayImage } from './hearsay.js';
-import type { Contradiction, Statement } from './statements.js';
+import { EvidenceCollector, type EvidenceFrame, type EvidenceCheckpoint } from './evidence.js';
+import { UnsignedClaims, type UnsignedClaimsCheckpoint } from './hearsay.js';
+import type { EquivocationProof, SignedStatement } from './statements.js';
 
-export type TestimonyContext = {
-  readonly host: HostContext;
+export type EquivocationDetectorContext = {
+  readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
   /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
-  readonly club: () => readonly NodeId[];
+  readonly colluders: () => readonly NodeId[];
   readonly trace: (body: TraceBody) => void;
   /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
   readonly transitMs: (fullMs: number) => number;
 };
 
 /** The checkpoint of an `EquivocationDetector`. A part is null if the protocol lacks it or tracing is off. */
-export type TestimonyImage = {
-  readonly evidence: EvidenceImage | null;
-  readonly hearsay: HearsayImage | null;
-  readonly inbox: InboxImage;
+export type EquivocationDetectorCheckpoint = {
+  readonly evidence: EvidenceCheckpoint | null;
+  readonly unsignedClaims: UnsignedClaimsCheckpoint | null;
+  readonly inbox: InboxCheckpoint;
 };
 
 /**
  * Detects equivocation in the messages that a run's server receives. Conflicting signed statements become
  * evidence. Unsigned claims go to the trace, where they are compared with those of other nodes.
  */
-export class Testimony {
-  readonly #context: TestimonyContext;
-  readonly #evidence: Evidence | null;
-  readonly #hearsay: Hearsay | null;
+export class EquivocationDetector {
+  readonly #context: EquivocationDetectorContext;
+  readonly #evidence: EvidenceCollector | null;
+  readonly #unsignedClaims: UnsignedClaims | null;
   /** Statement requests and replies from other runtimes. Pause and slow motion delay them like messages. */
   readonly #inbox: Inbox<EvidenceFrame>;
 
-  constructor(context: TestimonyContext) {
+  constructor(context: EquivocationDetectorContext) {
     this.#context = context;
-    const { host, spec } = context;
+    const { runtime, spec } = context;
     const { protocol, voters, run } = spec;
-    const { self, room, clock, ports } = host;
+    const { self, room, clock, ports } = runtime;
     this.#evidence =
-      protocol.signed?.exclusive === undefined
+      protocol.signed?.claimOf === undefined
         ? null
-        : new Evidence({
+        : new EvidenceCollector({
             self,
             room,
             run,
@@ -57,16 +57,16 @@ export class Testimony {
             crypto: ports.crypto,
             clock,
             send: (to, frame) => this.#send(to, frame),
-            found: (contradiction) => this.#found(contradiction),
+            onEvidence: (contradiction) => this.#reportEvidence(contradiction),
           });
-    this.#hearsay = protocol.rules.sayings === undefined || !host.tracing ? null : new Hearsay();
+    this.#unsignedClaims = protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaims();
     this.#inbox = new Inbox(
       clock,
-      { messages: evidenceFramesMax, bytes: evidenceFramesMax * evidenceFrameBytesMax },
+      { messages: maxEvidenceFrames, bytes: maxEvidenceFrames * maxEvidenceFrameBytes },
       {
         deliver: (from, frame) => {
           if (context.links.isCut(from, self)) return;
-          host.heed(from, () => this.#evidence?.receive(from, frame, context.club()));
+          runtime.runForPeer(from, () => this.#evidence?.receive(from, frame, context.colluders()));
         },
         // The inbox does not verify these frames. `EvidenceCollector` checks each statement's signature.
         refuse: () => undefined,
@@ -74,17 +74,17 @@ export class Testimony {
     );
   }
 
-  image(): TestimonyImage {
+  checkpoint(): EquivocationDetectorCheckpoint {
     return {
-      evidence: this.#evidence?.image() ?? null,
-      hearsay: this.#hearsay?.image() ?? null,
-      inbox: this.#inbox.image((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+      evidence: this.#evidence?.checkpoint() ?? null,
+      unsignedClaims: this.#unsignedClaims?.checkpoint() ?? null,
+      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
     };
   }
 
-  restore({ evidence, hearsay, inbox }: TestimonyImage): void {
+  restore({ evidence, unsignedClaims, inbox }: EquivocationDetectorCheckpoint): void {
     if (evidence !== null) this.#evidence?.restore(evidence);
-    if (hearsay !== null) this.#hearsay?.restore(hearsay);
+    if (unsignedClaims !== null) this.#unsignedClaims?.restore(unsignedClaims);
     this.#inbox.restore(inbox, ({ frame }) => {
       const read = decodeFrame(frame);
       assert(
@@ -96,11 +96,11 @@ export class Testimony {
   }
 
   /** Inspects a message that was delivered to the server. */
-  heard(from: NodeId, message: unknown): void {
-    const { host, spec } = this.#context;
-    this.#evidence?.heard(from, message);
-    if (this.#hearsay === null) return;
-    this.#hearsay.heard(from, spec.protocol.rules.sayings?.(message, host.self) ?? []);
+  observe(from: NodeId, message: unknown): void {
+    const { runtime, spec } = this.#context;
+    this.#evidence?.observe(from, message);
+    if (this.#unsignedClaims === null) return;
+    this.#unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, runtime.self) ?? []);
   }
 
   /** Queues a frame of the given size, or drops it if the inbox is full. */
@@ -112,32 +112,32 @@ export class Testimony {
   }
 
   /** Emits the unsigned claims received since the last call to the trace. */
-  tell(): void {
-    for (const body of this.#hearsay?.take() ?? []) this.#context.trace(body);
+  flushClaims(): void {
+    for (const body of this.#unsignedClaims?.drain() ?? []) this.#context.trace(body);
   }
 
   close(): void {
     this.#inbox.close();
   }
 
-  #found(contradiction: Contradiction): void {
-    const { host, spec, trace } = this.#context;
+  #reportEvidence(contradiction: EquivocationProof): void {
+    const { runtime, spec, trace } = this.#context;
     const { signer, slot, statements } = contradiction;
     const [first, second] = statements;
-    const publicKey = bytesToHex(host.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
-    trace({ type: 'evidence', signer, publicKey, slot, statements: [told(first), told(second)] });
-    host.onEvidence(spec.run, contradiction);
+    const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
+    trace({ type: 'evidence', signer, publicKey, slot, statements: [toSignedBytes(first), toSignedBytes(second)] });
+    runtime.onEvidence(spec.run, contradiction);
   }
 
   /** Sends a frame subject to injected network faults, without tracing it. */
   #send(to: NodeId, frame: EvidenceFrame): void {
-    const { host, links } = this.#context;
-    const { copies } = links.depart(to);
-    const bytes = host.encode(frame);
-    for (let copy = 0; copy < copies; copy++) host.ports.network.send(to, bytes, 'bulk');
+    const { runtime, links } = this.#context;
+    const { copies } = links.applyOnSend(to);
+    const bytes = runtime.encode(frame);
+    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
   }
 }
 
-function told({ bytes, signature, from }: Statement): SignedBytes {
+function toSignedBytes({ bytes, signature, from }: SignedStatement): SignedBytes {
   return { bytes: bytesToHex(bytes), signature: bytesToHex(signature), from };
 }

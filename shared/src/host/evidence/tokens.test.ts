@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { TokensOfEach } from './tokens.js';
+import { PerNodeRateLimiter } from './tokens.js';
 
 /** Returns how many of ten attempts at this time are allowed. */
-const spent = (tokens: TokensOfEach, node: string, nowMs: number): number =>
-  Array.from({ length: 10 }, () => tokens.spend(node, nowMs)).filter((isWithin) => isWithin).length;
+const spent = (tokens: PerNodeRateLimiter, node: string, nowMs: number): number =>
+  Array.from({ length: 10 }, () => tokens.tryConsume(node, nowMs)).filter((isWithin) => isWithin).length;
 
 test('allows each node a burst and refills it over one second, up to the burst size', () => {
-  const tokens = new TokensOfEach(4);
+  const tokens = new PerNodeRateLimiter(4);
   expect(spent(tokens, 'a', 5_000)).toBe(4);
   expect(spent(tokens, 'a', 5_249)).toBe(0);
   expect(spent(tokens, 'a', 5_250)).toBe(1);
@@ -16,7 +16,7 @@ test('allows each node a burst and refills it over one second, up to the burst s
 });
 
 test('neither adds nor removes tokens when the clock goes backwards', () => {
-  const tokens = new TokensOfEach(4);
-  tokens.spend('a', 5_000);
+  const tokens = new PerNodeRateLimiter(4);
+  tokens.tryConsume('a', 5_000);
   expect(spent(tokens, 'a', 1_000)).toBe(3);
 });

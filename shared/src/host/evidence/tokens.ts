@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/index.js';
 
 /** A token bucket that holds `perSecond` tokens and refills at that rate in cluster time. */
-class Tokens {
+class TokenBucket {
   readonly #perSecond: number;
   #left: number;
   #lastMs: number;
@@ -12,12 +12,12 @@ class Tokens {
     this.#lastMs = lastMs;
   }
 
-  image(): readonly [lastMs: number, left: number] {
+  checkpoint(): readonly [lastMs: number, left: number] {
     return [this.#lastMs, this.#left];
   }
 
   /** Consumes one token, or returns false if none is left. */
-  spend(nowMs: number): boolean {
+  tryConsume(nowMs: number): boolean {
     const earned = (Math.max(0, nowMs - this.#lastMs) / 1_000) * this.#perSecond;
     this.#left = Math.min(this.#perSecond, this.#left + earned);
     this.#lastMs = nowMs;
@@ -28,33 +28,33 @@ class Tokens {
 }
 
 /** Each node's remaining tokens and the time of its last refill. */
-export type TokensImage = readonly (readonly [node: NodeId, lastMs: number, left: number])[];
+export type RateLimiterCheckpoint = readonly (readonly [node: NodeId, lastMs: number, left: number])[];
 
 /** A token bucket per node, so that one node cannot use up the budget of another. */
-export class TokensOfEach {
+export class PerNodeRateLimiter {
   readonly #perSecond: number;
-  readonly #nodes = new Map<NodeId, Tokens>();
+  readonly #nodes = new Map<NodeId, TokenBucket>();
 
   constructor(perSecond: number) {
     this.#perSecond = perSecond;
   }
 
-  image(): TokensImage {
-    return [...this.#nodes].map(([node, tokens]) => [node, ...tokens.image()] as const);
+  checkpoint(): RateLimiterCheckpoint {
+    return [...this.#nodes].map(([node, tokens]) => [node, ...tokens.checkpoint()] as const);
   }
 
-  restore(image: TokensImage): void {
-    for (const [node, lastMs, left] of image)
-      this.#nodes.set(node, new Tokens(this.#perSecond, lastMs, left));
+  restore(checkpoint: RateLimiterCheckpoint): void {
+    for (const [node, lastMs, left] of checkpoint)
+      this.#nodes.set(node, new TokenBucket(this.#perSecond, lastMs, left));
   }
 
   /**
    * Consumes one of the node's tokens, or returns false if none is left. The caller must bound the number of
    * nodes.
    */
-  spend(node: NodeId, nowMs: number): boolean {
-    const tokens = this.#nodes.get(node) ?? new Tokens(this.#perSecond, nowMs);
+  tryConsume(node: NodeId, nowMs: number): boolean {
+    const tokens = this.#nodes.get(node) ?? new TokenBucket(this.#perSecond, nowMs);
     this.#nodes.set(node, tokens);
-    return tokens.spend(nowMs);
+    return tokens.tryConsume(nowMs);
   }
 }

@@ -1,42 +1,42 @@
 import type { AnyProtocol } from '../../core/index.js';
-import type { Host } from '../host.js';
+import type { Runtime } from '../host.js';
 import { createRun } from '../run.js';
 import type { RunSpec } from '../run-spec.js';
-import { decodeImage, encodeImage, ImageError } from './image-bytes.js';
-import type { HostImage, RunImage } from './images.js';
-import { HostImageSchema } from './schema.js';
+import { decodeCheckpoint, encodeCheckpoint, CheckpointError } from './image-bytes.js';
+import type { RuntimeCheckpoint, RunCheckpoint } from './images.js';
+import { RuntimeCheckpointSchema } from './schema.js';
 
 /**
  * Serialises a runtime's complete state. Returns null unless the runtime is paused and idle, so pause it
  * first and retry shortly if necessary.
  */
-export function imageOf(host: Host): Uint8Array | null {
-  const { context, runs, peersUp, hasNews } = host.parts;
-  const { self, life, clock, recorder } = context;
-  if (!clock.paused || hasNews) return null;
-  const images: RunImage[] = [];
+export function takeCheckpoint(runtime: Runtime): Uint8Array | null {
+  const { context, runs, peersUp, hasPendingTrace } = runtime.internals;
+  const { self, incarnation, clock, recorder } = context;
+  if (!clock.paused || hasPendingTrace) return null;
+  const runCheckpoints: RunCheckpoint[] = [];
   for (const run of runs.values()) {
-    const image = run.image();
-    if (image === null) return null;
-    images.push(image);
+    const checkpoint = run.checkpoint();
+    if (checkpoint === null) return null;
+    runCheckpoints.push(checkpoint);
   }
-  const image: HostImage = {
+  const checkpoint: RuntimeCheckpoint = {
     self,
-    life,
-    clock: clock.image(),
-    numbers: recorder.numbers,
-    tallies: [...recorder.tallies],
+    incarnation,
+    clock: clock.checkpoint(),
+    counters: recorder.counters,
+    countersByRun: [...recorder.countersByRun],
     peersUp: [...peersUp],
-    runs: images,
+    runs: runCheckpoints,
   };
-  return encodeImage(image);
+  return encodeCheckpoint(checkpoint);
 }
 
 /**
  * Decodes and validates untrusted output of `takeCheckpoint`. Throws a `CheckpointError` if it is invalid.
  */
-export function readImage(bytes: Uint8Array): HostImage {
-  return decodeImage(bytes, HostImageSchema);
+export function parseCheckpoint(bytes: Uint8Array): RuntimeCheckpoint {
+  return decodeCheckpoint(bytes, RuntimeCheckpointSchema);
 }
 
 /**
@@ -45,37 +45,37 @@ export function readImage(bytes: Uint8Array): HostImage {
  * Results of pending requests are discarded unless callers use `Run#reattachRequest`. Throws a
  * `CheckpointError` on failure.
  */
-export function restoreHost(
-  host: Host,
-  image: HostImage,
+export function restoreRuntime(
+  runtime: Runtime,
+  checkpoint: RuntimeCheckpoint,
   protocolOf: (name: string) => AnyProtocol | null,
 ): void {
   try {
-    restore(host, image, (run) => specOf(run, protocolOf(run.protocol)));
+    restore(runtime, checkpoint, (run) => specOf(run, protocolOf(run.protocol)));
   } catch (cause) {
-    host.close();
+    runtime.close();
     const why = cause instanceof Error ? cause.message : String(cause);
-    throw new ImageError(`cannot restore this checkpoint: ${why}`, { cause });
+    throw new CheckpointError(`cannot restore this checkpoint: ${why}`, { cause });
   }
 }
 
-function restore({ parts }: Host, image: HostImage, specOf: (run: RunImage) => RunSpec): void {
-  const { context, runs, peersUp } = parts;
+function restore({ internals }: Runtime, checkpoint: RuntimeCheckpoint, specOf: (run: RunCheckpoint) => RunSpec): void {
+  const { context, runs, peersUp } = internals;
   const { clock, recorder } = context;
-  clock.restore(image.clock);
-  Object.assign(recorder.numbers, image.numbers);
-  for (const [run, tally] of image.tallies) recorder.tallies.set(run, tally);
-  for (const peer of image.peersUp) peersUp.add(peer);
-  for (const one of image.runs) {
+  clock.restore(checkpoint.clock);
+  Object.assign(recorder.counters, checkpoint.counters);
+  for (const [run, tally] of checkpoint.countersByRun) recorder.countersByRun.set(run, tally);
+  for (const peer of checkpoint.peersUp) peersUp.add(peer);
+  for (const one of checkpoint.runs) {
     const run = createRun(specOf(one), context);
     runs.set(one.run, run);
     run.restore(one);
   }
 }
 
-function specOf(image: RunImage, protocol: AnyProtocol | null): RunSpec {
-  const { run, voters, options } = image;
-  if (protocol === null) throw new ImageError(`unknown protocol ${image.protocol}`);
-  const instances = image.instances.map(([name]) => name);
+function specOf(checkpoint: RunCheckpoint, protocol: AnyProtocol | null): RunSpec {
+  const { run, voters, options } = checkpoint;
+  if (protocol === null) throw new CheckpointError(`unknown protocol ${checkpoint.protocol}`);
+  const instances = checkpoint.instances.map(([name]) => name);
   return { run, protocol, voters, options: protocol.parseOptions(options), instances };
 }

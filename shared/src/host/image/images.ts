@@ -1,50 +1,50 @@
 import type { InstanceName, NodeId, Proposal, RandomState, RunId } from '../../core/index.js';
-import type { FaultsImage } from '../../faults/index.js';
-import type { Recorder, Tally } from '../../trace/index.js';
-import type { TestimonyImage } from '../evidence/testimony.js';
-import type { InstanceImage } from '../instance.js';
-import type { ClockFaultsImage } from '../lab/clock-faults.js';
-import type { ClockImage } from '../lab/lab-clock.js';
-import type { ArrivalsImage } from '../messages/arrivals.js';
-import type { DecidedImage } from '../record/last-decided.js';
-import type { WordsImage } from '../record/words-told.js';
+import type { FaultsCheckpoint } from '../../faults/index.js';
+import type { TraceRecorder, RunCounters } from '../../trace/index.js';
+import type { EquivocationDetectorCheckpoint } from '../evidence/testimony.js';
+import type { InstanceCheckpoint } from '../instance.js';
+import type { ClockFaultsCheckpoint } from '../lab/clock-faults.js';
+import type { ClockCheckpoint } from '../lab/lab-clock.js';
+import type { InboundCheckpoint } from '../messages/arrivals.js';
+import type { RecentCommandsCheckpoint } from '../record/last-decided.js';
+import type { CommandReporterCheckpoint } from '../record/words-told.js';
 import type { RunSpec } from '../run-spec.js';
-import type { ExchangeImage, Parcel } from '../snapshots/snapshot-exchange.js';
-import type { RequestsImage } from '../user-requests.js';
+import type { SnapshotExchangeCheckpoint, OutgoingSnapshot } from '../snapshots/snapshot-exchange.js';
+import type { RequestsCheckpoint } from '../user-requests.js';
 
 /**
  * The checkpoint of an idle run on one node. Caches and Byzantine behaviour are omitted: a restored node is
  * correct, and sends any snapshots that it had withheld.
  */
-export type RunImage = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
+export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly protocol: string;
   readonly random: RandomState;
-  readonly clock: ClockImage;
-  readonly faults: FaultsImage;
-  readonly clockFaults: ClockFaultsImage;
+  readonly clock: ClockCheckpoint;
+  readonly faults: FaultsCheckpoint;
+  readonly clockFaults: ClockFaultsCheckpoint;
   readonly peersUp: readonly NodeId[];
   readonly instances: readonly (readonly [
     name: InstanceName,
-    instance: InstanceImage,
-    wishes: readonly NodeId[],
+    instance: InstanceCheckpoint,
+    connectionRequests: readonly NodeId[],
   ])[];
-  readonly arrivals: ArrivalsImage;
-  readonly snapshots: ExchangeImage;
-  readonly keptBack: readonly Parcel[];
-  readonly testimony: TestimonyImage;
-  readonly requests: RequestsImage;
-  readonly decided: DecidedImage;
-  readonly words: WordsImage;
+  readonly arrivals: InboundCheckpoint;
+  readonly snapshots: SnapshotExchangeCheckpoint;
+  readonly withheldSnapshots: readonly OutgoingSnapshot[];
+  readonly equivocationDetector: EquivocationDetectorCheckpoint;
+  readonly requests: RequestsCheckpoint;
+  readonly recentCommands: RecentCommandsCheckpoint;
+  readonly words: CommandReporterCheckpoint;
   readonly proposals: readonly Proposal[];
 };
 
 /** The complete state of a runtime. */
-export type HostImage = {
+export type RuntimeCheckpoint = {
   readonly self: NodeId;
-  readonly life: number;
-  readonly clock: ClockImage;
-  readonly numbers: Recorder['numbers'];
-  readonly tallies: readonly (readonly [run: RunId, tally: Tally])[];
+  readonly incarnation: number;
+  readonly clock: ClockCheckpoint;
+  readonly counters: TraceRecorder['counters'];
+  readonly countersByRun: readonly (readonly [run: RunId, counters: RunCounters])[];
   readonly peersUp: readonly NodeId[];
-  readonly runs: readonly RunImage[];
+  readonly runs: readonly RunCheckpoint[];
 };

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema } from '../../core/index.js';
 import { faultSchema } from '../../faults/index.js';
-import type { HostImage, RunImage } from './images.js';
+import type { RuntimeCheckpoint, RunCheckpoint } from './images.js';
 
 const number = v.pipe(v.number(), v.finite());
 const name = v.string();
@@ -10,10 +10,10 @@ const place = v.tuple([number, CounterSchema]);
 const random = v.strictObject({ a: number, b: number, c: number, counter: number });
 
 const clock = v.strictObject({
-  labMs: number,
+  clusterMs: number,
   realMs: number,
   shownMs: number,
-  pace: v.pipe(number, v.gtValue(0)),
+  timeScale: v.pipe(number, v.gtValue(0)),
   paused: v.boolean(),
   wakes: v.nullable(v.strictObject({ forMs: number, at: place })),
 });
@@ -52,7 +52,7 @@ const receiving = v.strictObject({
   chunks: v.array(bytes),
   received: CounterSchema,
   isWaiting: v.boolean(),
-  heardAtMs: number,
+  lastChunkAtMs: number,
   isCutOff: v.boolean(),
 });
 const snapshots = v.strictObject({
@@ -91,8 +91,8 @@ const instance = v.strictObject({
   timers: v.array(v.tuple([name, number, place])),
   lastDurable: CounterSchema,
   stores: v.strictObject({ committed: v.nullable(bytes), tentative: v.nullable(bytes) }),
-  silence: v.strictObject({
-    reign: number,
+  sessionExpiry: v.strictObject({
+    epoch: number,
     silent: v.array(v.tuple([CounterSchema, silent])),
     looks: v.nullable(place),
   }),
@@ -123,14 +123,14 @@ const evidence = v.strictObject({
   answers: tokens,
   checks: tokens,
 });
-const testimony = v.strictObject({
+const equivocationDetector = v.strictObject({
   evidence: v.nullable(evidence),
-  hearsay: v.nullable(v.array(v.tuple([name, v.array(v.tuple([v.string(), v.string()]))]))),
+  unsignedClaims: v.nullable(v.array(v.tuple([name, v.array(v.tuple([v.string(), v.string()]))]))),
   inbox,
 });
 
-const entry = v.strictObject({ index: CounterSchema, reign: CounterSchema, command: bytes });
-const run: v.GenericSchema<unknown, RunImage> = v.strictObject({
+const entry = v.strictObject({ index: CounterSchema, epoch: CounterSchema, command: bytes });
+const run: v.GenericSchema<unknown, RunCheckpoint> = v.strictObject({
   run: name,
   protocol: name,
   voters: v.array(name),
@@ -146,24 +146,24 @@ const run: v.GenericSchema<unknown, RunImage> = v.strictObject({
   instances: v.array(v.tuple([name, instance, v.array(name)])),
   arrivals: v.array(v.tuple([name, inbox])),
   snapshots,
-  keptBack: v.array(parcel),
-  testimony,
+  withheldSnapshots: v.array(parcel),
+  equivocationDetector,
   requests: v.strictObject({ next: request, open: v.array(request) }),
-  decided: v.array(
+  recentCommands: v.array(
     v.union([v.strictObject({ command: v.nullable(bytes) }), v.strictObject({ payload: bytes })]),
   ),
-  words: v.strictObject({ waiting: v.array(entry), told: v.array(v.string()) }),
+  words: v.strictObject({ waiting: v.array(entry), emitted: v.array(v.string()) }),
   proposals: v.array(
     v.strictObject({
       sequence: CounterSchema,
-      reign: CounterSchema,
+      epoch: CounterSchema,
       digest: v.string(),
       commands: v.array(bytes),
     }),
   ),
 });
 
-const tally = v.strictObject({
+const runCounters = v.strictObject({
   count: CounterSchema,
   reports: CounterSchema,
   missing: CounterSchema,
@@ -171,12 +171,12 @@ const tally = v.strictObject({
 });
 
 /** Validates a runtime checkpoint that was loaded from a file. */
-export const HostImageSchema: v.GenericSchema<unknown, HostImage> = v.strictObject({
+export const RuntimeCheckpointSchema: v.GenericSchema<unknown, RuntimeCheckpoint> = v.strictObject({
   self: name,
-  life: CounterSchema,
+  incarnation: CounterSchema,
   clock: v.strictObject({ ...clock.entries, paused: v.literal(true) }),
-  numbers: v.strictObject({ seq: CounterSchema, clock: CounterSchema, messages: CounterSchema }),
-  tallies: v.array(v.tuple([name, tally])),
+  counters: v.strictObject({ seq: CounterSchema, clock: CounterSchema, messages: CounterSchema }),
+  countersByRun: v.array(v.tuple([name, runCounters])),
   peersUp: v.array(name),
   runs: v.array(run),
 });

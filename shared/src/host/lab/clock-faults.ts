@@ -1,38 +1,38 @@
-import type { ClockBound, NodeId } from '../../core/index.js';
+import type { ClockAssumptions, NodeId } from '../../core/index.js';
 import { anyNode, clockRateRange, type FaultEntry } from '../../faults/index.js';
-import type { LabClock } from './lab-clock.js';
+import type { ClusterClock } from './lab-clock.js';
 
 /** The ids of the clock faults already applied, and the resulting clock rate. */
-export type ClockFaultsImage = { readonly done: readonly string[] | null; readonly rate: number };
+export type ClockFaultsCheckpoint = { readonly done: readonly string[] | null; readonly rate: number };
 
 /** Applies injected clock faults to one node's local clock. Its processes are not notified. */
 export class ClockFaults {
   readonly #self: NodeId;
-  readonly #clock: LabClock;
+  readonly #clock: ClusterClock;
   /**
    * Ids of the faults already applied. Each moves the clock once per incarnation, and removing it does not
    * move the clock back. Null until this incarnation receives its first fault list.
    */
-  #done: ReadonlySet<string> | null = null;
+  #applied: ReadonlySet<string> | null = null;
   #rate = 1;
 
-  constructor(self: NodeId, clock: LabClock) {
+  constructor(self: NodeId, clock: ClusterClock) {
     this.#self = self;
     this.#clock = clock;
   }
 
   /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
-  isSlowerThan(bound: ClockBound | null): boolean {
+  isSlowerThan(bound: ClockAssumptions | null): boolean {
     return bound !== null && this.#rate < 1 / (1 + bound.driftPercent / 100);
   }
 
-  image(): ClockFaultsImage {
-    return { done: this.#done && [...this.#done], rate: this.#rate };
+  checkpoint(): ClockFaultsCheckpoint {
+    return { done: this.#applied && [...this.#applied], rate: this.#rate };
   }
 
   /** Does not change the clock, whose own checkpoint already includes the rate. */
-  restore({ done, rate }: ClockFaultsImage): void {
-    this.#done = done && new Set(done);
+  restore({ done, rate }: ClockFaultsCheckpoint): void {
+    this.#applied = done && new Set(done);
     this.#rate = rate;
   }
 
@@ -42,13 +42,13 @@ export class ClockFaults {
     for (const { id, fault } of entries) {
       if (fault.kind !== 'clock' || (fault.node !== this.#self && fault.node !== anyNode)) continue;
       rate *= fault.rate;
-      if (fault.aheadMs !== 0 && this.#done?.has(id) === false) this.#clock.move(fault.aheadMs);
+      if (fault.clockOffsetMs !== 0 && this.#applied?.has(id) === false) this.#clock.move(fault.clockOffsetMs);
       done.add(id);
     }
-    this.#done = done;
+    this.#applied = done;
     // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
     rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
-    if (rate !== this.#rate) this.#clock.setPace(rate);
+    if (rate !== this.#rate) this.#clock.setTimeScale(rate);
     this.#rate = rate;
   }
 }

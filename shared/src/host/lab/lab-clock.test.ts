@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Scheduler } from '../../sim/index.js';
-import { LabClock } from './lab-clock.js';
+import { ClusterClock } from './lab-clock.js';
 
-function setUp(startMs = 0): { clock: LabClock; scheduler: Scheduler; run: (untilMs: number) => void } {
+function setUp(startMs = 0): { clock: ClusterClock; scheduler: Scheduler; run: (untilMs: number) => void } {
   const scheduler = new Scheduler();
-  const clock = new LabClock(
+  const clock = new ClusterClock(
     scheduler.clock(() => true),
     startMs,
   );
@@ -30,7 +30,7 @@ describe('ClusterClock', () => {
     const firedMs: number[] = [];
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
     run(10);
-    clock.setPace(1 / 40);
+    clock.setTimeScale(1 / 40);
     run(409);
     expect(firedMs).toEqual([]);
     run(411);
@@ -57,12 +57,12 @@ describe('ClusterClock', () => {
   it('uses one machine timer however often a callback is postponed', () => {
     const scheduler = new Scheduler();
     const machine = scheduler.clock(() => true);
-    let asked = 0;
+    let scheduled = 0;
     const schedule: typeof machine.schedule = (afterMs, callback) => {
-      asked += 1;
+      scheduled += 1;
       return machine.schedule(afterMs, callback);
     };
-    const clock = new LabClock({ ...machine, schedule });
+    const clock = new ClusterClock({ ...machine, schedule });
     const firedMs: number[] = [];
     let cancel = clock.schedule(100, () => undefined);
     for (let i = 0; i < 10; i += 1) {
@@ -70,9 +70,9 @@ describe('ClusterClock', () => {
       cancel();
       cancel = clock.schedule(100, () => firedMs.push(scheduler.nowMs));
     }
-    expect(asked).toBe(1);
+    expect(scheduled).toBe(1);
     advance(scheduler, 200);
-    expect([firedMs, asked]).toEqual([[145], 2]);
+    expect([firedMs, scheduled]).toEqual([[145], 2]);
   });
 
   it('fires the timers that it skips when moved forwards', () => {
@@ -97,7 +97,7 @@ describe('ClusterClock', () => {
     clock.schedule(20, () => firedMs.push(scheduler.nowMs));
     clock.schedule(0, () => firedMs.push(scheduler.nowMs));
     clock.move(-500);
-    clock.setPace(1 / 2);
+    clock.setTimeScale(1 / 2);
     run(1_000);
     expect([clock.nowMs(), firedMs]).toEqual([100, [100]]);
     run(1_140);
@@ -107,9 +107,9 @@ describe('ClusterClock', () => {
   it("converts its own time to the parent clock's time", () => {
     const { clock, run } = setUp();
     run(100);
-    clock.setPace(1 / 4);
+    clock.setTimeScale(1 / 4);
     clock.move(-10);
-    expect([clock.whenMs(100), clock.whenMs(125)]).toEqual([140, 240]);
+    expect([clock.toParentMs(100), clock.toParentMs(125)]).toEqual([140, 240]);
   });
 
   it('fires timers by due time, then in scheduling order, and skips cancelled ones', () => {
@@ -152,7 +152,7 @@ describe('ClusterClock', () => {
 
   it.each([0, -1, Number.NaN, Number.POSITIVE_INFINITY])('rejects a speed of %s', (value) => {
     const { clock } = setUp();
-    expect(() => clock.setPace(value)).toThrow(RangeError);
+    expect(() => clock.setTimeScale(value)).toThrow(RangeError);
   });
 
   it('never fires early or goes backwards under any speed changes and moves', () => {
@@ -177,9 +177,9 @@ describe('ClusterClock', () => {
             fired += 1;
           });
         }
-        for (const { afterMs: waitMs, pace, moveMs, paused } of changes) {
+        for (const { afterMs: waitMs, pace: timeScale, moveMs, paused } of changes) {
           advance(scheduler, scheduler.nowMs + waitMs);
-          clock.setPace(pace);
+          clock.setTimeScale(timeScale);
           clock.move(moveMs);
           clock.setPaused(paused);
         }
@@ -192,7 +192,7 @@ describe('ClusterClock', () => {
 
   it('has reached the due time when a callback runs, so that the callback does not reschedule endlessly', () => {
     const { clock, run } = setUp();
-    clock.setPace(1 / 3);
+    clock.setTimeScale(1 / 3);
     let waits = 0;
     const dueMs = 0.7 + 0.1;
     const wait = (): void => {

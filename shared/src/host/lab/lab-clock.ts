@@ -1,4 +1,4 @@
-import { type Place, TimerQueue } from '../../core/index.js';
+import { type TimerPosition, TimerQueue } from '../../core/index.js';
 import type { Clock } from '../ports.js';
 
 /** Cancels a scheduled callback. Does nothing if it has already run. */
@@ -9,13 +9,13 @@ export type Cancel = () => void;
  * machine's clock, which differs between machines. `wakes` is the clock's position in its parent's timer
  * queue and the local time at which it is due.
  */
-export type ClockImage = {
-  readonly labMs: number;
+export type ClockCheckpoint = {
+  readonly clusterMs: number;
   readonly realMs: number;
   readonly shownMs: number;
-  readonly pace: number;
+  readonly timeScale: number;
   readonly paused: boolean;
-  readonly wakes: { readonly forMs: number; readonly at: Place } | null;
+  readonly wakes: { readonly forMs: number; readonly at: TimerPosition } | null;
 };
 
 /** Tolerance for floating-point error in times: far above the rounding error and far too small to notice. */
@@ -26,16 +26,16 @@ const roundingMs = 1e-6;
  * for cluster time, which follows the machine's clock and schedules messages. Each run has another on top of
  * it for its processes and timers, to which clock faults apply.
  */
-export class LabClock {
+export class ClusterClock {
   readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;
   readonly #timers = new TimerQueue();
-  #anchorLabMs: number;
+  #anchorClusterMs: number;
   #anchorRealMs: number;
   /**
    * The lowest time that the clock may return. After being set back, the clock stops until it has caught up.
    */
-  #shownMs: number;
-  #pace = 1;
+  #floorMs: number;
+  #timeScale = 1;
   #paused = false;
   #armed: { readonly dueMs: number; readonly cancel: Cancel } | null = null;
   #running = false;
@@ -43,13 +43,13 @@ export class LabClock {
 
   constructor(clock: Pick<Clock, 'nowMs' | 'schedule'>, startMs = 0) {
     this.#clock = clock;
-    this.#anchorLabMs = startMs;
-    this.#shownMs = startMs;
+    this.#anchorClusterMs = startMs;
+    this.#floorMs = startMs;
     this.#anchorRealMs = clock.nowMs();
   }
 
-  get pace(): number {
-    return this.#pace;
+  get timeScale(): number {
+    return this.#timeScale;
   }
 
   get paused(): boolean {
@@ -57,23 +57,23 @@ export class LabClock {
   }
 
   nowMs(): number {
-    return Math.max(this.#shownMs, this.#reckonedMs());
+    return Math.max(this.#floorMs, this.#computedMs());
   }
 
   /** Converts a time on this clock to the parent clock's time, at the current speed. */
-  whenMs(ms: number): number {
-    return this.#anchorRealMs + (ms - this.#anchorLabMs) / this.#pace;
+  toParentMs(ms: number): number {
+    return this.#anchorRealMs + (ms - this.#anchorClusterMs) / this.#timeScale;
   }
 
   /**
    * Sets the speed: 1 is real time and 1/40 is forty times slower. Throws a `RangeError` unless it is above
    * 0. Use `setPaused` to stop the clock.
    */
-  setPace(pace: number): void {
-    if (!(pace > 0 && Number.isFinite(pace)))
-      throw new RangeError(`invalid speed ${pace}: use a number above 0, or pause`);
+  setTimeScale(timeScale: number): void {
+    if (!(timeScale > 0 && Number.isFinite(timeScale)))
+      throw new RangeError(`invalid speed ${timeScale}: use a number above 0, or pause`);
     this.#change(() => {
-      this.#pace = pace;
+      this.#timeScale = timeScale;
     });
   }
 
@@ -86,7 +86,7 @@ export class LabClock {
   /** Moves the clock forwards or backwards, like a step adjustment of a system clock. */
   move(byMs: number): void {
     this.#change(() => {
-      this.#anchorLabMs += byMs;
+      this.#anchorClusterMs += byMs;
     });
   }
 
@@ -102,13 +102,13 @@ export class LabClock {
   }
 
   /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
-  placeOf(cancel: Cancel | null): Place | null {
-    return this.#timers.placeOf(cancel);
+  positionOf(cancel: Cancel | null): TimerPosition | null {
+    return this.#timers.positionOf(cancel);
   }
 
   /** Schedules a callback at a queue position that was saved in a checkpoint. */
-  resume(place: Place, callback: () => void): Cancel {
-    const cancel = this.#timers.put(place, callback);
+  scheduleAt(position: TimerPosition, callback: () => void): Cancel {
+    const cancel = this.#timers.addAt(position, callback);
     this.#arm();
     return cancel;
   }
@@ -117,27 +117,27 @@ export class LabClock {
    * Returns the clock's state without its callbacks, which their owners save. Pass `parent` if the parent is
    * also a `ClusterClock`.
    */
-  image(below: LabClock | null = null): ClockImage {
-    const wakesAt = below?.placeOf(this.#armed?.cancel ?? null) ?? null;
+  checkpoint(parent: ClusterClock | null = null): ClockCheckpoint {
+    const wakesAt = parent?.positionOf(this.#armed?.cancel ?? null) ?? null;
     return {
-      labMs: this.#anchorLabMs,
-      realMs: below === null ? 0 : this.#anchorRealMs,
-      shownMs: this.#shownMs,
-      pace: this.#pace,
+      clusterMs: this.#anchorClusterMs,
+      realMs: parent === null ? 0 : this.#anchorRealMs,
+      shownMs: this.#floorMs,
+      timeScale: this.#timeScale,
       paused: this.#paused,
       wakes: wakesAt && { forMs: this.#armed?.dueMs ?? 0, at: wakesAt },
     };
   }
 
   /** Restores the clock's state. Must be called before anything is scheduled. */
-  restore({ labMs, realMs, shownMs, pace, paused, wakes }: ClockImage, below: LabClock | null = null): void {
-    this.#anchorLabMs = labMs;
-    this.#shownMs = shownMs;
-    this.#pace = pace;
+  restore({ clusterMs, realMs, shownMs, timeScale, paused, wakes }: ClockCheckpoint, parent: ClusterClock | null = null): void {
+    this.#anchorClusterMs = clusterMs;
+    this.#floorMs = shownMs;
+    this.#timeScale = timeScale;
     this.#paused = paused;
-    this.#anchorRealMs = below === null ? this.#clock.nowMs() : realMs;
-    if (below !== null && wakes !== null)
-      this.#armed = { dueMs: wakes.forMs, cancel: below.resume(wakes.at, () => this.#fire()) };
+    this.#anchorRealMs = parent === null ? this.#clock.nowMs() : realMs;
+    if (parent !== null && wakes !== null)
+      this.#armed = { dueMs: wakes.forMs, cancel: parent.scheduleAt(wakes.at, () => this.#fire()) };
   }
 
   /** Cancels all timers and ignores any scheduled later. */
@@ -147,14 +147,14 @@ export class LabClock {
     this.#disarm();
   }
 
-  #reckonedMs(): number {
-    if (this.#paused) return this.#anchorLabMs;
-    return this.#anchorLabMs + (this.#clock.nowMs() - this.#anchorRealMs) * this.#pace;
+  #computedMs(): number {
+    if (this.#paused) return this.#anchorClusterMs;
+    return this.#anchorClusterMs + (this.#clock.nowMs() - this.#anchorRealMs) * this.#timeScale;
   }
 
   #change(apply: () => void): void {
-    this.#shownMs = this.nowMs();
-    this.#anchorLabMs = this.#reckonedMs();
+    this.#floorMs = this.nowMs();
+    this.#anchorClusterMs = this.#computedMs();
     this.#anchorRealMs = this.#clock.nowMs();
     apply();
     this.#disarm();
@@ -173,7 +173,7 @@ export class LabClock {
     // not create one each time.
     if (this.#armed !== null && this.#armed.dueMs <= dueMs) return;
     this.#disarm();
-    const afterMs = dueMs <= this.#shownMs ? 0 : Math.max(0, dueMs - this.#reckonedMs()) / this.#pace;
+    const afterMs = dueMs <= this.#floorMs ? 0 : Math.max(0, dueMs - this.#computedMs()) / this.#timeScale;
     this.#armed = { dueMs, cancel: this.#clock.schedule(afterMs, () => this.#fire()) };
   }
 
@@ -190,7 +190,7 @@ export class LabClock {
         // Advance the clock to the due time. Otherwise a callback that checks the time would reschedule
         // itself endlessly.
         if (dueMs > this.nowMs()) {
-          this.#anchorLabMs = dueMs;
+          this.#anchorClusterMs = dueMs;
           this.#anchorRealMs = this.#clock.nowMs();
         }
         callback();

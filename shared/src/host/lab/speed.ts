@@ -1,4 +1,4 @@
-import { type ClockBound, serverInstance } from '../../core/index.js';
+import { type ClockAssumptions, serverInstance } from '../../core/index.js';
 import type { Instance } from '../instance.js';
 import type { RunSpec } from '../run-spec.js';
 
@@ -7,15 +7,15 @@ type ClockedRun = { readonly spec: RunSpec; instance(name: string): Instance | u
 /**
  * Returns the bound on clock drift that a run's safety assumes, or null if it makes no timing assumptions.
  */
-export function clockBoundOf({ protocol, options }: RunSpec): ClockBound | null {
-  return protocol.bears.clocks?.(options) ?? null;
+export function clockBoundOf({ protocol, options }: RunSpec): ClockAssumptions | null {
+  return protocol.faultModel.clocks?.(options) ?? null;
 }
 
 /** Passes the node's speed to the server of a run, if the run's safety depends on clocks. */
 export function reportSpeed(
   run: ClockedRun,
-  { pace, paused }: { readonly pace: number; readonly paused: boolean },
+  { timeScale, paused }: { readonly timeScale: number; readonly paused: boolean },
 ): void {
   if (clockBoundOf(run.spec) === null) return;
-  run.instance(serverInstance)?.dispatch({ type: 'speedChanged', speed: pace, isPaused: paused });
+  run.instance(serverInstance)?.dispatch({ type: 'speedChanged', speed: timeScale, isPaused: paused });
 }

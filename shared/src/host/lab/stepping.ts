@@ -5,13 +5,13 @@ import type {
   NodeId,
   Observation,
   ProtocolKind,
-  Reign,
+  Epoch,
 } from '../../core/index.js';
-import { writtenIn } from '../../store/index.js';
+import { describeEntry } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
 
 /** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
-export type LabStep =
+export type ManualStep =
   | { readonly kind: 'deliver' | 'lose'; readonly message: MessageId }
   | { readonly kind: 'fire'; readonly instance: InstanceName; readonly timer: string };
 
@@ -33,68 +33,68 @@ export type Milestone = (typeof milestones)[number];
  * The milestone at which to pause. `committed` is the highest index already committed on any node, so that
  * committing it again, as a new leader does, is ignored.
  */
-export type Until = { readonly milestone: Milestone; readonly committed: Index };
+export type PauseCondition = { readonly milestone: Milestone; readonly committed: Index };
 
 /** Detects from a server's observations when it reaches a milestone. */
-export class MilestoneWatch {
+export class MilestoneDetector {
   readonly #milestone: Milestone;
   readonly #self: NodeId;
   readonly #kind: ProtocolKind;
   readonly #committed: Index;
   #commitIndex: number;
   #votes: string;
-  #stands: Reign | null;
-  #leads: Reign | null;
+  #candidateEpoch: Epoch | null;
+  #leaderEpoch: Epoch | null;
 
   constructor(
-    { milestone, committed }: Until,
+    { milestone, committed }: PauseCondition,
     self: NodeId,
-    now: Observation,
+    observation: Observation,
     { kind }: { readonly kind: ProtocolKind },
   ) {
     this.#kind = kind;
     this.#committed = committed;
     this.#milestone = milestone;
     this.#self = self;
-    this.#commitIndex = now.commitIndex;
-    this.#votes = votesText(now);
-    this.#stands = standsIn(now);
-    this.#leads = this.#leadsIn(now);
+    this.#commitIndex = observation.commitIndex;
+    this.#votes = votesText(observation);
+    this.#candidateEpoch = candidateEpochOf(observation);
+    this.#leaderEpoch = this.#leaderEpochOf(observation);
   }
 
   /** Called after each step with its effects. Returns true if the step reached the milestone. */
-  isReached(now: Observation, effects: readonly Effect<unknown>[] = []): boolean {
+  isReached(observation: Observation, effects: readonly Effect<unknown>[] = []): boolean {
     switch (this.#milestone) {
       case 'commit':
-        if (this.#kind !== 'log') return now.commitIndex > this.#commitIndex;
-        return effects.some((effect) => commitsWord(effect, this.#committed));
+        if (this.#kind !== 'log') return observation.commitIndex > this.#commitIndex;
+        return effects.some((effect) => commitsUserCommand(effect, this.#committed));
       case 'stand': {
-        const before = this.#stands;
-        this.#stands = standsIn(now);
-        return this.#stands !== null && this.#stands !== before;
+        const before = this.#candidateEpoch;
+        this.#candidateEpoch = candidateEpochOf(observation);
+        return this.#candidateEpoch !== null && this.#candidateEpoch !== before;
       }
       case 'lead': {
-        const before = this.#leads;
-        this.#leads = this.#leadsIn(now);
-        return this.#leads !== null && this.#leads !== before;
+        const before = this.#leaderEpoch;
+        this.#leaderEpoch = this.#leaderEpochOf(observation);
+        return this.#leaderEpoch !== null && this.#leaderEpoch !== before;
       }
       case 'vote':
-        return this.#hasNewVote(now);
+        return this.#hasNewVote(observation);
     }
   }
 
-  #leadsIn({ leader, reign, votesNeeded }: Observation): Reign | null {
-    return leader === this.#self && votesNeeded === undefined ? reign : null;
+  #leaderEpochOf({ leader, epoch, votesNeeded }: Observation): Epoch | null {
+    return leader === this.#self && votesNeeded === undefined ? epoch : null;
   }
 
-  #hasNewVote(now: Observation): boolean {
-    const votes = votesText(now);
+  #hasNewVote(observation: Observation): boolean {
+    const votes = votesText(observation);
     const isNew = votes !== this.#votes && votes !== '';
     // The deciding vote is never observed: by then the node leads, or its proposal is chosen.
-    const isDecided = now.leader === null && now.commitIndex > this.#commitIndex;
-    const isLast = this.#votes !== '' && votes === '' && (now.leader === this.#self || isDecided);
+    const isDecided = observation.leader === null && observation.commitIndex > this.#commitIndex;
+    const isLast = this.#votes !== '' && votes === '' && (observation.leader === this.#self || isDecided);
     this.#votes = votes;
-    this.#commitIndex = now.commitIndex;
+    this.#commitIndex = observation.commitIndex;
     return isNew || isLast;
   }
 }
@@ -102,20 +102,20 @@ export class MilestoneWatch {
 /**
  * Returns whether the effect commits a user's command. Entries that open an epoch or a session do not count.
  */
-function commitsWord(effect: Effect<unknown>, after: Index): boolean {
+function commitsUserCommand(effect: Effect<unknown>, after: Index): boolean {
   if (effect.type !== 'commit' || effect.isTentative === true) return false;
   return effect.entries.some(
-    ({ index, command }) => index > after && command !== null && writtenIn(command) !== null,
+    ({ index, command }) => index > after && command !== null && describeEntry(command) !== null,
   );
 }
 
 /** Returns the epoch in which the node is a candidate, or null. A pre-candidate does not count. */
-function standsIn({ votes, role, reign }: Observation): Reign | null {
-  return votes === undefined || role === 'pre-candidate' ? null : reign;
+function candidateEpochOf({ votes, role, epoch }: Observation): Epoch | null {
+  return votes === undefined || role === 'pre-candidate' ? null : epoch;
 }
 
-function votesText({ votes, reign, role }: Observation): string {
+function votesText({ votes, epoch, role }: Observation): string {
   if (role === 'pre-candidate') return '';
   const given = Object.entries(votes ?? {}).map(([node, vote]) => `${node} ${vote}`);
-  return given.length === 0 ? '' : `${reign} ${given.sort().join()}`;
+  return given.length === 0 ? '' : `${epoch} ${given.sort().join()}`;
 }

@@ -1,17 +1,17 @@
-import type { Place } from '../../core/index.js';
+import type { TimerPosition } from '../../core/index.js';
 import type { RunningTimer } from '../../trace/index.js';
-import type { Cancel, LabClock } from './lab-clock.js';
+import type { Cancel, ClusterClock } from './lab-clock.js';
 
 /** Each running timer with the time at which it was set and its position in the timer queue. */
-export type TimersImage = readonly (readonly [timer: string, setAtMs: number, at: Place])[];
+export type TimersCheckpoint = readonly (readonly [timer: string, setAtMs: number, at: TimerPosition])[];
 
 /** The named one-shot timers of an instance. Setting a running timer restarts it. */
 export class Timers {
-  readonly #clock: LabClock;
+  readonly #clock: ClusterClock;
   readonly #onFire: (timer: string) => void;
   readonly #running = new Map<string, RunningTimer & { readonly cancel: Cancel }>();
 
-  constructor(clock: LabClock, onFire: (timer: string) => void) {
+  constructor(clock: ClusterClock, onFire: (timer: string) => void) {
     this.#clock = clock;
     this.#onFire = onFire;
   }
@@ -23,7 +23,7 @@ export class Timers {
   running(): { readonly [timer: string]: RunningTimer } {
     const timers: { [timer: string]: RunningTimer } = {};
     for (const [name, { setAtMs, dueAtMs }] of this.#running)
-      timers[name] = { setAtMs: this.#clock.whenMs(setAtMs), dueAtMs: this.#clock.whenMs(dueAtMs) };
+      timers[name] = { setAtMs: this.#clock.toParentMs(setAtMs), dueAtMs: this.#clock.toParentMs(dueAtMs) };
     return timers;
   }
 
@@ -39,16 +39,16 @@ export class Timers {
     this.#running.delete(timer);
   }
 
-  image(): TimersImage {
+  checkpoint(): TimersCheckpoint {
     return [...this.#running].flatMap(([timer, { setAtMs, cancel }]) => {
-      const at = this.#clock.placeOf(cancel);
+      const at = this.#clock.positionOf(cancel);
       return at === null ? [] : [[timer, setAtMs, at] as const];
     });
   }
 
-  restore(image: TimersImage): void {
-    for (const [timer, setAtMs, at] of image) {
-      const cancel = this.#clock.resume(at, () => this.#fire(timer));
+  restore(checkpoint: TimersCheckpoint): void {
+    for (const [timer, setAtMs, at] of checkpoint) {
+      const cancel = this.#clock.scheduleAt(at, () => this.#fire(timer));
       this.#running.set(timer, { setAtMs, dueAtMs: at[0], cancel });
     }
   }

@@ -15,7 +15,7 @@ const back = { from: 'b', to: 'a' } as const;
 describe('faults on outgoing messages', () => {
   it('applies faults in order and reports each one that affected the message', () => {
     const links = linksWith({ kind: 'delay', ms: 9, ...there }, { kind: 'duplicate', ...there });
-    expect(links.depart('b')).toEqual({
+    expect(links.applyOnSend('b')).toEqual({
       copies: 2,
       touched: [{ by: 'duplicate', fault: 'f2' }],
       lostTo: null,
@@ -29,8 +29,8 @@ describe('faults on outgoing messages', () => {
       { by: 'duplicate', fault: 'f1' },
       { by: 'drop', fault: 'f2' },
     ];
-    expect(lossy.depart('b')).toEqual({ copies: 0, touched, lostTo: 'drop' });
-    expect(lossy.depart('c')).toEqual({ copies: 1, touched: [], lostTo: null });
+    expect(lossy.applyOnSend('b')).toEqual({ copies: 0, touched, lostTo: 'drop' });
+    expect(lossy.applyOnSend('c')).toEqual({ copies: 1, touched: [], lostTo: null });
     expect(lossy.counts()).toEqual({ f1: 1, f2: 1 });
   });
 
@@ -39,7 +39,7 @@ describe('faults on outgoing messages', () => {
       { kind: 'drop', rate: 0.5, ...there },
       { kind: 'delay', ms: 1, rate: 0.5, ...back },
     );
-    const lost = Array.from({ length: 200 }, () => links.depart('b').copies).filter((copies) => copies === 0);
+    const lost = Array.from({ length: 200 }, () => links.applyOnSend('b').copies).filter((copies) => copies === 0);
     const late = Array.from({ length: 200 }, () => links.delay('b').delayMs).filter((delayMs) => delayMs > 0);
     for (const { length } of [lost, late]) expect(Math.abs(length - 100)).toBeLessThan(40);
   });
@@ -65,7 +65,7 @@ describe('faults on incoming messages', () => {
   it('blocks a message only if its own direction is cut', () => {
     const links = linksWith({ kind: 'cut', ...back });
     expect([links.cutOnArrival('b'), links.cutOnArrival('c')]).toEqual([{ by: 'cut', fault: 'f1' }, null]);
-    expect([links.isCut('b', 'a'), links.isCut('a', 'b'), links.separates('b')]).toEqual([
+    expect([links.isCut('b', 'a'), links.isCut('a', 'b'), links.isPartitionedFrom('b')]).toEqual([
       true,
       false,
       false,

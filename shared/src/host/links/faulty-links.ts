@@ -1,17 +1,17 @@
 import { type NodeId, nextChance, type RandomState } from '../../core/index.js';
-import { type FaultEntry, type FaultsImage, FaultTable, type LinkFault } from '../../faults/index.js';
-import type { TouchedBy } from '../../trace/index.js';
+import { type FaultEntry, type FaultsCheckpoint, FaultTable, type LinkFault } from '../../faults/index.js';
+import type { MessageFaultKind } from '../../trace/index.js';
 
 /**
  * The effect of injected faults on an outgoing message: how many copies are sent, and which faults affected
  * it.
  */
-export type Departure = {
+export type SendOutcome = {
   readonly copies: number;
-  readonly touched: readonly Touch[];
-  readonly lostTo: TouchedBy | null;
+  readonly touched: readonly FaultHit[];
+  readonly lostTo: MessageFaultKind | null;
 };
-export type Touch = { readonly by: TouchedBy; readonly fault: string };
+export type FaultHit = { readonly by: MessageFaultKind; readonly fault: string };
 
 /**
  * Applies injected network faults at one node: drops and duplicates on sending, delays on receiving, and cuts
@@ -27,12 +27,12 @@ export class FaultyLinks {
     this.#random = random;
   }
 
-  image(): FaultsImage {
-    return this.#table.image();
+  checkpoint(): FaultsCheckpoint {
+    return this.#table.checkpoint();
   }
 
-  restore(image: FaultsImage): void {
-    this.#table.restore(image);
+  restore(checkpoint: FaultsCheckpoint): void {
+    this.#table.restore(checkpoint);
   }
 
   replace(entries: readonly FaultEntry[]): void {
@@ -44,7 +44,7 @@ export class FaultyLinks {
   }
 
   /** Returns whether both directions are cut. The `Process` then sees the link as down. */
-  separates(peer: NodeId): boolean {
+  isPartitionedFrom(peer: NodeId): boolean {
     return this.isCut(this.#self, peer) && this.isCut(peer, this.#self);
   }
 
@@ -52,13 +52,13 @@ export class FaultyLinks {
     return this.#table.find('cut', from, to) !== undefined;
   }
 
-  depart(to: NodeId): Departure {
-    const touched: Touch[] = [];
+  applyOnSend(to: NodeId): SendOutcome {
+    const touched: FaultHit[] = [];
     let copies = 1;
-    for (const entry of this.#table.on(this.#self, to)) {
-      const by = this.#strikes(entry);
+    for (const entry of this.#table.faultsOnLink(this.#self, to)) {
+      const by = this.#sampleFault(entry);
       if (by === null || by === 'delay') continue;
-      this.#table.touch(entry);
+      this.#table.recordHit(entry);
       touched.push({ by, fault: entry.id });
       if (by === 'duplicate') copies = 2;
       else return { copies: 0, touched, lostTo: by };
@@ -67,12 +67,12 @@ export class FaultyLinks {
   }
 
   /** Returns how long delay faults hold back a message from `from`, in cluster ms. */
-  delay(from: NodeId): { readonly delayMs: number; readonly touched: readonly Touch[] } {
-    const touched: Touch[] = [];
+  delay(from: NodeId): { readonly delayMs: number; readonly touched: readonly FaultHit[] } {
+    const touched: FaultHit[] = [];
     let delayMs = 0;
-    for (const entry of this.#table.on(from, this.#self)) {
-      if (entry.fault.kind !== 'delay' || this.#strikes(entry) === null) continue;
-      this.#table.touch(entry);
+    for (const entry of this.#table.faultsOnLink(from, this.#self)) {
+      if (entry.fault.kind !== 'delay' || this.#sampleFault(entry) === null) continue;
+      this.#table.recordHit(entry);
       touched.push({ by: 'delay', fault: entry.id });
       delayMs += entry.fault.ms;
     }
@@ -80,14 +80,14 @@ export class FaultyLinks {
   }
 
   /** Returns the cut that blocks an incoming message, if any, and counts the hit. */
-  cutOnArrival(from: NodeId): Touch | null {
+  cutOnArrival(from: NodeId): FaultHit | null {
     const entry = this.#table.find('cut', from, this.#self);
     if (entry === undefined) return null;
-    this.#table.touch(entry);
+    this.#table.recordHit(entry);
     return { by: 'cut', fault: entry.id };
   }
 
-  #strikes({ fault }: FaultEntry<LinkFault>): LinkFault['kind'] | null {
+  #sampleFault({ fault }: FaultEntry<LinkFault>): LinkFault['kind'] | null {
     if (fault.kind === 'cut') return 'cut';
     if (fault.rate >= 1) return fault.kind;
     return nextChance(this.#random, fault.rate) ? fault.kind : null;

@@ -1,21 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { Lab, labRun, messageFrame, toyProtocol } from '../../sim/testing/index.js';
+import { RuntimeHarness, harnessRun, messageFrame, toyProtocol } from '../../sim/testing/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import type { Membership } from '../run-spec.js';
 
 const say = { type: 'say', text: 'hello' };
 
 /** Three nodes, of which n1 and n2 are the initial voters. Only servers may send messages. */
-function start(canChange: boolean, membership: { current: Membership | null }): Lab {
+function start(canChange: boolean, membership: { current: Membership | null }): RuntimeHarness {
   const voters = { ...toyProtocol.voters, canChange };
   const protocol = { ...toyProtocol, voters, senderOf: () => 'server' as const };
-  const lab = new Lab({ nodes: 3, host: { membershipOf: () => membership.current } });
-  return lab.start({ protocol, voters: ['n1', 'n2'] });
+  const harness = new RuntimeHarness({ nodes: 3, runtime: { membershipOf: () => membership.current } });
+  return harness.start({ protocol, voters: ['n1', 'n2'] });
 }
 
-function sendersHeardBy(lab: Lab): readonly string[] {
-  lab.run(100);
-  return lab.node(1).steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
+function acceptedSenders(harness: RuntimeHarness): readonly string[] {
+  harness.run(100);
+  return harness.node(1).steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
 }
 
 const all: Membership = { servers: ['n1', 'n2', 'n3'], isGroup: false, removed: [] };
@@ -28,36 +28,36 @@ describe('a server message', () => {
     ['no removed tab', true, { ...all, removed: ['n2'] }, ['n3']],
     ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
   ])('is accepted from %s', (_, canChange, current, accepted) => {
-    const lab = start(canChange, { current });
-    for (const from of ['n2', 'n3', 'n4']) lab.node(1).receive(from, messageFrame(say));
-    expect(sendersHeardBy(lab)).toEqual(accepted);
+    const harness = start(canChange, { current });
+    for (const from of ['n2', 'n3', 'n4']) harness.node(1).receive(from, messageFrame(say));
+    expect(acceptedSenders(harness)).toEqual(accepted);
   });
 
   test('is dropped if its sender is removed while it waits', () => {
     const membership = { current: all };
-    const lab = start(true, membership);
-    lab.node(1).host.setPace(1, true);
-    for (const from of ['n2', 'n3']) lab.node(1).receive(from, messageFrame(say));
+    const harness = start(true, membership);
+    harness.node(1).runtime.setTimeScale(1, true);
+    for (const from of ['n2', 'n3']) harness.node(1).receive(from, messageFrame(say));
     membership.current = { ...all, removed: ['n2'] };
-    lab.node(1).host.setPace(1, false);
-    expect(sendersHeardBy(lab)).toEqual(['n3']);
-    expect(lab.node(1).traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
+    harness.node(1).runtime.setTimeScale(1, false);
+    expect(acceptedSenders(harness)).toEqual(['n3']);
+    expect(harness.node(1).traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
   });
 });
 
 test('clients cannot use up the snapshot slots that a newly added server needs', () => {
-  const lab = start(true, { current: all });
+  const harness = start(true, { current: all });
   const chunk = {
     kind: 'snapshotChunk',
-    run: labRun,
+    run: harnessRun,
     to: 'server',
     transfer: 1,
     offset: 0,
     announcement: say,
   } as const;
   for (const from of ['c1', 'c2', 'c3', 'c4'])
-    lab.node(1).receive(from, encodeFrame({ ...chunk, total: 1_000_000, data: new Uint8Array(1) }));
-  lab.run(10);
-  lab.node(1).receive('n3', encodeFrame({ ...chunk, total: 1, data: new Uint8Array(1) }));
-  expect(sendersHeardBy(lab)).toEqual(['n3']);
+    harness.node(1).receive(from, encodeFrame({ ...chunk, total: 1_000_000, data: new Uint8Array(1) }));
+  harness.run(10);
+  harness.node(1).receive('n3', encodeFrame({ ...chunk, total: 1, data: new Uint8Array(1) }));
+  expect(acceptedSenders(harness)).toEqual(['n3']);
 });

@@ -1,6 +1,6 @@
 import { clientInstance, type InstanceName, type NodeId, type Sender } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { HostContext } from '../context.js';
+import type { RuntimeContext } from '../context.js';
 import type { RunSpec } from '../run-spec.js';
 
 /** Who may send each kind of frame. The protocol narrows this down for each message, and for a snapshot's announcement. */
@@ -19,11 +19,11 @@ const frameSenders: { readonly [Kind in Frame['kind']]: Sender } = {
  */
 export class Authorisation {
   readonly #spec: RunSpec;
-  readonly #host: Pick<HostContext, 'membershipOf' | 'isAdministrator'>;
+  readonly #runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>;
 
-  constructor(spec: RunSpec, host: Pick<HostContext, 'membershipOf' | 'isAdministrator'>) {
+  constructor(spec: RunSpec, runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>) {
     this.#spec = spec;
-    this.#host = host;
+    this.#runtime = runtime;
   }
 
   permitsFrame(from: NodeId, { kind }: Frame): boolean {
@@ -36,19 +36,19 @@ export class Authorisation {
     const allowsRetired = to === clientInstance;
     if (!this.#is(from, protocol.senderOf(message, options), allowsRetired)) return false;
     // A new co-host's request may arrive before the room document that appoints it. Its client retries.
-    const asker = protocol.voters.changeAskedBy?.(message) ?? null;
-    return asker === null || this.#host.isAdministrator(asker);
+    const requester = protocol.voters.changeRequestedBy?.(message) ?? null;
+    return requester === null || this.#runtime.isAdministrator(requester);
   }
 
   /** Whether the node has been removed from the room. */
   isRemoved(node: NodeId): boolean {
-    return this.#host.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
+    return this.#runtime.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
   }
 
   #is(node: NodeId, sender: Sender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
     const { run, protocol, voters } = this.#spec;
-    const { servers = voters, retired = [], isGroup = false } = this.#host.membershipOf(run) ?? {};
+    const { servers = voters, retired = [], isGroup = false } = this.#runtime.membershipOf(run) ?? {};
     if (sender === 'participant') return !isGroup || servers.includes(node);
     if (retired.includes(node) && !allowsRetired) return false;
     return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));

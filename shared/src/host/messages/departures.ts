@@ -6,17 +6,17 @@ import {
   type RandomState,
   serverInstance,
 } from '../../core/index.js';
-import { Liar, type LiarSpec, strategiesIn, type Uttered } from '../../faults/index.js';
-import { outboxMessagesMax } from '../limits.js';
+import { ByzantineAdversary, type ByzantineSpec, supportedStrategies, type DelayedMessage } from '../../faults/index.js';
+import { maxOutboxMessages } from '../limits.js';
 import { Outbox } from './outbox.js';
-import type { Signing } from './signing.js';
+import type { MessageSigner } from './signing.js';
 
-export type DeparturesOptions = {
+export type OutboundOptions = {
   readonly self: NodeId;
   readonly protocol: AnyProtocol;
   readonly voters: readonly NodeId[];
   readonly random: RandomState;
-  readonly signing: Signing;
+  readonly signing: MessageSigner;
   /** Schedules a callback after a delay in cluster ms. */
   readonly schedule: (afterMs: number, then: () => void) => void;
   /** Sends a message that has been signed, if necessary. */
@@ -26,20 +26,20 @@ export type DeparturesOptions = {
 };
 
 /** Processes a run's outgoing messages: mutates them if this node is Byzantine, then signs them. */
-export class Departures {
-  readonly #options: DeparturesOptions;
-  readonly #outbox = new Outbox(outboxMessagesMax);
-  #liar: Liar | null = null;
-  #club: readonly NodeId[] = [];
+export class OutboundPipeline {
+  readonly #options: OutboundOptions;
+  readonly #outbox = new Outbox(maxOutboxMessages);
+  #adversary: ByzantineAdversary | null = null;
+  #colluders: readonly NodeId[] = [];
   #closed = false;
 
-  constructor(options: DeparturesOptions) {
+  constructor(options: OutboundOptions) {
     this.#options = options;
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
-  get club(): readonly NodeId[] {
-    return this.#club;
+  get colluders(): readonly NodeId[] {
+    return this.#colluders;
   }
 
   close(): void {
@@ -51,45 +51,45 @@ export class Departures {
    * Sets or clears Byzantine behaviour. Messages are mutated before signing, so they carry this node's valid
    * signature.
    */
-  lie(spec: LiarSpec | null): void {
+  setByzantine(spec: ByzantineSpec | null): void {
     const { protocol, voters, self, random } = this.#options;
-    this.#liar = null;
-    this.#club = [];
+    this.#adversary = null;
+    this.#colluders = [];
     if (spec === null) return;
-    const { forgery } = protocol;
-    const known = strategiesIn(forgery);
-    const strange = spec.strategies.find((strategy) => !known.includes(strategy));
-    if (strange !== undefined) throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${strange}`);
-    this.#liar = new Liar({ self, voters, spec, forgery: forgery ?? null, seed: nextUint32(random) });
-    this.#club = [self, ...spec.club];
+    const { mutator } = protocol;
+    const known = supportedStrategies(mutator);
+    const unsupported = spec.strategies.find((strategy) => !known.includes(strategy));
+    if (unsupported !== undefined) throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
+    this.#adversary = new ByzantineAdversary({ self, voters, spec, mutator: mutator ?? null, seed: nextUint32(random) });
+    this.#colluders = [self, ...spec.colluders];
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
-    if (this.#liar === null || name !== serverInstance) return this.#sign(name, to, target, message);
-    for (const uttered of this.#liar.say(to, target, message)) this.#utter(name, to, target, uttered);
+    if (this.#adversary === null || name !== serverInstance) return this.#sign(name, to, target, message);
+    for (const mutated of this.#adversary.interceptSend(to, target, message)) this.#sendMutated(name, to, target, mutated);
   }
 
   /**
    * Returns the snapshot announcement to send and its delay, or null if a Byzantine node withholds the
    * snapshot.
    */
-  hand(name: InstanceName, to: NodeId, announcement: unknown): Uttered | null {
-    return this.#liar === null
+  mutateAnnouncement(name: InstanceName, to: NodeId, announcement: unknown): DelayedMessage | null {
+    return this.#adversary === null
       ? { message: announcement, afterMs: 0 }
-      : this.#liar.hand(to, name, announcement);
+      : this.#adversary.interceptSnapshot(to, name, announcement);
   }
 
   /**
    * Shows a message delivered to the server to the Byzantine adversary, which may inject messages in
    * response.
    */
-  heard(message: unknown): void {
-    for (const remark of this.#liar?.hear(message) ?? [])
-      this.#utter(serverInstance, remark.to, serverInstance, remark);
+  observe(message: unknown): void {
+    for (const injected of this.#adversary?.onReceive(message) ?? [])
+      this.#sendMutated(serverInstance, injected.to, serverInstance, injected);
   }
 
-  #utter(name: InstanceName, to: NodeId, target: InstanceName, { message, afterMs }: Uttered): void {
+  #sendMutated(name: InstanceName, to: NodeId, target: InstanceName, { message, afterMs }: DelayedMessage): void {
     if (afterMs === 0) this.#sign(name, to, target, message);
     else this.#options.schedule(afterMs, () => this.#sign(name, to, target, message));
   }
@@ -97,8 +97,8 @@ export class Departures {
   #sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     if (this.#closed) return;
     const { signing, transmit, overflow } = this.#options;
-    const leave = (signed: unknown): void => transmit(name, to, target, signed);
-    if (!signing.needsSigning(message)) return leave(message);
-    if (!this.#outbox.add(to, (done) => signing.sign(message, done), leave)) overflow(name, to);
+    const transmitSigned = (signed: unknown): void => transmit(name, to, target, signed);
+    if (!signing.needsSigning(message)) return transmitSigned(message);
+    if (!this.#outbox.add(to, (done) => signing.sign(message, done), transmitSigned)) overflow(name, to);
   }
 }

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
-import { heldSendsMax } from '../limits.js';
+import { maxHeldSends } from '../limits.js';
 import { HeldSends } from './held-sends.js';
 
 test('drops only the messages of the receiver that exceeds its share of the buffer', () => {
   const held = new HeldSends<{ readonly to: string; readonly after?: number }>();
-  const flood = Array.from({ length: heldSendsMax }, () => held.hold({ to: 'greedy', after: 1 }));
-  expect(flood.filter((what) => what === 'waits')).toHaveLength(heldSendsMax / 2);
+  const flood = Array.from({ length: maxHeldSends }, () => held.hold({ to: 'greedy', after: 1 }));
+  expect(flood.filter((what) => what === 'waits')).toHaveLength(maxHeldSends / 2);
   expect(flood.at(-1)).toBe('lost');
   expect(held.hold({ to: 'other', after: 2 })).toBe('waits');
   expect(held.hold({ to: 'other' })).toBe('due');
-  expect(held.release(1)).toHaveLength(heldSendsMax / 2);
+  expect(held.release(1)).toHaveLength(maxHeldSends / 2);
   expect(held.hold({ to: 'greedy', after: 2 })).toBe('waits');
   expect(held.hold({ to: 'greedy', after: 1 })).toBe('due');
   expect(held.release(2)).toEqual([
@@ -20,14 +20,14 @@ test('drops only the messages of the receiver that exceeds its share of the buff
 
 test("frees a receiver's share as its messages are released or cleared", () => {
   const held = new HeldSends<{ readonly to: string; readonly after?: number }>();
-  const quarter = heldSendsMax / 4;
+  const quarter = maxHeldSends / 4;
   const hold = (count: number, after: number): number =>
     Array.from({ length: count }, () => held.hold({ to: 'greedy', after })).filter((what) => what === 'waits')
       .length;
   expect([hold(quarter, 1), hold(quarter, 2)]).toEqual([quarter, quarter]);
   held.release(1);
-  expect(hold(heldSendsMax, 3)).toBe(quarter);
+  expect(hold(maxHeldSends, 3)).toBe(quarter);
   held.clear();
   expect(held.release(2)).toEqual([]);
-  expect(hold(heldSendsMax, 3)).toBe(2 * quarter);
+  expect(hold(maxHeldSends, 3)).toBe(2 * quarter);
 });

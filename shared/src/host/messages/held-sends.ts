@@ -1,5 +1,5 @@
 import type { NodeId, WriteId } from '../../core/index.js';
-import { heldSendsMax } from '../limits.js';
+import { maxHeldSends } from '../limits.js';
 
 /**
  * Holds messages until the write that they depend on is durable. One receiver's messages may use at most as
@@ -29,7 +29,7 @@ export class HeldSends<Send extends { readonly to: NodeId; readonly after?: Writ
     const { after, to } = send;
     if (after === undefined || after <= this.#lastDurable) return 'due';
     const count = (this.#counts.get(to) ?? 0) + 1;
-    if (count > heldSendsMax - this.#count) return 'lost';
+    if (count > maxHeldSends - this.#count) return 'lost';
     this.#counts.set(to, count);
     this.#count += 1;
     const held = this.#held.get(after);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Scheduler } from '../../sim/index.js';
-import { LabClock } from '../lab/lab-clock.js';
+import { ClusterClock } from '../lab/lab-clock.js';
 import { Inbox, type InboxLimits } from './inbox.js';
 
 type Done = (valid: boolean) => void;
@@ -14,7 +14,7 @@ function setUp(limits: InboxLimits): {
 } {
   const scheduler = new Scheduler();
   const out: string[] = [];
-  const inbox = new Inbox<string>(new LabClock(scheduler.clock(() => true)), limits, {
+  const inbox = new Inbox<string>(new ClusterClock(scheduler.clock(() => true)), limits, {
     deliver: (from, item) => out.push(`${from} ${item}`),
     refuse: (from, item) => out.push(`${from} ${item} refused`),
   });

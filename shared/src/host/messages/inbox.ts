@@ -1,5 +1,5 @@
-import { assert, type NodeId, type Place } from '../../core/index.js';
-import type { Cancel, LabClock } from '../lab/lab-clock.js';
+import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
+import type { Cancel, ClusterClock } from '../lab/lab-clock.js';
 
 export type InboxReceiver<Item> = {
   readonly deliver: (from: NodeId, item: Item) => void;
@@ -17,7 +17,7 @@ export type InboxLimits = { readonly messages: number; readonly bytes: number };
  * Maximum number of concurrent signature checks per peer, so that one peer's flood does not delay the checks
  * of others.
  */
-const checksPerPeerMax = 16;
+const maxChecksPerPeer = 16;
 
 type Check = (done: (valid: boolean) => void) => void;
 type Waiting<Item> = {
@@ -40,7 +40,7 @@ type Queue<Item> = {
   /** Messages whose verification has not started. */
   readonly unchecked: { readonly waiting: Waiting<Item>; readonly check: Check }[];
   checks: number;
-  isBeginning: boolean;
+  isStartingChecks: boolean;
 };
 
 /**
@@ -52,11 +52,11 @@ export type FramedItem = { readonly frame: Uint8Array; readonly snapshot: Uint8A
  * The checkpoint of an inbox: each peer's signed and then unsigned messages in order, and the position of its
  * wake-up timer.
  */
-export type InboxImage = readonly {
+export type InboxCheckpoint = readonly {
   readonly from: NodeId;
   readonly dueMs: number;
   readonly places: number;
-  readonly wakes: Place;
+  readonly wakes: TimerPosition;
   readonly waiting: readonly {
     readonly item: FramedItem;
     readonly bytes: number;
@@ -73,7 +73,7 @@ export type InboxImage = readonly {
  * that are still being verified.
  */
 export class Inbox<Item> {
-  readonly #clock: LabClock;
+  readonly #clock: ClusterClock;
   readonly #receiver: InboxReceiver<Item>;
   readonly #limits: InboxLimits;
   readonly #peers = new Map<NodeId, Queue<Item>>();
@@ -81,7 +81,7 @@ export class Inbox<Item> {
   #count = 0;
   #bytes = 0;
 
-  constructor(clock: LabClock, limits: InboxLimits, receiver: InboxReceiver<Item>) {
+  constructor(clock: ClusterClock, limits: InboxLimits, receiver: InboxReceiver<Item>) {
     this.#clock = clock;
     this.#limits = limits;
     this.#receiver = receiver;
@@ -110,7 +110,7 @@ export class Inbox<Item> {
     this.#bytes += bytes;
     if (check !== undefined) {
       queue.unchecked.push({ waiting, check });
-      this.#beginChecks(from, queue);
+      this.#startChecks(from, queue);
     }
     this.#drain(from);
     return true;
@@ -121,15 +121,15 @@ export class Inbox<Item> {
    * item is behind another from the same sender or is still being verified.
    */
   takeNow(
-    isMeant: (item: Item) => boolean,
+    matches: (item: Item) => boolean,
     take: (from: NodeId, item: Item) => void,
   ): 'taken' | 'not-first' | 'nothing-waits' {
     for (const [from, queue] of this.#peers) {
-      const meant = inOrder(queue).find(({ item, state }) => state === 'ready' && isMeant(item));
-      if (meant === undefined) continue;
-      if (meant !== nextOf(queue)) return 'not-first';
-      this.#take(from, queue, meant);
-      take(from, meant.item);
+      const match = inOrder(queue).find(({ item, state }) => state === 'ready' && matches(item));
+      if (match === undefined) continue;
+      if (match !== nextOf(queue)) return 'not-first';
+      this.#take(from, queue, match);
+      take(from, match.item);
       this.#drain(from);
       return 'taken';
     }
@@ -161,9 +161,9 @@ export class Inbox<Item> {
   /**
    * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
    */
-  image(write: (item: Item) => FramedItem): InboxImage {
+  checkpoint(write: (item: Item) => FramedItem): InboxCheckpoint {
     return [...this.#peers].map(([from, queue]) => {
-      const wakes = this.#clock.placeOf(this.#wakes.get(from) ?? null);
+      const wakes = this.#clock.positionOf(this.#wakes.get(from) ?? null);
       assert(wakes !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
       const written = (isSigned: boolean) => (one: Waiting<Item>) => {
         const { item, bytes, dueMs, place, state } = one;
@@ -174,8 +174,8 @@ export class Inbox<Item> {
     });
   }
 
-  restore(image: InboxImage, read: (item: FramedItem, from: NodeId) => Item): void {
-    for (const { from, dueMs, places, wakes, waiting } of image) {
+  restore(checkpoint: InboxCheckpoint, read: (item: FramedItem, from: NodeId) => Item): void {
+    for (const { from, dueMs, places, wakes, waiting } of checkpoint) {
       const queue: Queue<Item> = { ...emptyQueue(), dueMs, places };
       this.#peers.set(from, queue);
       for (const { item, isSigned, isRefused, ...one } of waiting) {
@@ -187,7 +187,7 @@ export class Inbox<Item> {
       }
       this.#wakes.set(
         from,
-        this.#clock.resume(wakes, () => this.#woken(from)),
+        this.#clock.scheduleAt(wakes, () => this.#onWake(from)),
       );
     }
   }
@@ -203,21 +203,21 @@ export class Inbox<Item> {
    * Starts checks in arrival order, up to the limit. Guards against re-entry, because checks that complete
    * synchronously would recurse without bound.
    */
-  #beginChecks(from: NodeId, queue: Queue<Item>): void {
-    if (queue.isBeginning) return;
-    queue.isBeginning = true;
-    while (queue.checks < checksPerPeerMax) {
+  #startChecks(from: NodeId, queue: Queue<Item>): void {
+    if (queue.isStartingChecks) return;
+    queue.isStartingChecks = true;
+    while (queue.checks < maxChecksPerPeer) {
       const next = queue.unchecked.shift();
       if (next === undefined) break;
       queue.checks += 1;
       next.check((valid) => {
         queue.checks -= 1;
         next.waiting.state = valid ? 'ready' : 'refused';
-        this.#beginChecks(from, queue);
+        this.#startChecks(from, queue);
         this.#drain(from);
       });
     }
-    queue.isBeginning = false;
+    queue.isStartingChecks = false;
   }
 
   #drain(from: NodeId): void {
@@ -226,7 +226,7 @@ export class Inbox<Item> {
       const next = queue === undefined ? undefined : nextOf(queue);
       if (queue === undefined || next === undefined) return;
       if (next.state === 'ready' && (next.dueMs > this.#clock.nowMs() || this.#clock.paused)) {
-        this.#wake(from, next.dueMs);
+        this.#scheduleWake(from, next.dueMs);
         return;
       }
       this.#take(from, queue, next);
@@ -242,15 +242,15 @@ export class Inbox<Item> {
     if (lengthOf(queue) === 0) this.#peers.delete(from);
   }
 
-  #wake(from: NodeId, dueMs: number): void {
+  #scheduleWake(from: NodeId, dueMs: number): void {
     this.#wakes.get(from)?.();
     this.#wakes.set(
       from,
-      this.#clock.schedule(dueMs - this.#clock.nowMs(), () => this.#woken(from)),
+      this.#clock.schedule(dueMs - this.#clock.nowMs(), () => this.#onWake(from)),
     );
   }
 
-  #woken(from: NodeId): void {
+  #onWake(from: NodeId): void {
     this.#wakes.delete(from);
     this.#drain(from);
   }
@@ -281,6 +281,6 @@ function emptyQueue<Item>(): Queue<Item> {
     places: 0,
     unchecked: [],
     checks: 0,
-    isBeginning: false,
+    isStartingChecks: false,
   };
 }

@@ -7,30 +7,30 @@ import { Outbox } from './outbox.js';
 function setUp(max = 100) {
   const outbox = new Outbox(max);
   const signing = new Map<string, (message: unknown) => void>();
-  const left: unknown[] = [];
+  const sent: unknown[] = [];
   const add = (to: string, text: string): boolean =>
     outbox.add(
       to,
       (done) => void signing.set(text, done),
-      (message) => left.push(message),
+      (message) => sent.push(message),
     );
   const signed = (...texts: readonly string[]): void => {
     for (const text of texts) signing.get(text)?.(`${text}, signed`);
   };
-  return { outbox, add, signed, left };
+  return { outbox, add, signed, sent };
 }
 
 describe('Outbox', () => {
   it("sends each peer's messages in order without waiting for other peers", () => {
-    const { add, signed, left } = setUp();
+    const { add, signed, sent } = setUp();
     for (const text of ['a1', 'a2', 'a3']) add('a', text);
     add('b', 'b1');
     signed('a2', 'b1');
-    expect(left).toEqual(['b1, signed']);
+    expect(sent).toEqual(['b1, signed']);
     signed('a1');
-    expect(left).toEqual(['b1, signed', 'a1, signed', 'a2, signed']);
+    expect(sent).toEqual(['b1, signed', 'a1, signed', 'a2, signed']);
     signed('a3');
-    expect(left).toHaveLength(4);
+    expect(sent).toHaveLength(4);
   });
 
   it('limits one peer to the remaining free capacity and frees it on sending', () => {
@@ -43,10 +43,10 @@ describe('Outbox', () => {
   });
 
   it('sends nothing after it is closed', () => {
-    const { outbox, add, signed, left } = setUp();
+    const { outbox, add, signed, sent } = setUp();
     add('a', 'a1');
     outbox.close();
     signed('a1');
-    expect(left).toEqual([]);
+    expect(sent).toEqual([]);
   });
 });

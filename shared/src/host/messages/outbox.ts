@@ -1,6 +1,6 @@
 import type { NodeId } from '../../core/index.js';
 
-type Leaving = { ready: boolean; message: unknown; readonly leave: (message: unknown) => void };
+type PendingMessage = { ready: boolean; message: unknown; readonly send: (message: unknown) => void };
 
 /**
  * Keeps outgoing messages in order per peer while they are signed asynchronously. One peer's messages may use
@@ -8,7 +8,7 @@ type Leaving = { ready: boolean; message: unknown; readonly leave: (message: unk
  */
 export class Outbox {
   readonly #max: number;
-  readonly #peers = new Map<NodeId, Leaving[]>();
+  readonly #peers = new Map<NodeId, PendingMessage[]>();
   #count = 0;
 
   constructor(max: number) {
@@ -21,18 +21,18 @@ export class Outbox {
    */
   add(
     to: NodeId,
-    make: (done: (message: unknown) => void) => void,
-    leave: (message: unknown) => void,
+    prepare: (done: (message: unknown) => void) => void,
+    send: (message: unknown) => void,
   ): boolean {
     const queue = this.#peers.get(to);
     if ((queue?.length ?? 0) + 1 > this.#max - this.#count) return false;
-    const leaving: Leaving = { ready: false, message: null, leave };
-    if (queue === undefined) this.#peers.set(to, [leaving]);
-    else queue.push(leaving);
+    const pending: PendingMessage = { ready: false, message: null, send };
+    if (queue === undefined) this.#peers.set(to, [pending]);
+    else queue.push(pending);
     this.#count += 1;
-    make((message) => {
-      leaving.message = message;
-      leaving.ready = true;
+    prepare((message) => {
+      pending.message = message;
+      pending.ready = true;
       this.#drain(to);
     });
     return true;
@@ -52,7 +52,7 @@ export class Outbox {
       queue.shift();
       this.#count -= 1;
       if (queue.length === 0) this.#peers.delete(to);
-      first.leave(first.message);
+      first.send(first.message);
     }
   }
 }

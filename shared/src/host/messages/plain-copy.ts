@@ -10,7 +10,7 @@ export function copyPlain<T>(value: T): T {
 }
 
 function copyAny(value: unknown): unknown {
-  return isAtom(value) ? value : copy(value);
+  return isPrimitive(value) ? value : copy(value);
 }
 
 function copy(value: object): object {
@@ -18,7 +18,7 @@ function copy(value: object): object {
     const items: unknown[] = value.slice();
     for (let i = 0; i < items.length; i++) {
       const item = items[i];
-      if (!isAtom(item)) items[i] = copy(item);
+      if (!isPrimitive(item)) items[i] = copy(item);
     }
     return items;
   }
@@ -29,12 +29,12 @@ function copy(value: object): object {
   const fields: { [key: string]: unknown } = { ...value };
   for (const key in fields) {
     const field = fields[key];
-    if (!isAtom(field)) fields[key] = copy(field);
+    if (!isPrimitive(field)) fields[key] = copy(field);
   }
   return fields;
 }
 
-function isAtom(value: unknown): value is string | number | boolean | null | undefined {
+function isPrimitive(value: unknown): value is string | number | boolean | null | undefined {
   const type = typeof value;
   assert(type !== 'function' && type !== 'symbol', 'plain data holds no functions or symbols');
   return type !== 'object' || value === null;

@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import type { AnyProtocol, Signed } from '../../core/index.js';
-import { honestCrypto, toyProtocol } from '../../sim/testing/index.js';
+import { fakeCrypto, toyProtocol } from '../../sim/testing/index.js';
 import type { Crypto } from '../index.js';
-import { Signing } from './signing.js';
+import { MessageSigner } from './signing.js';
 
 type Statement = Signed<number>;
 /** A protocol whose messages are lists of statements. */
-const protocol: AnyProtocol = { ...toyProtocol, signed: { partsOf: (message) => message as Statement[] } };
+const protocol: AnyProtocol = { ...toyProtocol, signed: { statementsIn: (message) => message as Statement[] } };
 
 /** Creates a signer for `self` that records whose signatures it verifies. */
-function signingOf(self: string, partsMax = 100) {
-  const asked: string[] = [];
-  const honest = honestCrypto(self);
+function signingOf(self: string, maxParts = 100) {
+  const verified: string[] = [];
+  const realCrypto = fakeCrypto(self);
   const crypto: Crypto = {
-    ...honest,
+    ...realCrypto,
     verify: (signer, bytes, signature, done) => {
-      asked.push(signer);
-      honest.verify(signer, bytes, signature, done);
+      verified.push(signer);
+      realCrypto.verify(signer, bytes, signature, done);
     },
   };
-  const signing = new Signing({ crypto, self, room: '', run: 'run1', protocol, partsMax });
+  const signing = new MessageSigner({ crypto, self, room: '', run: 'run1', protocol, maxParts });
   const check = (message: readonly Statement[]): boolean | null => {
     let answer: boolean | null = null;
     signing.check(message)?.((valid) => {
@@ -27,7 +27,7 @@ function signingOf(self: string, partsMax = 100) {
     });
     return answer;
   };
-  return { signing, asked, check };
+  return { signing, verified, check };
 }
 
 function statement(signer: string, body: number): Statement {
@@ -35,7 +35,7 @@ function statement(signer: string, body: number): Statement {
 }
 
 /** Signs the statements as their signers' runtimes would. */
-function sealed(statements: readonly Statement[]): Statement[] {
+function signAll(statements: readonly Statement[]): Statement[] {
   return statements.map((each) => {
     let signed: unknown = null;
     signingOf(each.signer).signing.sign([each], (made) => {
@@ -48,34 +48,34 @@ function sealed(statements: readonly Statement[]): Statement[] {
 }
 
 const many = (count: number): Statement[] =>
-  sealed(Array.from({ length: count }, (_, i) => statement(`n${i}`, i)));
+  signAll(Array.from({ length: count }, (_, i) => statement(`n${i}`, i)));
 const forged = (signer: string): Statement => ({ ...statement(signer, 0), signature: Uint8Array.of(1) });
 
 describe('verifying a message with many signatures', () => {
   it('verifies every signature, the outermost first', () => {
-    const { check, asked } = signingOf('me');
+    const { check, verified } = signingOf('me');
     expect(check(many(40))).toBe(true);
-    expect(asked).toEqual(Array.from({ length: 40 }, (_, i) => `n${i}`));
+    expect(verified).toEqual(Array.from({ length: 40 }, (_, i) => `n${i}`));
   });
 
   it('stops if the outermost signature is invalid', () => {
-    const { check, asked } = signingOf('me');
+    const { check, verified } = signingOf('me');
     expect(check([forged('liar'), ...many(40)])).toBe(false);
-    expect(asked).toEqual(['liar']);
+    expect(verified).toEqual(['liar']);
   });
 
   it('stops after the group that contains the first invalid signature', () => {
-    const { check, asked } = signingOf('me');
+    const { check, verified } = signingOf('me');
     const [outer, ...inner] = many(90);
     if (outer === undefined) throw new Error('there are ninety');
     expect(check([outer, forged('liar'), ...inner])).toBe(false);
-    expect(asked).toHaveLength(17);
+    expect(verified).toHaveLength(17);
   });
 
   it('verifies nothing if the message has too many statements', () => {
-    const { check, asked } = signingOf('me', 10);
+    const { check, verified } = signingOf('me', 10);
     expect(check(many(11))).toBe(false);
-    expect(asked).toEqual([]);
+    expect(verified).toEqual([]);
     expect(check(many(10))).toBe(true);
   });
 });
@@ -83,7 +83,7 @@ describe('verifying a message with many signatures', () => {
 describe('signing an outgoing message', () => {
   it("signs only this node's unsigned statements", () => {
     const { signing } = signingOf('me');
-    const [mine] = sealed([statement('me', 1)]);
+    const [mine] = signAll([statement('me', 1)]);
     const [own, others] = [statement('me', 2), statement('n1', 3)];
     const done = mine ?? own;
     expect([[own], [others], [done], [others, own]].map((each) => signing.needsSigning(each))).toEqual([
@@ -98,9 +98,9 @@ describe('signing an outgoing message', () => {
 
   it('copies each message once and signs a shared statement once', () => {
     const waiting: (() => void)[] = [];
-    const honest = honestCrypto('me');
-    const crypto: Crypto = { ...honest, sign: (...args) => waiting.push(() => honest.sign(...args)) };
-    const signing = new Signing({ crypto, self: 'me', room: '', run: 'run1', protocol, partsMax: 9 });
+    const realCrypto = fakeCrypto('me');
+    const crypto: Crypto = { ...realCrypto, sign: (...args) => waiting.push(() => realCrypto.sign(...args)) };
+    const signing = new MessageSigner({ crypto, self: 'me', room: '', run: 'run1', protocol, maxParts: 9 });
     const own = statement('me', 1);
     const [message, other] = [[own], [own, statement('n1', 2)]];
     const made: unknown[] = [];
@@ -116,9 +116,9 @@ describe('signing an outgoing message', () => {
   });
 
   it('passes through any value that has no statements', () => {
-    const none = { ...protocol, signed: { partsOf: () => [] } };
-    const options = { crypto: honestCrypto('me'), self: 'me', room: '', run: 'run1', partsMax: 9 };
-    const signing = new Signing({ ...options, protocol: none });
+    const none = { ...protocol, signed: { statementsIn: () => [] } };
+    const options = { crypto: fakeCrypto('me'), self: 'me', room: '', run: 'run1', maxParts: 9 };
+    const signing = new MessageSigner({ ...options, protocol: none });
     const made: unknown[] = [];
     for (const message of ['text', 7, null]) signing.sign(message, (signed) => made.push(signed));
     expect(made).toEqual(['text', 7, null]);
@@ -127,7 +127,7 @@ describe('signing an outgoing message', () => {
 
 describe('a repeated statement', () => {
   it('is verified only once, even in different messages', () => {
-    const { check, asked } = signingOf('me');
+    const { check, verified } = signingOf('me');
     const [first, second, third] = many(3);
     if (first === undefined || second === undefined || third === undefined)
       throw new Error('there are three');
@@ -136,17 +136,17 @@ describe('a repeated statement', () => {
       true,
       true,
     ]);
-    expect(asked).toEqual(['n0', 'n1', 'n2']);
+    expect(verified).toEqual(['n0', 'n1', 'n2']);
   });
 
   it('is not verified if this node signed it', () => {
-    const { signing, check, asked } = signingOf('me');
+    const { signing, check, verified } = signingOf('me');
     let signed: unknown = null;
     signing.sign([statement('me', 1)], (made) => {
       signed = made;
     });
     expect(check(signed as Statement[])).toBe(true);
-    expect(asked).toEqual([]);
+    expect(verified).toEqual([]);
   });
 
   it('is rejected if its body or signer has changed', () => {

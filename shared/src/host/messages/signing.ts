@@ -1,31 +1,31 @@
 import type { AnyProtocol, NodeId, RunId, Signed } from '../../core/index.js';
-import { statementBytes } from '../../evidence/index.js';
+import { encodeStatement } from '../../evidence/index.js';
 import type { Crypto } from '../ports.js';
-import { CheckedStatements } from './checked-statements.js';
+import { SignatureCache } from './checked-statements.js';
 import { copyPlain } from './plain-copy.js';
 
-export type SigningOptions = {
+export type MessageSignerOptions = {
   readonly crypto: Crypto;
   readonly self: NodeId;
   readonly room: string;
   readonly run: RunId;
   readonly protocol: AnyProtocol;
   /** Maximum number of signed statements in a message. A message with more is treated as forged. */
-  readonly partsMax: number;
+  readonly maxParts: number;
 };
 
 /**
  * Number of a message's signatures that are verified concurrently. Verifying one at a time is slow in
  * browsers, and the limit bounds the work that a Byzantine node can cause.
  */
-const checksAtOnce = 16;
+const maxConcurrentChecks = 16;
 
 type Part = Signed<unknown>;
 type SignatureDone = (signature: Uint8Array) => void;
 
 /** Signs this node's statements in outgoing messages, and verifies all statements in incoming messages. */
-export class Signing {
-  readonly #options: SigningOptions;
+export class MessageSigner {
+  readonly #options: MessageSignerOptions;
   /**
    * Signatures by statement object, so that a statement sent to many peers is signed once. An array holds the
    * callbacks waiting for a signature.
@@ -33,9 +33,9 @@ export class Signing {
   readonly #signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
   /** Signed copies by message object, so that a message sent to many peers is copied once. */
   readonly #signed = new WeakMap<object, unknown>();
-  readonly #checked = new CheckedStatements();
+  readonly #verified = new SignatureCache();
 
-  constructor(options: SigningOptions) {
+  constructor(options: MessageSignerOptions) {
     this.#options = options;
   }
 
@@ -76,11 +76,11 @@ export class Signing {
    * the signers are the right nodes is left to the protocol.
    */
   check(message: unknown): ((done: (valid: boolean) => void) => void) | undefined {
-    const { partsMax } = this.#options;
+    const { maxParts } = this.#options;
     const parts = this.#partsOf(message);
     if (parts.length === 0) return undefined;
     return (done) => {
-      if (parts.length > partsMax) return done(false);
+      if (parts.length > maxParts) return done(false);
       // Verify the outermost signature alone first, because the rest is worthless without it.
       this.#checkFrom(parts, 0, 1, done);
     };
@@ -95,29 +95,29 @@ export class Signing {
     if (group.length === 0) return done(true);
     let waiting = group.length;
     let valid = true;
-    const checked = (holds: boolean): void => {
-      valid &&= holds;
+    const checked = (isValid: boolean): void => {
+      valid &&= isValid;
       waiting -= 1;
       if (waiting > 0) return;
-      if (valid) this.#checkFrom(parts, at + count, checksAtOnce, done);
+      if (valid) this.#checkFrom(parts, at + count, maxConcurrentChecks, done);
       else done(false);
     };
     for (const part of group) this.#checkOne(part, checked);
   }
 
-  #checkOne(part: Part, done: (holds: boolean) => void): void {
+  #checkOne(part: Part, done: (isValid: boolean) => void): void {
     const { signer, signature } = part;
     if (signature === null) return done(false);
     const bytes = this.#bytesOf(part);
-    if (this.#checked.has(bytes, signature)) return done(true);
-    this.#options.crypto.verify(signer, bytes, signature, (holds) => {
-      if (holds) this.#checked.add(bytes, signature);
-      done(holds);
+    if (this.#verified.has(bytes, signature)) return done(true);
+    this.#options.crypto.verify(signer, bytes, signature, (isValid) => {
+      if (isValid) this.#verified.add(bytes, signature);
+      done(isValid);
     });
   }
 
   #partsOf(message: unknown): readonly Part[] {
-    return this.#options.protocol.signed?.partsOf(message) ?? [];
+    return this.#options.protocol.signed?.statementsIn(message) ?? [];
   }
 
   #isOwnUnsigned({ signer, signature }: Part): boolean {
@@ -137,14 +137,14 @@ export class Signing {
     this.#options.crypto.sign(bytes, (signature) => {
       this.#signatures.set(original, signature);
       // Cache it, because other nodes' certificates will include this statement.
-      this.#checked.add(bytes, signature);
+      this.#verified.add(bytes, signature);
       for (const answer of waiting) answer(signature);
     });
   }
 
   #bytesOf(part: Part): Uint8Array {
     const { room, run } = this.#options;
-    return statementBytes(room, run, part);
+    return encodeStatement(room, run, part);
   }
 }
 

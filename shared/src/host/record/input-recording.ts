@@ -12,13 +12,13 @@ export type InputRecording = {
 };
 
 /** Limits for an instance's input recording. The byte limit may be exceeded by one event. */
-export type InputLimits = { readonly eventsMax: number; readonly bytesMax: number };
+export type InputLimits = { readonly maxEvents: number; readonly maxBytes: number };
 
 /**
  * A message recorded as its frame and decoded on demand. Frames need no copying, cannot be mutated by a
  * `Process`, and have a known size.
  */
-type Framed = {
+type FramedInput = {
   readonly type: 'frame';
   readonly now: number;
   readonly from: NodeId;
@@ -26,7 +26,7 @@ type Framed = {
 };
 type Segment = {
   readonly state: unknown;
-  readonly inputs: (ProcessEvent<unknown> | Framed)[];
+  readonly inputs: (ProcessEvent<unknown> | FramedInput)[];
   bytes: number;
 };
 
@@ -46,13 +46,13 @@ export class InputRecorder {
    * message from a frame.
    */
   constructor(limits: InputLimits, decode: (frame: Uint8Array) => unknown) {
-    const { eventsMax, bytesMax } = limits;
-    if (!Number.isSafeInteger(eventsMax) || eventsMax < 2 || !(bytesMax > 0)) {
+    const { maxEvents, maxBytes } = limits;
+    if (!Number.isSafeInteger(maxEvents) || maxEvents < 2 || !(maxBytes > 0)) {
       throw new RangeError(
-        `cannot record ${eventsMax} events in ${bytesMax} bytes: allow at least 2 events and 1 byte, or turn recording off`,
+        `cannot record ${maxEvents} events in ${maxBytes} bytes: allow at least 2 events and 1 byte, or turn recording off`,
       );
     }
-    this.#limits = { eventsMax: Math.floor(eventsMax / 2), bytesMax: bytesMax / 2 };
+    this.#limits = { maxEvents: Math.floor(maxEvents / 2), maxBytes: maxBytes / 2 };
     this.#decode = decode;
   }
 
@@ -61,10 +61,10 @@ export class InputRecorder {
    * carried the event's message, if any.
    */
   record(state: unknown, event: ProcessEvent<unknown>, frame: Uint8Array | null): void {
-    const segment = this.#room(state);
+    const segment = this.#currentSegment(state);
     if (frame === null || event.type !== 'deliver') {
       segment.inputs.push(event);
-      segment.bytes += eventWeight(event);
+      segment.bytes += estimateEventBytes(event);
     } else {
       segment.inputs.push({ type: 'frame', now: event.now, from: event.from, frame });
       segment.bytes += frame.length;
@@ -83,16 +83,16 @@ export class InputRecorder {
     return copyPlain({ state: first.state, events, end });
   }
 
-  #room(state: unknown): Segment {
-    const { eventsMax, bytesMax } = this.#limits;
-    if (this.#newer !== null && this.#newer.inputs.length < eventsMax && this.#newer.bytes < bytesMax)
+  #currentSegment(state: unknown): Segment {
+    const { maxEvents, maxBytes } = this.#limits;
+    if (this.#newer !== null && this.#newer.inputs.length < maxEvents && this.#newer.bytes < maxBytes)
       return this.#newer;
     this.#older = this.#newer;
     this.#newer = { state: copyPlain(state), inputs: [], bytes: 0 };
     return this.#newer;
   }
 
-  #event(input: ProcessEvent<unknown> | Framed): ProcessEvent<unknown> {
+  #event(input: ProcessEvent<unknown> | FramedInput): ProcessEvent<unknown> {
     if (input.type !== 'frame') return input;
     const { now, from, frame } = input;
     return { type: 'deliver', from, message: this.#decode(frame), now };
@@ -103,7 +103,7 @@ export class InputRecorder {
  * Replays a recording without modifying it and returns the resulting state. Calls `onStep` with the effects
  * of each step.
  */
-export function replay<State, Message, Options>(
+export function replayInputs<State, Message, Options>(
   process: Process<State, Message, Options>,
   recording: Pick<InputRecording, 'state' | 'events'>,
   onStep: (event: ProcessEvent<Message>, effects: readonly Effect<Message>[]) => void = () => undefined,
@@ -118,14 +118,14 @@ export function replay<State, Message, Options>(
 const eventBytes = 64;
 
 /** Estimates the size of an event in bytes. */
-function eventWeight(event: ProcessEvent<unknown>): number {
+function estimateEventBytes(event: ProcessEvent<unknown>): number {
   switch (event.type) {
     case 'start':
-      return eventBytes + weight(event.disk);
+      return eventBytes + estimateBytes(event.disk);
     case 'deliver':
-      return eventBytes + weight(event.message);
+      return eventBytes + estimateBytes(event.message);
     case 'indicated':
-      return eventBytes + weight(event.output);
+      return eventBytes + estimateBytes(event.output);
     case 'propose':
     case 'read':
       return eventBytes + event.operation.length;
@@ -142,12 +142,12 @@ function eventWeight(event: ProcessEvent<unknown>): number {
 }
 
 /** Estimates the size of plain data in bytes. */
-function weight(value: unknown): number {
+function estimateBytes(value: unknown): number {
   if (typeof value === 'string') return value.length;
   if (typeof value !== 'object' || value === null) return 8;
   if (value instanceof Uint8Array) return value.length;
   let bytes = 16;
-  if (Array.isArray(value)) for (const item of value) bytes += weight(item);
-  else for (const key in value) bytes += weight((value as { [key: string]: unknown })[key]);
+  if (Array.isArray(value)) for (const item of value) bytes += estimateBytes(item);
+  else for (const key in value) bytes += estimateBytes((value as { [key: string]: unknown })[key]);
   return bytes;
 }

@@ -1,7 +1,7 @@
-import type { HostOptions } from '../host.js';
+import type { RuntimeOptions } from '../host.js';
 
 /** The trace flush interval and rate limits of a live runtime at normal speed. */
-export const traceAtRealTime = {
+export const realTimeTraceOptions = {
   /**
    * Viewers cannot follow millisecond messages anyway, and every batch competes with protocol traffic: it
    * goes from each node to every other through the same main threads.
@@ -16,6 +16,6 @@ export const traceAtRealTime = {
     eventsBurst: 240,
     bytesPerSecond: 32 * 1024,
     bytesBurst: 64 * 1024,
-    piecesMax: 64,
+    maxMergedBatches: 64,
   },
-} as const satisfies Partial<HostOptions>;
+} as const satisfies Partial<RuntimeOptions>;

@@ -1,56 +1,56 @@
-import { forgetOldest, type WrittenEntry } from '../../core/index.js';
-import { writtenIn } from '../../store/index.js';
-import { decidedLengthMax, type TraceBody, wordsToldMax } from '../../trace/index.js';
-import { shortened } from '../../wire/index.js';
+import { evictOldest, type WrittenEntry } from '../../core/index.js';
+import { describeEntry } from '../../store/index.js';
+import { maxCommandTextLength, type TraceBody, maxWrittenEntries } from '../../trace/index.js';
+import { truncateText } from '../../wire/index.js';
 
 /**
  * Number of recently reported log positions to remember, so that an entry reported when written is not
  * reported again when committed.
  */
-const rememberedMax = 4 * wordsToldMax;
+const maxRemembered = 4 * maxWrittenEntries;
 
-export type WordsImage = { readonly waiting: readonly WrittenEntry[]; readonly told: readonly string[] };
+export type CommandReporterCheckpoint = { readonly waiting: readonly WrittenEntry[]; readonly emitted: readonly string[] };
 
 /**
  * Reports the text of new log entries to the trace. Entries are buffered undecoded, because only the newest
  * of a burst are reported.
  */
-export class WordsTold {
+export class CommandReporter {
   #waiting: WrittenEntry[] = [];
-  readonly #told = new Set<string>();
+  readonly #emitted = new Set<string>();
 
-  image(): WordsImage {
-    return { waiting: this.#waiting, told: [...this.#told] };
+  checkpoint(): CommandReporterCheckpoint {
+    return { waiting: this.#waiting, emitted: [...this.#emitted] };
   }
 
-  restore({ waiting, told }: WordsImage): void {
+  restore({ waiting, emitted }: CommandReporterCheckpoint): void {
     this.#waiting = [...waiting];
-    for (const place of told) this.#told.add(place);
+    for (const position of emitted) this.#emitted.add(position);
   }
 
   add(entries: readonly WrittenEntry[]): void {
-    this.#waiting = [...this.#waiting, ...entries].slice(-wordsToldMax);
+    this.#waiting = [...this.#waiting, ...entries].slice(-maxWrittenEntries);
   }
 
   /** Returns a `written` event for the entries not yet reported, or null if none of them has text. */
-  news(): Extract<TraceBody, { type: 'written' }> | null {
+  takeEvent(): Extract<TraceBody, { type: 'written' }> | null {
     const waiting = this.#waiting;
     if (waiting.length === 0) return null;
     this.#waiting = [];
-    const entries = waiting.flatMap(({ index, reign, command }) => {
-      if (!this.#isNew(`${index}/${reign}`)) return [];
-      const written = writtenIn(command);
+    const entries = waiting.flatMap(({ index, epoch, command }) => {
+      if (!this.#isNew(`${index}/${epoch}`)) return [];
+      const written = describeEntry(command);
       if (written === null) return [];
       const { author, text, request } = written;
-      return [[index, reign, author, shortened(text, decidedLengthMax), request] as const];
+      return [[index, epoch, author, truncateText(text, maxCommandTextLength), request] as const];
     });
     return entries.length === 0 ? null : { type: 'written', entries };
   }
 
-  #isNew(place: string): boolean {
-    if (this.#told.has(place)) return false;
-    this.#told.add(place);
-    forgetOldest(this.#told, rememberedMax);
+  #isNew(position: string): boolean {
+    if (this.#emitted.has(position)) return false;
+    this.#emitted.add(position);
+    evictOldest(this.#emitted, maxRemembered);
     return true;
   }
 }

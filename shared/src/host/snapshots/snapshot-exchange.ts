@@ -3,70 +3,70 @@ import {
   type InstanceName,
   type NodeId,
   nextUint32,
-  type Place,
+  type TimerPosition,
   type RandomState,
   seedRandom,
   serverInstance,
 } from '../../core/index.js';
 import type { TraceBody } from '../../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
-import type { HostContext } from '../context.js';
+import type { RuntimeContext } from '../context.js';
 import type { Instance } from '../instance.js';
-import type { HeldSnapshot } from '../instance-context.js';
+import type { LocalSnapshot } from '../instance-context.js';
 import type { Cancel } from '../lab/lab-clock.js';
 import {
-  bulkBytesMax,
-  bulkFramesMax,
+  maxBulkBytes,
+  maxBulkFrames,
   slowMotionBulkTransitMs,
   snapshotAbandonedMs,
   snapshotRetryMs,
-  snapshotRoomsMin,
+  minSnapshotSlots,
 } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
-import { Inbox, type InboxImage } from '../messages/inbox.js';
-import type { Signing } from '../messages/signing.js';
+import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
+import type { MessageSigner } from '../messages/signing.js';
 import type { RunSpec } from '../run-spec.js';
 import {
-  type ReceiverImage,
-  type SendingImage,
+  type ReceiverCheckpoint,
+  type SenderCheckpoint,
   SnapshotReceiver,
-  SnapshotSending,
+  SnapshotSender,
 } from './snapshot-transfer.js';
 
 /** A chunk or acknowledgement of a snapshot transfer. */
 export type BulkFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
 type ChunkFrame = Extract<BulkFrame, { kind: 'snapshotChunk' }>;
 /** A snapshot to be sent to another node, with the message that announces it. */
-export type Parcel = {
+export type OutgoingSnapshot = {
   readonly name: InstanceName;
   readonly to: NodeId;
   readonly announcement: unknown;
-  readonly snapshot: HeldSnapshot;
+  readonly snapshot: LocalSnapshot;
 };
-type Outgoing = { readonly parcel: Parcel; readonly sending: SnapshotSending };
+type Outgoing = { readonly outgoingSnapshot: OutgoingSnapshot; readonly sending: SnapshotSender };
 /** A transfer that did not complete. The receiver may still hold part of it. */
-type Unfinished = { readonly transfer: number; readonly serial: number };
+type UnfinishedTransfer = { readonly transfer: number; readonly serial: number };
 
 /** A completely received snapshot, with the message that announced it. */
 export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
 
-export type ExchangeImage = {
-  readonly inbox: InboxImage;
-  readonly receivers: readonly (readonly [name: InstanceName, receiver: ReceiverImage])[];
-  readonly transfers: readonly (readonly [transfer: number, parcel: Parcel, sending: SendingImage])[];
-  readonly unfinished: readonly (readonly [key: string, unfinished: Unfinished])[];
+export type SnapshotExchangeCheckpoint = {
+  readonly inbox: InboxCheckpoint;
+  readonly receivers: readonly (readonly [name: InstanceName, receiver: ReceiverCheckpoint])[];
+  readonly transfers: readonly (readonly [transfer: number, outgoingSnapshot: OutgoingSnapshot, sending: SenderCheckpoint])[];
+  readonly unfinished: readonly (readonly [key: string, unfinished: UnfinishedTransfer])[];
   /** Transfers that start when the cluster resumes. */
-  readonly waiting: readonly (readonly [parcel: Parcel, at: Place])[];
+  readonly waiting: readonly (readonly [outgoingSnapshot: OutgoingSnapshot, at: TimerPosition])[];
   readonly nextTransfer: number;
-  readonly forgets: Place | null;
+  readonly forgets: TimerPosition | null;
 };
 
 /** The services that a `SnapshotExchange` needs from its run. */
 export type SnapshotExchangeContext = {
-  readonly host: HostContext;
+  readonly runtime: RuntimeContext;
   readonly spec: RunSpec;
   readonly links: FaultyLinks;
-  readonly signing: Signing;
+  readonly signing: MessageSigner;
   readonly instance: (name: InstanceName) => Instance | undefined;
   readonly trace: (name: InstanceName, body: TraceBody) => void;
   /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
@@ -83,25 +83,25 @@ export class SnapshotExchange {
   readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
   readonly #transfers = new Map<number, Outgoing>();
   /** The last unfinished transfer, by instance and receiver. */
-  readonly #unfinished = new Map<string, Unfinished>();
+  readonly #unfinished = new Map<string, UnfinishedTransfer>();
   /**
    * Starts at a different value in each incarnation, so that a receiver cannot mistake a new transfer for one
    * from before a restart.
    */
   #nextTransfer: number;
-  #forgetting: Cancel | null = null;
+  #cancelCleanup: Cancel | null = null;
   /** Transfers whose announcement was signed while the cluster was paused. */
-  readonly #waiting = new Map<Parcel, Cancel>();
+  readonly #waiting = new Map<OutgoingSnapshot, Cancel>();
   #closed = false;
 
   constructor(context: SnapshotExchangeContext) {
     this.#context = context;
-    const { host, spec } = context;
-    const random: RandomState = seedRandom(host.seed, `${host.life} ${spec.run} transfer`);
+    const { runtime, spec } = context;
+    const random: RandomState = seedRandom(runtime.seed, `${runtime.incarnation} ${spec.run} transfer`);
     this.#nextTransfer = nextUint32(random);
     this.#inbox = new Inbox(
-      host.clock,
-      { messages: bulkFramesMax, bytes: bulkBytesMax },
+      runtime.clock,
+      { messages: maxBulkFrames, bytes: maxBulkBytes },
       {
         deliver: (from, frame) => this.#deliver(from, frame),
         // Only the announcement is signed, and it is verified when the snapshot is complete.
@@ -111,50 +111,50 @@ export class SnapshotExchange {
   }
 
   /** Starts sending a snapshot, replacing any transfer in progress to the same instance on that node. */
-  send(name: InstanceName, to: NodeId, message: unknown, snapshot: HeldSnapshot): void {
-    const { host, signing } = this.#context;
+  send(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
+    const { runtime, signing } = this.#context;
     signing.sign(message, (announcement) => {
       if (this.#closed) return;
-      const parcel = { name, to, announcement, snapshot };
-      if (!host.clock.paused) return this.#begin(parcel);
+      const outgoingSnapshot = { name, to, announcement, snapshot };
+      if (!runtime.clock.paused) return this.#begin(outgoingSnapshot);
       this.#waiting.set(
-        parcel,
-        host.clock.schedule(0, () => this.#goOn(parcel)),
+        outgoingSnapshot,
+        runtime.clock.schedule(0, () => this.#beginDeferred(outgoingSnapshot)),
       );
     });
   }
 
-  image(): ExchangeImage {
-    const { clock } = this.#context.host;
+  checkpoint(): SnapshotExchangeCheckpoint {
+    const { clock } = this.#context.runtime;
     return {
-      inbox: this.#inbox.image((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
-      receivers: [...this.#receivers].map(([name, receiver]) => [name, receiver.image()] as const),
+      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+      receivers: [...this.#receivers].map(([name, receiver]) => [name, receiver.checkpoint()] as const),
       transfers: [...this.#transfers].map(
-        ([transfer, { parcel, sending }]) => [transfer, parcel, sending.image()] as const,
+        ([transfer, { outgoingSnapshot, sending }]) => [transfer, outgoingSnapshot, sending.checkpoint()] as const,
       ),
       unfinished: [...this.#unfinished],
-      waiting: [...this.#waiting].flatMap(([parcel, cancel]) => {
-        const at = clock.placeOf(cancel);
-        return at === null ? [] : [[parcel, at] as const];
+      waiting: [...this.#waiting].flatMap(([outgoingSnapshot, cancel]) => {
+        const at = clock.positionOf(cancel);
+        return at === null ? [] : [[outgoingSnapshot, at] as const];
       }),
       nextTransfer: this.#nextTransfer,
-      forgets: clock.placeOf(this.#forgetting),
+      forgets: clock.positionOf(this.#cancelCleanup),
     };
   }
 
-  restore({ inbox, receivers, transfers, unfinished, waiting, nextTransfer, forgets }: ExchangeImage): void {
-    const { clock } = this.#context.host;
+  restore({ inbox, receivers, transfers, unfinished, waiting, nextTransfer, forgets }: SnapshotExchangeCheckpoint): void {
+    const { clock } = this.#context.runtime;
     this.#inbox.restore(inbox, ({ frame }) => this.#parse(decodeFrame(frame)));
     for (const [name, receiver] of receivers) this.#receiver(name).restore(receiver);
-    for (const [transfer, parcel, sending] of transfers) this.#transfer(transfer, parcel, sending);
+    for (const [transfer, outgoingSnapshot, sending] of transfers) this.#startSender(transfer, outgoingSnapshot, sending);
     for (const [key, last] of unfinished) this.#unfinished.set(key, last);
-    for (const [parcel, at] of waiting)
+    for (const [outgoingSnapshot, at] of waiting)
       this.#waiting.set(
-        parcel,
-        clock.resume(at, () => this.#goOn(parcel)),
+        outgoingSnapshot,
+        clock.scheduleAt(at, () => this.#beginDeferred(outgoingSnapshot)),
       );
     this.#nextTransfer = nextTransfer;
-    this.#forgetting = forgets && clock.resume(forgets, () => this.#forget());
+    this.#cancelCleanup = forgets && clock.scheduleAt(forgets, () => this.#cleanUp());
   }
 
   /**
@@ -179,14 +179,14 @@ export class SnapshotExchange {
   }
 
   /** Called when a complete snapshot leaves the message inbox, whether delivered or dropped. */
-  left(name: InstanceName, from: NodeId): void {
+  onDequeued(name: InstanceName, from: NodeId): void {
     this.#receivers.get(name)?.delivered(from);
   }
 
   /** Drops the waiting frames on links that are now cut. */
-  cut(): void {
-    const { host, links } = this.#context;
-    for (const peer of this.#inbox.senders()) if (links.isCut(peer, host.self)) this.#inbox.drop(peer);
+  dropCutFrames(): void {
+    const { runtime, links } = this.#context;
+    for (const peer of this.#inbox.senders()) if (links.isCut(peer, runtime.self)) this.#inbox.drop(peer);
   }
 
   /**
@@ -195,12 +195,12 @@ export class SnapshotExchange {
    */
   peerDown(peer: NodeId): void {
     this.#inbox.drop(peer);
-    for (const receiver of this.#receivers.values()) receiver.cutOff(peer);
+    for (const receiver of this.#receivers.values()) receiver.markDisconnected(peer);
   }
 
   close(): void {
     this.#closed = true;
-    this.#forgetting?.();
+    this.#cancelCleanup?.();
     for (const { sending } of this.#transfers.values()) sending.close();
     this.#inbox.close();
   }
@@ -210,72 +210,72 @@ export class SnapshotExchange {
    * Resending the same snapshot reuses the transfer number, so the receiver answers the first chunk with the
    * offset to resume from.
    */
-  #begin(parcel: Parcel): void {
-    const { name, to, snapshot } = parcel;
+  #begin(outgoingSnapshot: OutgoingSnapshot): void {
+    const { name, to, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
-    const key = keyOf(parcel);
+    const key = keyOf(outgoingSnapshot);
     for (const [older, outgoing] of this.#transfers) {
-      if (keyOf(outgoing.parcel) !== key) continue;
+      if (keyOf(outgoing.outgoingSnapshot) !== key) continue;
       outgoing.sending.close();
       this.#transfers.delete(older);
-      this.#unfinished.set(key, { transfer: older, serial: outgoing.parcel.snapshot.serial });
+      this.#unfinished.set(key, { transfer: older, serial: outgoing.outgoingSnapshot.snapshot.serial });
     }
     const unfinished = this.#unfinished.get(key);
     this.#unfinished.delete(key);
     const transfer = unfinished?.serial === serial ? unfinished.transfer : this.#nextTransfer++;
     this.#context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
-    this.#transfer(transfer, parcel);
+    this.#startSender(transfer, outgoingSnapshot);
   }
 
-  #goOn(parcel: Parcel): void {
-    this.#waiting.delete(parcel);
-    if (!this.#closed) this.#begin(parcel);
+  #beginDeferred(outgoingSnapshot: OutgoingSnapshot): void {
+    this.#waiting.delete(outgoingSnapshot);
+    if (!this.#closed) this.#begin(outgoingSnapshot);
   }
 
   /** Starts a transfer, or resumes one from a checkpoint. */
-  #transfer(transfer: number, parcel: Parcel, image: SendingImage | null = null): void {
-    const { host, spec } = this.#context;
-    const { name, to, announcement, snapshot } = parcel;
+  #startSender(transfer: number, outgoingSnapshot: OutgoingSnapshot, checkpoint: SenderCheckpoint | null = null): void {
+    const { runtime, spec } = this.#context;
+    const { name, to, announcement, snapshot } = outgoingSnapshot;
     const options = {
-      clock: host.clock,
+      clock: runtime.clock,
       address: { run: spec.run, to: name },
       transfer,
       data: snapshot.data,
       announcement,
       send: (frame: ChunkFrame) => this.#transmit(to, frame),
-      done: (ok: boolean) => this.#ended(transfer, parcel, ok),
+      done: (ok: boolean) => this.#ended(transfer, outgoingSnapshot, ok),
     };
-    this.#transfers.set(transfer, { parcel, sending: new SnapshotSending(options, image) });
+    this.#transfers.set(transfer, { outgoingSnapshot, sending: new SnapshotSender(options, checkpoint) });
   }
 
-  #ended(transfer: number, parcel: Parcel, ok: boolean): void {
+  #ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {
     const { trace, instance } = this.#context;
-    const { name, to, snapshot } = parcel;
+    const { name, to, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
     this.#transfers.delete(transfer);
     if (ok) trace(name, { type: 'snapshot', phase: 'sent', index, peer: to, bytes: data.length });
-    else this.#unfinished.set(keyOf(parcel), { transfer, serial });
+    else this.#unfinished.set(keyOf(outgoingSnapshot), { transfer, serial });
     instance(name)?.dispatch({ type: 'snapshotSent', to, ok });
   }
 
   #deliver(from: NodeId, frame: BulkFrame): void {
-    const { host, links } = this.#context;
-    if (links.isCut(from, host.self)) return;
+    const { runtime, links } = this.#context;
+    if (links.isCut(from, runtime.self)) return;
     if (frame.kind === 'snapshotChunk') return this.#receiveChunk(from, frame);
     const outgoing = this.#transfers.get(frame.transfer);
-    if (outgoing?.parcel.to === from) outgoing.sending.acknowledged(frame);
+    if (outgoing?.outgoingSnapshot.to === from) outgoing.sending.handleAck(frame);
   }
 
   #receiveChunk(from: NodeId, frame: ChunkFrame): void {
-    const { host, trace, onArrive } = this.#context;
+    const { runtime, trace, onArrive } = this.#context;
     const instance = this.#context.instance(frame.to);
     if (instance?.running !== true) return;
     const receiver = this.#receiver(frame.to);
     // Only the server has a store.
     if (frame.to !== serverInstance) return this.#transmit(from, receiver.refuse(frame));
-    const { ack, whole } = receiver.take(from, frame, host.clock.nowMs());
+    const { ack, whole } = receiver.handleChunk(from, frame, runtime.clock.nowMs());
     this.#transmit(from, ack);
-    this.#forgetLater();
+    this.#scheduleCleanup();
     if (whole === null) return;
     const { announcement: message, data } = whole;
     trace(frame.to, { type: 'snapshot', phase: 'receiving', index: 0, peer: from, bytes: data.length });
@@ -283,16 +283,16 @@ export class SnapshotExchange {
   }
 
   /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
-  #forgetLater(): void {
-    const { clock } = this.#context.host;
-    this.#forgetting ??= clock.schedule(snapshotAbandonedMs, () => this.#forget());
+  #scheduleCleanup(): void {
+    const { clock } = this.#context.runtime;
+    this.#cancelCleanup ??= clock.schedule(snapshotAbandonedMs, () => this.#cleanUp());
   }
 
-  #forget(): void {
-    const { clock } = this.#context.host;
-    this.#forgetting = null;
-    const left = [...this.#receivers.values()].filter((receiver) => receiver.forgetSilent(clock.nowMs()));
-    if (left.length > 0) this.#forgetLater();
+  #cleanUp(): void {
+    const { clock } = this.#context.runtime;
+    this.#cancelCleanup = null;
+    const onDequeued = [...this.#receivers.values()].filter((receiver) => receiver.removeAbandoned(clock.nowMs()));
+    if (onDequeued.length > 0) this.#scheduleCleanup();
   }
 
   #receiver(name: InstanceName): SnapshotReceiver {
@@ -301,9 +301,9 @@ export class SnapshotExchange {
       const { spec, instance } = this.#context;
       const { protocol, voters, options } = spec;
       // Keep one slot free even if every Byzantine node occupies one.
-      const liars = protocol.bears.liars?.(voters.length, options) ?? 0;
-      const votes = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
-      receiver = new SnapshotReceiver(Math.max(snapshotRoomsMin, liars + 1), votes);
+      const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
+      const isVoter = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
+      receiver = new SnapshotReceiver(Math.max(minSnapshotSlots, maxByzantine + 1), isVoter);
       this.#receivers.set(name, receiver);
     }
     return receiver;
@@ -311,14 +311,14 @@ export class SnapshotExchange {
 
   /** Sends a frame subject to injected faults. These frames are too numerous to trace. */
   #transmit(to: NodeId, frame: BulkFrame): void {
-    const { host, links } = this.#context;
-    const { copies } = links.depart(to);
-    const bytes = host.encode(frame);
-    for (let copy = 0; copy < copies; copy++) host.ports.network.send(to, bytes, 'bulk');
+    const { runtime, links } = this.#context;
+    const { copies } = links.applyOnSend(to);
+    const bytes = runtime.encode(frame);
+    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
   }
 }
 
 /** Identifies a destination, to which only one transfer runs at a time. */
-function keyOf({ name, to }: Parcel): string {
+function keyOf({ name, to }: OutgoingSnapshot): string {
   return `${name} ${to}`;
 }

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { Scheduler } from '../../sim/scheduler.js';
 import type { Frame } from '../../wire/index.js';
-import { LabClock } from '../lab/lab-clock.js';
+import { ClusterClock } from '../lab/lab-clock.js';
 import {
   snapshotAbandonedMs,
-  snapshotBytesMax,
+  maxSnapshotBytes,
   snapshotChunkBytes,
-  snapshotKeptMs,
-  snapshotRetriesMax,
+  partialSnapshotRetentionMs,
+  maxSnapshotRetries,
   snapshotRetryMs,
 } from '../limits.js';
-import { SnapshotReceiver, SnapshotSending } from './snapshot-transfer.js';
+import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
 
 type Chunk = Extract<Frame, { kind: 'snapshotChunk' }>;
 const address = { run: 'run1', to: 'server' } as const;
@@ -21,8 +21,8 @@ describe('SnapshotSender', () => {
     const scheduler = new Scheduler();
     const chunks: Chunk[] = [];
     const ends: boolean[] = [];
-    const transfer = new SnapshotSending({
-      clock: new LabClock(scheduler.clock(() => true)),
+    const transfer = new SnapshotSender({
+      clock: new ClusterClock(scheduler.clock(() => true)),
       address,
       transfer: 7,
       data: Uint8Array.from({ length: size }, (_, i) => i % 251),
@@ -31,7 +31,7 @@ describe('SnapshotSender', () => {
       done: (ok) => ends.push(ok),
     });
     const acknowledge = (received: number, ok = true): void =>
-      transfer.acknowledged({ kind: 'snapshotAck', ...address, transfer: 7, received, ok });
+      transfer.handleAck({ kind: 'snapshotAck', ...address, transfer: 7, received, ok });
     const run = (forMs: number): void => {
       const untilMs = scheduler.nowMs + forMs;
       scheduler.schedule(forMs, () => undefined);
@@ -74,25 +74,25 @@ describe('SnapshotSender', () => {
     const { ends, acknowledge, run, offsets } = sending();
     run(snapshotRetryMs - 1);
     expect(offsets()).toEqual([0]);
-    run(1 + (snapshotRetriesMax - 1) * snapshotRetryMs);
-    expect(offsets()).toEqual(Array(snapshotRetriesMax + 1).fill(0));
+    run(1 + (maxSnapshotRetries - 1) * snapshotRetryMs);
+    expect(offsets()).toEqual(Array(maxSnapshotRetries + 1).fill(0));
     acknowledge(snapshotChunkBytes);
-    run(snapshotRetriesMax * snapshotRetryMs);
-    expect(offsets()).toHaveLength(2 * (snapshotRetriesMax + 1));
+    run(maxSnapshotRetries * snapshotRetryMs);
+    expect(offsets()).toHaveLength(2 * (maxSnapshotRetries + 1));
     expect(ends).toEqual([]);
     run(snapshotRetryMs);
-    expect([ends, offsets().length]).toEqual([[false], 2 * (snapshotRetriesMax + 1)]);
+    expect([ends, offsets().length]).toEqual([[false], 2 * (maxSnapshotRetries + 1)]);
   });
 
   it('restarts a limited number of times when the receiver has lost the transfer', () => {
     const { ends, acknowledge, offsets } = sending();
-    for (let i = 0; i <= snapshotRetriesMax; i++) {
+    for (let i = 0; i <= maxSnapshotRetries; i++) {
       expect(ends).toEqual([]);
       acknowledge(snapshotChunkBytes);
       acknowledge(0);
     }
     expect(ends).toEqual([false]);
-    expect(offsets().filter((offset) => offset === 0)).toHaveLength(1 + snapshotRetriesMax);
+    expect(offsets().filter((offset) => offset === 0)).toHaveLength(1 + maxSnapshotRetries);
   });
 
   it('sends nothing after it is closed', () => {
@@ -122,7 +122,7 @@ describe('SnapshotReceiver', () => {
   const small = (transfer: number): Chunk => chunk(0, { transfer, total: 1, data: Uint8Array.of(1) });
   /** Returns the number of bytes acknowledged, or null if the chunk is rejected. */
   const received = (receiver: SnapshotReceiver, from: string, frame: Chunk, nowMs = 0): number | null => {
-    const { ack } = receiver.take(from, frame, nowMs);
+    const { ack } = receiver.handleChunk(from, frame, nowMs);
     return ack.ok ? ack.received : null;
   };
   const voters = (node: string): boolean => node.startsWith('v');
@@ -134,75 +134,75 @@ describe('SnapshotReceiver', () => {
       ...[second, second, second],
       third,
     ]);
-    const { ack, whole } = receiver.take('v1', chunk(third), 0);
+    const { ack, whole } = receiver.handleChunk('v1', chunk(third), 0);
     expect(ack).toEqual({ kind: 'snapshotAck', ...address, transfer: 1, received: size, ok: true });
     expect(whole?.announcement).toBe('first');
     expect(whole?.data.length).toBe(size);
     expect([0, second, third].map((at) => whole?.data[at])).toEqual([0, 1, 2]);
-    expect(receiver.take('v1', chunk(third), 0).whole).toBeNull();
+    expect(receiver.handleChunk('v1', chunk(third), 0).whole).toBeNull();
   });
 
   it('uses the latest announcement', () => {
     const receiver = new SnapshotReceiver(1, voters);
-    for (const announcement of ['older', 'newer']) receiver.take('v1', chunk(0, { announcement }), 0);
-    receiver.take('v1', chunk(snapshotChunkBytes), 0);
-    expect(receiver.take('v1', chunk(2 * snapshotChunkBytes), 0).whole?.announcement).toBe('newer');
+    for (const announcement of ['older', 'newer']) receiver.handleChunk('v1', chunk(0, { announcement }), 0);
+    receiver.handleChunk('v1', chunk(snapshotChunkBytes), 0);
+    expect(receiver.handleChunk('v1', chunk(2 * snapshotChunkBytes), 0).whole?.announcement).toBe('newer');
   });
 
   it('rejects an oversized snapshot and a chunk that changes the total size', () => {
     const receiver = new SnapshotReceiver(9, voters);
-    expect(received(receiver, 'v1', chunk(0, { total: snapshotBytesMax }))).toBe(snapshotChunkBytes);
-    expect(received(receiver, 'v2', chunk(0, { total: snapshotBytesMax + 1 }))).toBeNull();
+    expect(received(receiver, 'v1', chunk(0, { total: maxSnapshotBytes }))).toBe(snapshotChunkBytes);
+    expect(received(receiver, 'v2', chunk(0, { total: maxSnapshotBytes + 1 }))).toBeNull();
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBeNull();
   });
 
   it('discards a transfer without progress after a timeout, which is longer if its link is down', () => {
     const at = (nowMs: number, ...isCutOff: readonly true[]): number | null => {
       const receiver = new SnapshotReceiver(1, voters);
-      receiver.take('v1', chunk(0), 1_000);
+      receiver.handleChunk('v1', chunk(0), 1_000);
       // A duplicate chunk does not count as progress.
-      receiver.take('v1', chunk(0), 2_000);
-      if (isCutOff.length > 0) receiver.cutOff('v1');
+      receiver.handleChunk('v1', chunk(0), 2_000);
+      if (isCutOff.length > 0) receiver.markDisconnected('v1');
       return received(receiver, 'v1', chunk(snapshotChunkBytes), 1_000 + nowMs);
     };
     expect([at(snapshotAbandonedMs - 1), at(snapshotAbandonedMs)]).toEqual([2 * snapshotChunkBytes, 0]);
-    expect([at(snapshotKeptMs - 1, true), at(snapshotKeptMs, true)]).toEqual([2 * snapshotChunkBytes, 0]);
+    expect([at(partialSnapshotRetentionMs - 1, true), at(partialSnapshotRetentionMs, true)]).toEqual([2 * snapshotChunkBytes, 0]);
   });
 
   it("keeps a complete snapshot until it is delivered and defers the sender's next one", () => {
     const receiver = new SnapshotReceiver(1, voters);
-    expect(receiver.take('v1', small(1), 0).whole).not.toBeNull();
-    expect(receiver.forgetSilent(9 * snapshotKeptMs)).toBe(true);
+    expect(receiver.handleChunk('v1', small(1), 0).whole).not.toBeNull();
+    expect(receiver.removeAbandoned(9 * partialSnapshotRetentionMs)).toBe(true);
     expect(received(receiver, 'v1', small(2), 0)).toBe(0);
     expect(received(receiver, 'v2', small(1), 0)).toBeNull();
     receiver.delivered('v1');
     expect(received(receiver, 'v2', small(1), 0)).toBe(1);
     expect(received(receiver, 'v1', small(2), 0)).toBeNull();
     receiver.delivered('v2');
-    expect(receiver.forgetSilent(snapshotAbandonedMs)).toBe(false);
+    expect(receiver.removeAbandoned(snapshotAbandonedMs)).toBe(false);
   });
 
   it('reserves a slot only on the first chunk and never evicts a complete snapshot', () => {
     const receiver = new SnapshotReceiver(1, voters);
     expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBe(0);
     expect(received(receiver, 'v2', small(1))).toBe(1);
-    receiver.cutOff('v2');
+    receiver.markDisconnected('v2');
     expect(received(receiver, 'v1', small(1))).toBeNull();
   });
 
   it("evicts a disconnected transfer first, then a non-voter's in favour of a voter's", () => {
     const begun = ['v1', 'x1', 'v2'];
-    const goesOn = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
+    const survives = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
       const receiver = new SnapshotReceiver(begun.length, voters);
-      for (const each of begun) receiver.take(each, chunk(0), 0);
-      for (const each of cutOff) receiver.cutOff(each);
-      receiver.take(newcomer, chunk(0), 0);
+      for (const each of begun) receiver.handleChunk(each, chunk(0), 0);
+      for (const each of cutOff) receiver.markDisconnected(each);
+      receiver.handleChunk(newcomer, chunk(0), 0);
       return received(receiver, node, chunk(snapshotChunkBytes)) === 2 * snapshotChunkBytes;
     };
     /** Returns which of the three started transfers can continue after another one starts. */
-    const room = (newcomer: string, ...cutOff: readonly string[]): string[] =>
-      begun.filter((node) => goesOn(node, newcomer, cutOff));
-    expect([room('v3'), room('v3', 'v2'), room('x2'), room('x2', 'v1')]).toEqual([
+    const survivors = (newcomer: string, ...cutOff: readonly string[]): string[] =>
+      begun.filter((node) => survives(node, newcomer, cutOff));
+    expect([survivors('v3'), survivors('v3', 'v2'), survivors('x2'), survivors('x2', 'v1')]).toEqual([
       ['v1', 'v2'],
       ['v1', 'x1'],
       ['v1', 'x1', 'v2'],

@@ -1,12 +1,12 @@
-import { assert, type NodeId, type Place } from '../../core/index.js';
+import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
-import type { Cancel, LabClock } from '../lab/lab-clock.js';
+import type { Cancel, ClusterClock } from '../lab/lab-clock.js';
 import {
   snapshotAbandonedMs,
-  snapshotBytesMax,
+  maxSnapshotBytes,
   snapshotChunkBytes,
-  snapshotKeptMs,
-  snapshotRetriesMax,
+  partialSnapshotRetentionMs,
+  maxSnapshotRetries,
   snapshotRetryMs,
 } from '../limits.js';
 
@@ -15,15 +15,15 @@ type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
 type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
 
 /** The progress of a `SnapshotSender`. `repeats` is the queue position of its retry timer. */
-export type SendingImage = {
+export type SenderCheckpoint = {
   readonly offset: number;
   readonly retries: number;
   readonly restarts: number;
-  readonly repeats: Place;
+  readonly repeats: TimerPosition;
 };
 
-export type SendingOptions = {
-  readonly clock: LabClock;
+export type SnapshotSenderOptions = {
+  readonly clock: ClusterClock;
   readonly address: Address;
   readonly transfer: number;
   readonly data: Uint8Array;
@@ -37,38 +37,38 @@ export type SendingOptions = {
  * Sends one snapshot chunk by chunk. Retransmits each chunk until it is acknowledged, and continues from the
  * offset that the receiver reports.
  */
-export class SnapshotSending {
-  readonly #options: SendingOptions;
+export class SnapshotSender {
+  readonly #options: SnapshotSenderOptions;
   #offset = 0;
   #retries = 0;
   #restarts = 0;
   #cancel: Cancel | null = null;
 
   /** Starts the transfer, or resumes it from a checkpoint. */
-  constructor(options: SendingOptions, image: SendingImage | null = null) {
+  constructor(options: SnapshotSenderOptions, checkpoint: SenderCheckpoint | null = null) {
     this.#options = options;
-    if (image === null) this.#sendChunk();
+    if (checkpoint === null) this.#sendChunk();
     else {
-      this.#offset = image.offset;
-      this.#retries = image.retries;
-      this.#restarts = image.restarts;
-      this.#cancel = options.clock.resume(image.repeats, () => this.#repeat());
+      this.#offset = checkpoint.offset;
+      this.#retries = checkpoint.retries;
+      this.#restarts = checkpoint.restarts;
+      this.#cancel = options.clock.scheduleAt(checkpoint.repeats, () => this.#retry());
     }
   }
 
-  image(): SendingImage {
-    const repeats = this.#options.clock.placeOf(this.#cancel);
+  checkpoint(): SenderCheckpoint {
+    const repeats = this.#options.clock.positionOf(this.#cancel);
     assert(repeats !== null, 'an active transfer has a retry timer');
     return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, repeats };
   }
 
-  acknowledged({ ok, received }: AckFrame): void {
+  handleAck({ ok, received }: AckFrame): void {
     if (!ok) return this.#finish(false);
     // The receiver has nothing: it restarted, or discarded the transfer while the link was down. Start again.
     if (received === 0 && this.#offset > 0) {
       this.#offset = 0;
       this.#restarts += 1;
-      if (this.#restarts > snapshotRetriesMax) this.#finish(false);
+      if (this.#restarts > maxSnapshotRetries) this.#finish(false);
       else this.#sendChunk();
       return;
     }
@@ -104,19 +104,19 @@ export class SnapshotSending {
       data: chunk,
       announcement: this.#offset === 0 ? announcement : null,
     });
-    this.#cancel = clock.schedule(snapshotRetryMs, () => this.#repeat());
+    this.#cancel = clock.schedule(snapshotRetryMs, () => this.#retry());
   }
 
-  #repeat(): void {
+  #retry(): void {
     this.#retries += 1;
-    if (this.#retries > snapshotRetriesMax) this.#finish(false);
+    if (this.#retries > maxSnapshotRetries) this.#finish(false);
     else this.#sendChunk();
   }
 }
 
-export type ReceiverImage = readonly (readonly [from: NodeId, Receiving])[];
+export type ReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTransfer])[];
 
-type Receiving = {
+type IncomingTransfer = {
   readonly transfer: number;
   /** The latest announcement. A resumed transfer may be announced in another epoch. */
   announcement: unknown;
@@ -130,38 +130,38 @@ type Receiving = {
   /** Whether the snapshot is complete and waiting in the message inbox. */
   isWaiting: boolean;
   /** When the last new chunk arrived, in cluster ms. */
-  heardAtMs: number;
+  lastChunkAtMs: number;
   /** Whether the link to the sender has gone down since the last chunk. */
   isCutOff: boolean;
 };
 
-export type Received = { readonly announcement: unknown; readonly data: Uint8Array };
-export type Taken = { readonly ack: AckFrame; readonly whole: Received | null };
+export type CompleteSnapshot = { readonly announcement: unknown; readonly data: Uint8Array };
+export type ChunkResult = { readonly ack: AckFrame; readonly whole: CompleteSnapshot | null };
 
 /**
  * Reassembles incoming snapshots, at most one per sender. A newer transfer replaces the sender's older one. A
  * transfer whose link went down is kept for a while, so that the sender can resume it under the same number.
  */
 export class SnapshotReceiver {
-  readonly #from = new Map<NodeId, Receiving>();
-  readonly #rooms: number;
-  readonly #votes: (node: NodeId) => boolean;
+  readonly #from = new Map<NodeId, IncomingTransfer>();
+  readonly #slots: number;
+  readonly #isVoter: (node: NodeId) => boolean;
 
   /**
    * `slots` is the number of snapshots held at once, including those awaiting delivery. Transfers from voters
    * take priority over others.
    */
-  constructor(rooms: number, votes: (node: NodeId) => boolean) {
-    this.#rooms = rooms;
-    this.#votes = votes;
+  constructor(slots: number, isVoter: (node: NodeId) => boolean) {
+    this.#slots = slots;
+    this.#isVoter = isVoter;
   }
 
-  image(): ReceiverImage {
+  checkpoint(): ReceiverCheckpoint {
     return [...this.#from];
   }
 
-  restore(image: ReceiverImage): void {
-    for (const [from, receiving] of image) this.#from.set(from, receiving);
+  restore(checkpoint: ReceiverCheckpoint): void {
+    for (const [from, receiving] of checkpoint) this.#from.set(from, receiving);
   }
 
   /**
@@ -169,17 +169,17 @@ export class SnapshotReceiver {
    * `delivered` once that snapshot has left the inbox. An out-of-order chunk is acknowledged with the offset
    * to continue from.
    */
-  take(from: NodeId, frame: ChunkFrame, nowMs: number): Taken {
-    this.forgetSilent(nowMs);
+  handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ChunkResult {
+    this.removeAbandoned(nowMs);
     let receiving = this.#from.get(from);
     if (receiving?.transfer !== frame.transfer) {
       // The previous snapshot is still waiting. The sender retransmits until it has been delivered.
       if (receiving?.isWaiting) return { ack: this.refuse(frame, true), whole: null };
       const { transfer, announcement, total, offset } = frame;
-      const welcome = total > 0 && total <= snapshotBytesMax && this.#makeRoom(from);
-      if (offset !== 0 || !welcome) return { ack: this.refuse(frame, welcome), whole: null };
+      const isAccepted = total > 0 && total <= maxSnapshotBytes && this.#reserveSlot(from);
+      if (offset !== 0 || !isAccepted) return { ack: this.refuse(frame, isAccepted), whole: null };
       const begun = { chunks: [], received: 0, isWaiting: false, isCutOff: false };
-      receiving = { transfer, announcement, total, heardAtMs: nowMs, ...begun };
+      receiving = { transfer, announcement, total, lastChunkAtMs: nowMs, ...begun };
       this.#from.set(from, receiving);
     }
     const { total, received } = receiving;
@@ -189,7 +189,7 @@ export class SnapshotReceiver {
     const size = Math.min(snapshotChunkBytes, total - frame.offset);
     const fits = frame.total === total && size > 0 && frame.data.length === size;
     if (!fits || frame.offset !== received) return { ack: this.#ack(frame, received, fits), whole: null };
-    receiving.heardAtMs = nowMs;
+    receiving.lastChunkAtMs = nowMs;
     // Copy the data, which is a view into a larger buffer.
     receiving.chunks.push(frame.data.slice());
     receiving.received += frame.data.length;
@@ -208,7 +208,7 @@ export class SnapshotReceiver {
   }
 
   /** Marks the link to `from` as down, so that its partial snapshot is evicted first. */
-  cutOff(from: NodeId): void {
+  markDisconnected(from: NodeId): void {
     const receiving = this.#from.get(from);
     if (receiving !== undefined) receiving.isCutOff = true;
   }
@@ -217,10 +217,10 @@ export class SnapshotReceiver {
    * Removes transfers that have timed out, whether abandoned or finished. Returns whether any remain, in
    * which case it must be called again.
    */
-  forgetSilent(nowMs: number): boolean {
-    for (const [from, { isCutOff, isWaiting, heardAtMs }] of this.#from) {
-      const patienceMs = isCutOff ? snapshotKeptMs : snapshotAbandonedMs;
-      if (!isWaiting && nowMs - heardAtMs >= patienceMs) this.#from.delete(from);
+  removeAbandoned(nowMs: number): boolean {
+    for (const [from, { isCutOff, isWaiting, lastChunkAtMs }] of this.#from) {
+      const timeoutMs = isCutOff ? partialSnapshotRetentionMs : snapshotAbandonedMs;
+      if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.#from.delete(from);
     }
     return this.#from.size > 0;
   }
@@ -235,17 +235,17 @@ export class SnapshotReceiver {
    * link is down, then, if `from` is a voter, one from a non-voter. Otherwise former voters could block the
    * leader's snapshot.
    */
-  #makeRoom(from: NodeId): boolean {
+  #reserveSlot(from: NodeId): boolean {
     const others = [...this.#from].filter(
-      ([other, receiving]) => other !== from && (receiving.isWaiting || isUnderWay(receiving)),
+      ([other, receiving]) => other !== from && (receiving.isWaiting || isIncomplete(receiving)),
     );
-    if (others.length < this.#rooms) return true;
-    const begun = others.filter(([, receiving]) => isUnderWay(receiving));
-    const [leaving] =
+    if (others.length < this.#slots) return true;
+    const begun = others.filter(([, receiving]) => isIncomplete(receiving));
+    const [evicted] =
       begun.find(([, { isCutOff }]) => isCutOff) ??
-      (this.#votes(from) ? begun.find(([other]) => !this.#votes(other)) : undefined) ??
+      (this.#isVoter(from) ? begun.find(([other]) => !this.#isVoter(other)) : undefined) ??
       [];
-    return leaving !== undefined && this.#from.delete(leaving);
+    return evicted !== undefined && this.#from.delete(evicted);
   }
 
   #ack(frame: ChunkFrame, received: number, ok: boolean): AckFrame {
@@ -253,7 +253,7 @@ export class SnapshotReceiver {
   }
 }
 
-function isUnderWay({ received, total }: Receiving): boolean {
+function isIncomplete({ received, total }: IncomingTransfer): boolean {
   return received < total;
 }
 

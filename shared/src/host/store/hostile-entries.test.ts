@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { pick, seedRandom } from '../../core/index.js';
 import { fuzzBytes } from '../../fuzz/index.js';
-import { Lab, labRun } from '../../sim/testing/index.js';
-import { encodeEnvelope, encodeOpenSession, encodeOperation, encodeSaid } from '../../store/index.js';
+import { RuntimeHarness, harnessRun } from '../../sim/testing/index.js';
+import { encodeEnvelope, encodeOpenSession, encodeOperation, encodeChatCommand } from '../../store/index.js';
 
 const random = seedRandom(1, 'hostile entries');
 const operations = [
-  encodeSaid('client', 'hello'),
+  encodeChatCommand('client', 'hello'),
   encodeOperation({ op: 'put', path: '/a/b', value: [1, { x: null }] }),
   encodeOperation({ op: 'cas', path: '/chat', from: null, to: { from: 'n1', said: 1 } }),
   encodeOperation({ op: 'list', path: '/chat' }),
@@ -31,20 +31,20 @@ const entries = [
 
 describe('malformed log entries from a client', () => {
   it('crash no node and yield equal stores, with or without tracing', () => {
-    const lab = new Lab({ nodes: 1 }).start();
-    const untraced = new Lab({ nodes: 1, host: { onTrace: null } }).start();
-    for (const { nodes } of [lab, untraced]) {
-      nodes[0]?.do([
-        { type: 'commit', entries: entries.map((command, i) => ({ index: i + 1, reign: 1, command })) },
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const untraced = new RuntimeHarness({ nodes: 1, runtime: { onTrace: null } }).start();
+    for (const { nodes } of [harness, untraced]) {
+      nodes[0]?.performEffects([
+        { type: 'commit', entries: entries.map((command, i) => ({ index: i + 1, epoch: 1, command })) },
       ]);
     }
-    const digests = [lab, untraced].map((each) => {
+    const digests = [harness, untraced].map((each) => {
       expect(each.node(1).failures).toEqual([]);
-      return each.node(1).host.run(labRun)?.instance('server')?.digest;
+      return each.node(1).runtime.run(harnessRun)?.instance('server')?.digest;
     });
     expect(digests[0]).toBe(digests[1]);
-    lab.run(20);
+    harness.run(20);
     // Some entries are still valid broadcasts, which shows that parsing reached the end.
-    expect(lab.node(1).traced('delivery').length).toBeGreaterThan(0);
+    expect(harness.node(1).traced('delivery').length).toBeGreaterThan(0);
   });
 });

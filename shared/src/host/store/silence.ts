@@ -1,11 +1,11 @@
-import type { NodeId, Place, RequestId, Standing } from '../../core/index.js';
-import { encodeClaim, type Store, storeLimits } from '../../store/index.js';
-import type { Cancel, LabClock } from '../lab/lab-clock.js';
+import type { NodeId, TimerPosition, RequestId, LeadershipStatus } from '../../core/index.js';
+import { encodeExpiryClaim, type Store, storeLimits } from '../../store/index.js';
+import type { Cancel, ClusterClock } from '../lab/lab-clock.js';
 
 /** Number of checks for idle sessions within the shortest session timeout. */
-const looksPerSession = 10;
+const checksPerTimeout = 10;
 
-type Silent = {
+type IdleSession = {
   readonly lastUse: number;
   readonly sinceMs: number;
   isClaimed: boolean;
@@ -19,27 +19,27 @@ type Silent = {
  * The checkpoint of `SessionExpiry`: each session's idle state, and the position of the next check in the
  * timer queue.
  */
-export type SilenceImage = {
-  readonly reign: number;
-  readonly silent: readonly (readonly [session: number, Silent])[];
-  readonly looks: Place | null;
+export type SessionExpiryCheckpoint = {
+  readonly epoch: number;
+  readonly silent: readonly (readonly [session: number, IdleSession])[];
+  readonly looks: TimerPosition | null;
 };
 
-export type SilenceContext = {
+export type SessionExpiryContext = {
   readonly self: NodeId;
-  readonly clock: LabClock;
-  readonly expiring: Store['expiring'];
+  readonly clock: ClusterClock;
+  readonly expiring: Store['expirableSessions'];
   readonly isRemoved: (client: NodeId) => boolean;
-  readonly standing: () => Standing;
+  readonly standing: () => LeadershipStatus;
   /**
    * False under Byzantine fault tolerance, where every server measures idle time and several must make the
    * same claim.
    */
-  readonly isLeaderBelieved: boolean;
+  readonly trustsLeader: boolean;
   /** Submits an expiry claim to the cluster. `done` receives whether it was committed. */
   readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
   /** Attaches `done` to a claim that was pending in a restored checkpoint. */
-  readonly hear: (request: RequestId, done: (ok: boolean) => void) => void;
+  readonly reattachClaim: (request: RequestId, done: (ok: boolean) => void) => void;
 };
 
 /**
@@ -48,47 +48,47 @@ export type SilenceContext = {
  * session was used in between, so the store never depends on a clock. A new leader gives every session its
  * full timeout again, because clients may have been unable to reach a leader.
  */
-export class Silence {
-  readonly #context: SilenceContext;
-  #reign = -1;
-  #silent = new Map<number, Silent>();
+export class SessionExpiry {
+  readonly #context: SessionExpiryContext;
+  #epoch = -1;
+  #idleSessions = new Map<number, IdleSession>();
   #cancel: Cancel | null = null;
   /** When the next check is due; infinite if none is scheduled. */
   #dueMs = Number.POSITIVE_INFINITY;
 
-  constructor(context: SilenceContext) {
+  constructor(context: SessionExpiryContext) {
     this.#context = context;
   }
 
   /** Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever the store changes. */
-  watch(): void {
+  scheduleCheck(): void {
     const { clock } = this.#context;
-    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / looksPerSession;
+    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
     const dueMs = clock.nowMs() + afterMs;
     if (dueMs >= this.#dueMs) return;
     this.#cancel?.();
     this.#dueMs = dueMs;
-    this.#cancel = clock.schedule(afterMs, () => this.#lookAgain());
+    this.#cancel = clock.schedule(afterMs, () => this.#onCheckTimer());
   }
 
-  image(): SilenceImage {
-    const looks = this.#context.clock.placeOf(this.#cancel);
-    return { reign: this.#reign, silent: [...this.#silent], looks };
+  checkpoint(): SessionExpiryCheckpoint {
+    const looks = this.#context.clock.positionOf(this.#cancel);
+    return { epoch: this.#epoch, silent: [...this.#idleSessions], looks };
   }
 
-  restore({ reign, silent, looks }: SilenceImage): void {
-    const { clock, hear } = this.#context;
-    this.#reign = reign;
-    this.#silent = new Map(silent);
-    for (const one of this.#silent.values())
-      if (one.request !== null) hear(one.request, (ok) => this.#claimed(one, ok));
-    this.#cancel = looks && clock.resume(looks, () => this.#lookAgain());
+  restore({ epoch, silent, looks }: SessionExpiryCheckpoint): void {
+    const { clock, reattachClaim } = this.#context;
+    this.#epoch = epoch;
+    this.#idleSessions = new Map(silent);
+    for (const one of this.#idleSessions.values())
+      if (one.request !== null) reattachClaim(one.request, (ok) => this.#onClaimResult(one, ok));
+    this.#cancel = looks && clock.scheduleAt(looks, () => this.#onCheckTimer());
     this.#dueMs = looks?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
-  forget(): void {
-    this.#silent.clear();
+  reset(): void {
+    this.#idleSessions.clear();
   }
 
   close(): void {
@@ -96,44 +96,44 @@ export class Silence {
   }
 
   /** Returns the sessions that can expire. Those of a removed tab get the shortest timeout, whichever one it asked for. */
-  #sessions(): ReturnType<Store['expiring']> {
+  #sessions(): ReturnType<Store['expirableSessions']> {
     const { expiring, isRemoved } = this.#context;
     const sessionMs = storeLimits.sessionMs.min;
     return expiring().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
   }
 
-  #lookAgain(): void {
+  #onCheckTimer(): void {
     this.#cancel = null;
     this.#dueMs = Number.POSITIVE_INFINITY;
-    this.#look();
-    this.watch();
+    this.#check();
+    this.scheduleCheck();
   }
 
-  #look(): void {
-    const { self, clock, standing, isLeaderBelieved } = this.#context;
-    const { reign, leader } = standing();
-    if (reign !== this.#reign || (isLeaderBelieved && leader !== self)) this.forget();
-    this.#reign = reign;
-    if (isLeaderBelieved && leader !== self) return;
+  #check(): void {
+    const { self, clock, standing, trustsLeader } = this.#context;
+    const { epoch, leader } = standing();
+    if (epoch !== this.#epoch || (trustsLeader && leader !== self)) this.reset();
+    this.#epoch = epoch;
+    if (trustsLeader && leader !== self) return;
     const now = clock.nowMs();
-    const before = this.#silent;
-    this.#silent = new Map();
+    const before = this.#idleSessions;
+    this.#idleSessions = new Map();
     for (const { session, lastUse, sessionMs } of this.#sessions()) {
       const known = before.get(session);
       const silent =
         known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
-      this.#silent.set(session, silent);
+      this.#idleSessions.set(session, silent);
       if (!silent.isClaimed && now - silent.sinceMs >= sessionMs) this.#claim(session, silent);
     }
   }
 
-  #claim(session: number, silent: Silent): void {
+  #claim(session: number, silent: IdleSession): void {
     silent.isClaimed = true;
-    const claim = encodeClaim({ session, lastUse: silent.lastUse });
-    silent.request = this.#context.claim(claim, (ok) => this.#claimed(silent, ok));
+    const claim = encodeExpiryClaim({ session, lastUse: silent.lastUse });
+    silent.request = this.#context.claim(claim, (ok) => this.#onClaimResult(silent, ok));
   }
 
-  #claimed(silent: Silent, ok: boolean): void {
+  #onClaimResult(silent: IdleSession, ok: boolean): void {
     silent.isClaimed = ok;
   }
 }

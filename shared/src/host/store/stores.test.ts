@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createStore, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
-import { Stores } from './stores.js';
+import { TentativeStores } from './stores.js';
 
 const put = (sequence: number, value: number): Uint8Array =>
   encodeEnvelope({
@@ -24,7 +24,7 @@ function digestAfter(
 
 describe('TentativeStores', () => {
   it('gives the same results tentatively as on commit, and changes the committed store only on commit', () => {
-    const stores = new Stores();
+    const stores = new TentativeStores();
     stores.commit([open]);
     const { outcomes, digest } = stores.execute([one]);
     expect(digest).toBe(digestAfter(open, one));
@@ -34,7 +34,7 @@ describe('TentativeStores', () => {
   });
 
   it('executes several entries ahead and commits them one by one', () => {
-    const stores = new Stores();
+    const stores = new TentativeStores();
     const two = { index: 3, command: put(2, 2) };
     for (const entry of [open, one]) stores.execute([entry]);
     const { digest } = stores.execute([two]);
@@ -44,7 +44,7 @@ describe('TentativeStores', () => {
   });
 
   it('rolls back a tentative entry and commits another in its place', () => {
-    const stores = new Stores();
+    const stores = new TentativeStores();
     stores.commit([open]);
     stores.execute([one]);
     stores.rollback();
@@ -56,14 +56,14 @@ describe('TentativeStores', () => {
   });
 
   it('throws if a committed entry differs from the tentative one', () => {
-    const stores = new Stores();
+    const stores = new TentativeStores();
     stores.commit([open]);
     stores.execute([one]);
     expect(() => stores.commit([other])).toThrow('committed entries match the tentative ones');
   });
 
   it('continues tentative execution after later commits and after a snapshot', () => {
-    const stores = new Stores();
+    const stores = new TentativeStores();
     stores.execute([open]);
     stores.commit([open, one]);
     expect(stores.execute([{ index: 3, command: put(2, 3) }]).digest).toBe(

@@ -1,17 +1,17 @@
-import { assert, type Index, type Outcome } from '../../core/index.js';
+import { assert, type Index, type ApplyResult } from '../../core/index.js';
 import { createStore, type Store } from '../../store/index.js';
 
 /** A log entry as it appears in a `commit` effect. */
 export type StoreEntry = { readonly index: Index; readonly command: Uint8Array | null };
 
 /** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
-export type StoresImage = { readonly committed: Uint8Array | null; readonly tentative: Uint8Array | null };
+export type StoresCheckpoint = { readonly committed: Uint8Array | null; readonly tentative: Uint8Array | null };
 
 /**
  * An instance's committed store, and a second store that also includes tentatively executed entries. The
  * second is created on first use and then kept up to date. A rollback discards it.
  */
-export class Stores {
+export class TentativeStores {
   /** Creates an empty store configured for this run. */
   readonly create: () => Store;
   #committed: Store;
@@ -26,13 +26,13 @@ export class Stores {
     return this.#committed;
   }
 
-  image(): StoresImage {
+  checkpoint(): StoresCheckpoint {
     const snapshotOf = (store: Store | null): Uint8Array | null =>
       store === null || store.appliedIndex === 0 ? null : store.snapshot();
     return { committed: snapshotOf(this.#committed), tentative: snapshotOf(this.#tentative) };
   }
 
-  restore({ committed, tentative }: StoresImage): void {
+  restore({ committed, tentative }: StoresCheckpoint): void {
     if (committed !== null) this.#committed.restore(committed);
     if (tentative === null) return;
     this.#tentative = this.create();
@@ -40,7 +40,7 @@ export class Stores {
   }
 
   /** Applies committed entries. They must match any tentatively executed entries at the same indices. */
-  commit(entries: readonly StoreEntry[]): Outcome[] {
+  commit(entries: readonly StoreEntry[]): ApplyResult[] {
     const outcomes = applyAll(this.#committed, entries);
     const tentative = this.#tentative;
     if (tentative === null) return outcomes;
@@ -48,16 +48,16 @@ export class Stores {
       tentative,
       entries.filter(({ index }) => index > tentative.appliedIndex),
     );
-    const isLevel = tentative.appliedIndex === this.#committed.appliedIndex;
+    const isCaughtUp = tentative.appliedIndex === this.#committed.appliedIndex;
     assert(
-      !isLevel || tentative.digest() === this.#committed.digest(),
+      !isCaughtUp || tentative.digest() === this.#committed.digest(),
       'committed entries match the tentative ones unless those were rolled back',
     );
     return outcomes;
   }
 
   /** Executes entries tentatively. */
-  execute(entries: readonly StoreEntry[]): { readonly outcomes: Outcome[]; readonly digest: string } {
+  execute(entries: readonly StoreEntry[]): { readonly outcomes: ApplyResult[]; readonly digest: string } {
     if (this.#tentative === null) {
       this.#tentative = this.create();
       if (this.#committed.appliedIndex > 0) this.#tentative.restore(this.#committed.snapshot());
@@ -78,10 +78,10 @@ export class Stores {
   }
 }
 
-function applyAll(store: Store, entries: readonly StoreEntry[]): Outcome[] {
+function applyAll(store: Store, entries: readonly StoreEntry[]): ApplyResult[] {
   return entries.map(({ index, command }) => {
     const result = store.apply(index, command);
-    const untold = store.takeUntold();
-    return untold.length === 0 ? { index, result } : { index, result, untold };
+    const clientsToNotify = store.takeClientsToNotify();
+    return clientsToNotify.length === 0 ? { index, result } : { index, result, clientsToNotify };
   });
 }

@@ -6,12 +6,12 @@ import {
   type DetectorState,
   describeDetectorMessage,
   detector,
-  drawDetectorOptions,
+  sampleDetectorOptions,
   parseDetectorMessage,
   parseDetectorOptions,
 } from '../../detector/index.js';
 
-const alone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
+const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
   // A placeholder name. This protocol is not in the registry, and the name is never shown.
   name: 'best-effort',
   // It takes no requests and has no store.
@@ -26,13 +26,13 @@ const alone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> =
   parseMessage: parseDetectorMessage,
   senderOf: () => 'participant',
   describe: describeDetectorMessage,
-  bears: {
-    drawOptions: drawDetectorOptions,
+  faultModel: {
+    sampleOptions: sampleDetectorOptions,
   },
-  rules: {
+  invariants: {
     createChecker: () => new DetectorChecker(),
   },
 };
 
 /** The failure detector alone, wrapped as a protocol so that it can be simulated. */
-export const detectorAlone: AnyProtocol = alone;
+export const standaloneDetector: AnyProtocol = standalone;

@@ -1,4 +1,4 @@
-import { type NodeId, noLog, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
+import { type NodeId, emptyLogObservation, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
 import type { DetectorMessage } from '../../detector/index.js';
 
 /**
@@ -10,59 +10,59 @@ export type FixedTimeoutOptions = { readonly heartbeatMs: number; readonly timeo
 type State = {
   readonly options: FixedTimeoutOptions;
   readonly others: readonly NodeId[];
-  readonly heardAt: { [node: NodeId]: number };
+  readonly lastMessageAtMs: { [node: NodeId]: number };
   readonly suspected: { [node: NodeId]: boolean };
 };
 type Effects = ReturnType<Process<State, DetectorMessage, FixedTimeoutOptions>['step']>;
 
-const carried = { incarnation: 1, accuses: null, updates: [] };
+const gossipFields = { incarnation: 1, accuses: null, updates: [] };
 
-export const fixedTimeout: Process<State, DetectorMessage, FixedTimeoutOptions> = {
+export const fixedTimeoutDetector: Process<State, DetectorMessage, FixedTimeoutOptions> = {
   create: ({ self, voters, options }) => ({
     options,
     others: voters.filter((node) => node !== self),
-    heardAt: {},
+    lastMessageAtMs: {},
     suspected: {},
   }),
   step,
-  observe: () => ({ ...noLog, role: 'member', detail: {} }),
+  observe: () => ({ ...emptyLogObservation, role: 'member', detail: {} }),
 };
 
 function step(state: State, event: ProcessEvent<DetectorMessage>): Effects {
-  const { others, heardAt } = state;
+  const { others, lastMessageAtMs } = state;
   switch (event.type) {
     case 'start':
-      for (const node of others) heardAt[node] = event.now;
-      return [...others.flatMap((node) => watch(state, node)), ...pings(state)];
+      for (const node of others) lastMessageAtMs[node] = event.now;
+      return [...others.flatMap((node) => restartTimer(state, node)), ...pings(state)];
     case 'deliver':
-      heardAt[event.from] = event.now;
+      lastMessageAtMs[event.from] = event.now;
       return [
-        ...watch(state, event.from),
-        ...judge(state, event.from, false),
+        ...restartTimer(state, event.from),
+        ...setSuspected(state, event.from, false),
         ...answer(event.from, event.message),
       ];
     case 'timeout':
-      return event.timer === 'heartbeat' ? pings(state) : judge(state, event.timer, true);
+      return event.timer === 'heartbeat' ? pings(state) : setSuspected(state, event.timer, true);
     case 'peerDown':
-      return others.includes(event.peer) ? judge(state, event.peer, true) : [];
+      return others.includes(event.peer) ? setSuspected(state, event.peer, true) : [];
     default:
       return [];
   }
 }
 
 /** Restarts a node's timeout. Each timer is named after its node. */
-function watch({ options }: State, node: NodeId): Effects {
+function restartTimer({ options }: State, node: NodeId): Effects {
   return [{ type: 'setTimer', timer: node, afterMs: options.timeoutMs }];
 }
 
-function judge(state: State, node: NodeId, isSuspected: boolean): Effects {
+function setSuspected(state: State, node: NodeId, isSuspected: boolean): Effects {
   if ((state.suspected[node] ?? false) === isSuspected) return [];
   state.suspected[node] = isSuspected;
   return [{ type: 'indicate', output: { type: isSuspected ? 'suspect' : 'trust', node } }];
 }
 
 function pings({ others, options }: State): Effects {
-  const message: DetectorMessage = { type: 'ping', sequence: 1, onBehalfOf: null, ...carried };
+  const message: DetectorMessage = { type: 'ping', sequence: 1, onBehalfOf: null, ...gossipFields };
   return [
     ...others.map((to) => ({ type: 'send', to, message }) as const),
     { type: 'setTimer', timer: 'heartbeat', afterMs: options.heartbeatMs },
@@ -72,7 +72,7 @@ function pings({ others, options }: State): Effects {
 function answer(to: NodeId, message: DetectorMessage): Effects {
   switch (message.type) {
     case 'ping':
-      return [{ type: 'send', to, message: { type: 'ack', sequence: 1, onBehalfOf: null, ...carried } }];
+      return [{ type: 'send', to, message: { type: 'ack', sequence: 1, onBehalfOf: null, ...gossipFields } }];
     case 'ack':
     case 'pingReq':
     case 'pingReqResponse':

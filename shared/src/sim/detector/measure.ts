@@ -7,17 +7,17 @@ import {
   type Suspicion,
   seedRandom,
 } from '../../core/index.js';
-import { between } from '../draw.js';
+import { sampleUniform } from '../draw.js';
 import { perfectNetwork } from '../network.js';
 import type { VirtualNode } from '../node.js';
-import { nodeIds, World } from '../world.js';
-import { detectorAlone } from './alone.js';
+import { nodeIds, SimulatedCluster } from '../world.js';
+import { standaloneDetector } from './alone.js';
 
 /** A failure detector to be measured, with its options. */
-export type Contender = { readonly process: Process<unknown, unknown, unknown>; readonly options: unknown };
+export type DetectorUnderTest = { readonly process: Process<unknown, unknown, unknown>; readonly options: unknown };
 
 /** The cluster and network conditions of a measurement. */
-export type Condition = {
+export type MeasurementConditions = {
   readonly nodes: number;
   /** Mean loss probability across links. A single link ranges from zero to twice this. */
   readonly lossChance: number;
@@ -35,9 +35,9 @@ export type Condition = {
  * How a tab fails: `closed` closes its links, `killed` stops silently and permanently, and `frozen` stops and
  * later resumes.
  */
-export type Ending = 'closed' | 'killed' | 'frozen';
+export type TabFailure = 'closed' | 'killed' | 'frozen';
 
-export type Noticed = {
+export type DetectionTimes = {
   /**
    * For each other node, the time from the failure until it suspected the victim, in ms. Infinite if it did
    * not while observed.
@@ -67,22 +67,22 @@ const forEverMs = 1e12;
 const hourMs = 3_600_000;
 
 /** Fails the last node of a simulated cluster and measures when the others detect it. */
-export function measureEnding(
-  contender: Contender,
-  condition: Condition,
-  ending: Ending,
+export function measureDetection(
+  detectorUnderTest: DetectorUnderTest,
+  condition: MeasurementConditions,
+  failure: TabFailure,
   seed: number,
-): Noticed {
-  const { world, indicated } = open(contender, condition, seed);
+): DetectionTimes {
+  const { world, indicated } = open(detectorUnderTest, condition, seed);
   // Fail at a random point in the heartbeat interval.
-  pass(world, warmUpMs + between(seedRandom(seed, 'ending'), 0, onceASecondMs));
+  advance(world, warmUpMs + sampleUniform(seedRandom(seed, 'ending'), 0, onceASecondMs));
   const victim = lastOf(world);
   const endedMs = world.scheduler.nowMs;
-  if (ending === 'closed') world.crash(victim, 0);
-  else victim.machine.freeze(ending === 'killed' ? forEverMs : endedMs + frozenMs);
+  if (failure === 'closed') world.crash(victim, 0);
+  else victim.machine.freeze(failure === 'killed' ? forEverMs : endedMs + frozenMs);
   const others = world.nodes.filter((node) => node !== victim).map(({ id }) => id);
   const thawedMs = endedMs + frozenMs;
-  pass(world, ending === 'frozen' ? frozenMs + watchedMs : watchedMs);
+  advance(world, failure === 'frozen' ? frozenMs + watchedMs : watchedMs);
   const firstAfter = (by: NodeId, type: Suspicion['type'], fromMs: number): number => {
     const isIt = (one: Indicated): boolean =>
       one.by === by && one.of === victim.id && one.type === type && one.atMs >= fromMs;
@@ -90,7 +90,7 @@ export function measureEnding(
   };
   return {
     suspectedMs: others.map((by) => firstAfter(by, 'suspect', endedMs)),
-    trustedMs: ending === 'frozen' ? others.map((by) => firstAfter(by, 'trust', thawedMs)) : [],
+    trustedMs: failure === 'frozen' ? others.map((by) => firstAfter(by, 'trust', thawedMs)) : [],
     accusations: indicated.filter(
       ({ by, type, atMs }) => by === victim.id && type === 'suspect' && atMs > endedMs,
     ).length,
@@ -98,26 +98,26 @@ export function measureEnding(
 }
 
 /** Counts the suspicions in a cluster where no node fails, and the frames sent per node per second. */
-export function measureQuiet(
-  contender: Contender,
-  condition: Condition,
+export function measureFalseSuspicions(
+  detectorUnderTest: DetectorUnderTest,
+  condition: MeasurementConditions,
   hours: number,
   seed: number,
 ): { readonly falseSuspicions: number; readonly framesPerSecond: number } {
-  const { world, indicated, sent } = open(contender, condition, seed);
-  pass(world, warmUpMs);
+  const { world, indicated, sent } = open(detectorUnderTest, condition, seed);
+  advance(world, warmUpMs);
   const before = { suspicions: indicated.length, frames: sent() };
-  pass(world, hours * hourMs);
+  advance(world, hours * hourMs);
   const falseSuspicions = indicated.slice(before.suspicions).filter(({ type }) => type === 'suspect').length;
   const seconds = (hours * hourMs) / 1_000;
   return { falseSuspicions, framesPerSecond: (sent() - before.frames) / seconds / condition.nodes };
 }
 
 function open(
-  { process, options }: Contender,
-  { nodes, lossChance, delayMaxMs, straggleChance, hidden, throttled }: Condition,
+  { process, options }: DetectorUnderTest,
+  { nodes, lossChance, delayMaxMs, straggleChance, hidden, throttled }: MeasurementConditions,
   seed: number,
-): { readonly world: World; readonly indicated: Indicated[]; readonly sent: () => number } {
+): { readonly world: SimulatedCluster; readonly indicated: Indicated[]; readonly sent: () => number } {
   const indicated: Indicated[] = [];
   let frames = 0;
   const onEffects = (by: NodeId, effects: readonly Effect<unknown>[]): void => {
@@ -128,7 +128,7 @@ function open(
       indicated.push({ atMs: world.scheduler.nowMs, by, type, of: node });
     }
   };
-  const world = new World({
+  const world = new SimulatedCluster({
     protocol: withProcess(process, onEffects),
     nodes: nodeIds(nodes),
     voters: nodeIds(nodes),
@@ -147,30 +147,30 @@ function open(
 }
 
 function withProcess(
-  process: Contender['process'],
+  process: DetectorUnderTest['process'],
   onEffects: (by: NodeId, effects: readonly Effect<unknown>[]) => void,
 ): AnyProtocol {
   const checker: InvariantChecker<unknown, unknown> = {
-    rules: [],
+    invariants: [],
     afterStep: (node, _state, _event, effects) => {
       onEffects(node, effects);
       return null;
     },
     afterCrash: () => undefined,
   };
-  const { instances } = detectorAlone;
+  const { instances } = standaloneDetector;
   return {
-    ...detectorAlone,
+    ...standaloneDetector,
     instances: { ...instances, server: { ...instances.server, process } },
-    rules: { createChecker: () => checker },
+    invariants: { createChecker: () => checker },
   };
 }
 
-function pass(world: World, forMs: number): void {
+function advance(world: SimulatedCluster, forMs: number): void {
   world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY);
 }
 
-function lastOf({ nodes }: World): VirtualNode {
+function lastOf({ nodes }: SimulatedCluster): VirtualNode {
   const last = nodes.at(-1);
   if (last === undefined) throw new RangeError('the cluster has no nodes');
   return last;

@@ -3,13 +3,13 @@ import type { ProcessEvent } from '../../core/index.js';
 import { detector, parseDetectorOptions } from '../../detector/index.js';
 import { faultKinds } from '../fault-kinds.js';
 import { runSeed } from '../run-seed.js';
-import { detectorAlone } from './alone.js';
-import { fixedTimeout } from './fixed-timeout.js';
-import { type Condition, type Contender, measureEnding, measureQuiet } from './measure.js';
+import { standaloneDetector } from './alone.js';
+import { fixedTimeoutDetector } from './fixed-timeout.js';
+import { type MeasurementConditions, type DetectorUnderTest, measureDetection, measureFalseSuspicions } from './measure.js';
 import { runDetectorSeed } from './run-seed.js';
 
 const faults = new Set(faultKinds);
-const calm: Condition = {
+const faultFree: MeasurementConditions = {
   nodes: 5,
   lossChance: 0,
   delayMaxMs: 20,
@@ -17,7 +17,7 @@ const calm: Condition = {
   hidden: 0,
   throttled: 0,
 };
-const ours: Contender = { process: detector, options: parseDetectorOptions({}) };
+const ours: DetectorUnderTest = { process: detector, options: parseDetectorOptions({}) };
 
 describe('the failure detector under faults', () => {
   it.each([
@@ -28,25 +28,25 @@ describe('the failure detector under faults', () => {
     [9, 2],
   ])('keeps its invariants with %i nodes and is eventually complete and accurate', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds; seed++) {
-      const { verdict, why } = runSeed({ protocol: detectorAlone, nodes, seed, steps: 2_000, faults });
+      const { verdict, why } = runSeed({ protocol: standaloneDetector, nodes, seed, steps: 2_000, faults });
       expect(`${verdict} ${why}`, `seed ${seed}`).toBe('clean ');
     }
   });
 
   it('is deterministic for a seed', () => {
-    const run = () => runSeed({ protocol: detectorAlone, nodes: 5, seed: 3, steps: 2_000, faults }).hash;
+    const run = () => runSeed({ protocol: standaloneDetector, nodes: 5, seed: 3, steps: 2_000, faults }).hash;
     expect(run()).toBe(run());
   });
 
   it('violates completeness if it ignores timeouts and a node is lost', () => {
-    const { server } = detectorAlone.instances;
+    const { server } = standaloneDetector.instances;
     const deaf = {
       ...server.process,
       step: (state: unknown, event: ProcessEvent<unknown>) =>
         event.type === 'timeout' || event.type === 'peerDown' ? [] : server.process.step(state, event),
     };
-    const instances = { ...detectorAlone.instances, server: { ...server, process: deaf } };
-    const protocol = { ...detectorAlone, instances };
+    const instances = { ...standaloneDetector.instances, server: { ...server, process: deaf } };
+    const protocol = { ...standaloneDetector, instances };
     const rules = Array.from({ length: 10 }, (_, i) => {
       const given = { protocol, nodes: 5, seed: i + 1, steps: 500, faults: new Set(['left-down'] as const) };
       return runDetectorSeed(given).rule;
@@ -61,26 +61,26 @@ describe('detecting a failed tab', () => {
       ['closed', 500],
       ['killed', 3_000],
     ] as const) {
-      const { suspectedMs } = measureEnding(ours, calm, ending, 1);
+      const { suspectedMs } = measureDetection(ours, faultFree, ending, 1);
       expect(suspectedMs).toHaveLength(4);
       for (const ms of suspectedMs) expect(ms).toBeLessThan(withinMs);
     }
   });
 
   it('trusts a frozen tab again after it resumes, and that tab suspects no node, unlike with a fixed timeout', () => {
-    const { trustedMs, accusations } = measureEnding(ours, calm, 'frozen', 1);
+    const { trustedMs, accusations } = measureDetection(ours, faultFree, 'frozen', 1);
     expect(accusations).toBe(0);
     for (const ms of trustedMs) expect(ms).toBeLessThan(1_000);
-    const simple: Contender = { process: fixedTimeout, options: { heartbeatMs: 500, timeoutMs: 1_500 } };
-    expect(measureEnding(simple, calm, 'frozen', 1).accusations).toBe(4);
+    const simple: DetectorUnderTest = { process: fixedTimeoutDetector, options: { heartbeatMs: 500, timeoutMs: 1_500 } };
+    expect(measureDetection(simple, faultFree, 'frozen', 1).accusations).toBe(4);
   });
 
   it('detects a failure on all of thirty nodes, with a bounded message rate per node', () => {
-    const crowd: Condition = { ...calm, nodes: 30 };
-    const { suspectedMs } = measureEnding(ours, crowd, 'killed', 1);
+    const crowd: MeasurementConditions = { ...faultFree, nodes: 30 };
+    const { suspectedMs } = measureDetection(ours, crowd, 'killed', 1);
     expect(suspectedMs).toHaveLength(29);
     for (const ms of suspectedMs) expect(ms).toBeLessThan(10_000);
-    const { framesPerSecond } = measureQuiet(ours, crowd, 0.002, 1);
+    const { framesPerSecond } = measureFalseSuspicions(ours, crowd, 0.002, 1);
     expect(framesPerSecond).toBeLessThan(50);
   });
 });

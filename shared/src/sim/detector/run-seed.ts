@@ -1,14 +1,14 @@
 import { seedRandom } from '../../core/index.js';
-import { type DetectorOptions, parseDetectorOptions, silenceMaxMs } from '../../detector/index.js';
-import { drawBudget } from '../budget.js';
+import { type DetectorOptions, parseDetectorOptions, maxDetectionTimeMs } from '../../detector/index.js';
+import { sampleFaultBudget } from '../budget.js';
 import { Nemesis } from '../nemesis.js';
 import type { SeedOptions, SeedReport } from '../run-seed.js';
-import { drawSchedule, faultyMsMax } from '../schedule.js';
-import { drawPlan } from '../swarm.js';
-import { nodeIds, World } from '../world.js';
+import { sampleFaultSchedule, maxFaultyMs } from '../schedule.js';
+import { sampleSwarmPlan } from '../swarm.js';
+import { nodeIds, SimulatedCluster } from '../world.js';
 
 /** How long the detector's output must remain correct. */
-const stayingMs = 5_000;
+const stableForMs = 5_000;
 
 /**
  * Returns the time within which exactly the lost nodes must be suspected. If only some nodes are monitored at
@@ -17,7 +17,7 @@ const stayingMs = 5_000;
 function healingMs(options: DetectorOptions, nodes: number): number {
   const { heartbeatMs, indirectTimeoutMs, confirmAfterMs, rotateMs, watchedMax } = options;
   const turnMs =
-    silenceMaxMs(options) +
+    maxDetectionTimeMs(options) +
     indirectTimeoutMs +
     confirmAfterMs +
     4 * heartbeatMs +
@@ -34,10 +34,10 @@ type Verdict = Pick<SeedReport, 'verdict' | 'rule' | 'why'>;
 export function runDetectorSeed(options: SeedOptions): SeedReport {
   const { protocol, seed, steps, faults } = options;
   const nodes = nodeIds(options.nodes);
-  const { network, diskLatencyMaxMs } = drawPlan(seed, faults);
-  const protocolOptions = parseDetectorOptions(protocol.bears.drawOptions(seedRandom(seed, 'options')));
-  const drawn = drawSchedule(seed, nodes, drawBudget(seed, nodes), faults);
-  const world = new World({
+  const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, faults);
+  const protocolOptions = parseDetectorOptions(protocol.faultModel.sampleOptions(seedRandom(seed, 'options')));
+  const drawn = sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes), faults);
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -53,42 +53,42 @@ export function runDetectorSeed(options: SeedOptions): SeedReport {
     world,
     actions === undefined ? drawn : drawn.filter(({ id }) => actions.has(id)),
   );
-  world.run(Math.min(options.untilMs ?? faultyMsMax, faultyMsMax), steps);
+  world.run(Math.min(options.untilMs ?? maxFaultyMs, maxFaultyMs), steps);
   const faultyMs = world.scheduler.nowMs;
   nemesis.stop();
-  const verdict = judge(world, healingMs(protocolOptions, nodes.length));
+  const verdict = check(world, healingMs(protocolOptions, nodes.length));
   return {
     seed,
     ...verdict,
-    fall: world.fall,
-    fallen: verdict.rule === null ? [] : [verdict.rule],
+    violation: world.violation,
+    violatedInvariants: verdict.rule === null ? [] : [verdict.rule],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
     faultyMs,
     operations: 0,
     acknowledged: 0,
     schedule: nemesis.done,
-    liars: {},
-    proven: [],
+    byzantineNodes: {},
+    provenByzantine: [],
     changes: 0,
-    images: 0,
+    checkpoints: 0,
     hash: world.hash.digest(),
   };
 }
 
-function judge(world: World, withinMs: number): Verdict {
+function check(world: SimulatedCluster, withinMs: number): Verdict {
   const { scheduler } = world;
   const isQuiet = (): boolean => world.atQuiescence() === null;
   const untilMs = scheduler.nowMs + withinMs;
   // Messages still in transit when the faults end may disturb the first correct state.
   while (world.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
-    const isDisturbed = world.run(scheduler.nowMs + stayingMs, Number.POSITIVE_INFINITY, () => !isQuiet());
+    const isDisturbed = world.run(scheduler.nowMs + stableForMs, Number.POSITIVE_INFINITY, () => !isQuiet());
     if (!isDisturbed) break;
   }
-  const { fall } = world;
-  if (fall !== null) {
-    const where = `${fall.rule} at ${fall.node}, ${fall.atMs.toFixed(1)} ms, step ${fall.step}`;
-    return { verdict: 'violated', rule: fall.rule, why: `${where}: ${fall.why}` };
+  const { violation } = world;
+  if (violation !== null) {
+    const where = `${violation.rule} at ${violation.node}, ${violation.atMs.toFixed(1)} ms, step ${violation.step}`;
+    return { verdict: 'violated', rule: violation.rule, why: `${where}: ${violation.why}` };
   }
   const missed = world.atQuiescence();
   if (missed === null) return { verdict: 'clean', rule: null, why: '' };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DiskError, type DiskUnderTest, diskAcceptance, type StoredOp } from '../../host/index.js';
+import { DiskError, type DiskUnderTest, diskAcceptanceCases, type StoredOp } from '../../host/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
 
 /** Uses the real event loop, because the test cases await the disk's callbacks. */
@@ -18,7 +18,7 @@ async function makeDisk(): Promise<DiskUnderTest> {
 }
 
 describe('MemoryDisk conformance', () => {
-  for (const { name, run } of diskAcceptance) it(name, () => run(makeDisk));
+  for (const { name, run } of diskAcceptanceCases) it(name, () => run(makeDisk));
 });
 
 /** Creates a disk on a virtual clock that the test advances. */
@@ -65,7 +65,7 @@ describe('MemoryDisk under faults', () => {
     disk.open('a', ignore);
     run(0);
     for (const index of [1, 2, 3]) disk.write('a', [entry(index)], () => completed.push(index));
-    expect(disk.writesUnderWay).toBe(1);
+    expect(disk.pendingWrites).toBe(1);
     run(4);
     expect(completed).toEqual([]);
     run(5);
@@ -98,7 +98,7 @@ describe('MemoryDisk under faults', () => {
     run(0);
     for (const index of [1, 2, 3, 4]) disk.write('a', [entry(index)], ignore);
     run(5);
-    expect(disk.writesUnderWay).toBe(3);
+    expect(disk.pendingWrites).toBe(3);
     disk.crash(2);
     expect(lastIndex(disk, run, 10)).toBe(3);
   });
@@ -137,7 +137,7 @@ describe('MemoryDisk under faults', () => {
     disk.open('a', ignore);
     run(0);
     disk.failNext();
-    disk.mend();
+    disk.cancelFailure();
     disk.write('a', [entry(1)], ignore);
     run(1);
     disk.crash();

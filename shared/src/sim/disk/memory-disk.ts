@@ -1,18 +1,18 @@
 import {
   applyBatch,
-  bytesOf,
+  batchBytes,
   type Disk,
   type DiskArea,
   type DiskBatch,
   DiskError,
   type DiskStats,
-  GroupDisk,
-  type StoredImage,
+  GroupCommitDisk,
+  type StoredContents,
   type StoredOp,
 } from '../../host/index.js';
 
 /** The disk areas that would survive a power cut. */
-export type Platter = Map<string, DiskArea>;
+export type DurableAreas = Map<string, DiskArea>;
 
 export type MemoryDiskOptions = {
   /** Schedules a callback asynchronously after `afterMs`, normally on the simulator's virtual clock. */
@@ -22,7 +22,7 @@ export type MemoryDiskOptions = {
    */
   readonly flushMs?: () => number;
   /** The contents left by earlier holders of this disk. */
-  readonly platter?: Platter;
+  readonly durableAreas?: DurableAreas;
   /** Called at the end of each flush. Returning an error fails the flush without writing anything. */
   readonly refusal?: () => DiskError | null;
 };
@@ -38,22 +38,22 @@ export function createMemoryDisk(options: MemoryDiskOptions): MemoryDisk {
 /** An in-memory `Disk` whose completed writes survive `crash`, so a restarted node reuses the same object. */
 export class MemoryDisk implements Disk {
   readonly #options: MemoryDiskOptions;
-  readonly #platter: Platter;
-  #disk: GroupDisk;
+  readonly #durableAreas: DurableAreas;
+  #disk: GroupCommitDisk;
   /** The batches of the flush in progress. */
   #flushing: readonly DiskBatch[] = [];
   /** Number of writes that the next flush stores before it fails, or null if it will succeed. */
   #failsAfter: number | null = null;
   /** Incremented on each crash, to discard the callbacks of earlier incarnations. */
-  #life = 0;
+  #incarnation = 0;
 
   constructor(options: MemoryDiskOptions) {
     this.#options = options;
-    this.#platter = options.platter ?? new Map();
+    this.#durableAreas = options.durableAreas ?? new Map();
     this.#disk = this.#start();
   }
 
-  open(area: string, done: (error: Error | null, image: StoredImage) => void): void {
+  open(area: string, done: (error: Error | null, contents: StoredContents) => void): void {
     this.#disk.open(area, done);
   }
 
@@ -79,12 +79,12 @@ export class MemoryDisk implements Disk {
    */
   crash(survivingWrites = 0): void {
     this.#store(this.#flushing.slice(0, survivingWrites));
-    this.#life += 1;
+    this.#incarnation += 1;
     this.#disk = this.#start();
   }
 
   /** Number of writes in the current flush, which is the most that could survive a crash now. */
-  get writesUnderWay(): number {
+  get pendingWrites(): number {
     return this.#flushing.length;
   }
 
@@ -97,14 +97,14 @@ export class MemoryDisk implements Disk {
   }
 
   /** Cancels a pending `failNext`. A disk that is already broken stays broken until the next crash. */
-  mend(): void {
+  cancelFailure(): void {
     this.#failsAfter = null;
   }
 
   /** Erases all contents, as when the browser's storage is cleared, and discards pending callbacks. */
   lose(): void {
     this.#flushing = [];
-    this.#platter.clear();
+    this.#durableAreas.clear();
     this.crash();
   }
 
@@ -113,17 +113,17 @@ export class MemoryDisk implements Disk {
     return this.#disk.stats();
   }
 
-  #start(): GroupDisk {
+  #start(): GroupCommitDisk {
     this.#flushing = [];
     this.#failsAfter = null;
-    return new GroupDisk({
+    return new GroupCommitDisk({
       device: {
         commit: (batches, _state, done) => this.#flush(batches, done),
         close: (done) => done(),
       },
-      areas: new Map([...this.#platter].map(([name, area]) => [name, area.clone()])),
+      areas: new Map([...this.#durableAreas].map(([name, area]) => [name, area.clone()])),
       defer: (callback) => this.#later(0, callback),
-      gathers: false,
+      defersCommit: false,
     });
   }
 
@@ -140,19 +140,19 @@ export class MemoryDisk implements Disk {
       this.#store(batches);
       done(
         null,
-        batches.reduce((sum, { ops }) => sum + bytesOf(ops ?? []), 0),
+        batches.reduce((sum, { ops }) => sum + batchBytes(ops ?? []), 0),
       );
     });
   }
 
   #later(afterMs: number, callback: () => void): void {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     this.#options.schedule(afterMs, () => {
-      if (life === this.#life) callback();
+      if (incarnation === this.#incarnation) callback();
     });
   }
 
   #store(batches: readonly DiskBatch[]): void {
-    for (const batch of batches) applyBatch(this.#platter, batch);
+    for (const batch of batches) applyBatch(this.#durableAreas, batch);
   }
 }

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { measureCost, messagesOnPaper } from './cost.js';
+import { measureCost, expectedMessageCounts } from './cost.js';
 
 /** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
 const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
@@ -14,11 +14,11 @@ const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhe
   pbft: [4, 5],
 };
 
-describe.each(Object.keys(messagesOnPaper))('the cost of a command under %s', (protocol) => {
+describe.each(Object.keys(expectedMessageCounts))('the cost of a command under %s', (protocol) => {
   test.each([4, 5])('matches the paper and the documentation with %i nodes', async (nodes) => {
     const atLeader = await measureCost(protocol, nodes, 'leader');
     const elsewhere = await measureCost(protocol, nodes, 'other');
-    expect(atLeader.messages).toBe(messagesOnPaper[protocol]?.(nodes));
+    expect(atLeader.messages).toBe(expectedMessageCounts[protocol]?.(nodes));
     expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
     const { messages, bytes, messagesAfter, writes } = atLeader;
     const row = [

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { nextChance, nextInt, pick, seedRandom } from '../../core/index.js';
 import { runnableProtocols } from '../../facts.js';
-import { parseScript, play } from '../../scenario/index.js';
-import { VirtualStage } from './virtual-stage.js';
+import { parseScript, runScenario } from '../../scenario/index.js';
+import { VirtualDriver } from './virtual-stage.js';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
@@ -25,7 +25,7 @@ const graphsOfFour = Array.from({ length: 2 ** pairs.length }, (_, graph): Graph
 }).filter(hasQuorum);
 
 /** Samples a topology with a fully connected majority. Other links may be cut in one or both directions. */
-function drawGraph(seed: number): Graph {
+function sampleGraph(seed: number): Graph {
   const random = seedRandom(seed, 'few links');
   const count = pick(random, [5, 7]);
   const first = nextInt(random, 0, count - 1);
@@ -41,7 +41,7 @@ function drawGraph(seed: number): Graph {
 async function failureOf(...lines: readonly string[]): Promise<string | null> {
   const script = `${lines.join('\n')}\n`;
   const steps = parseScript(script).map(({ step }) => step);
-  const { failure } = await play(steps, new VirtualStage());
+  const { failure } = await runScenario(steps, new VirtualDriver());
   return failure === null ? null : `${failure.why}:\n${script}`;
 }
 
@@ -69,7 +69,7 @@ describe.each(runnableProtocols('log').filter((name) => name !== 'pbft'))(
     test.each(seeds)(
       'elects a leader and commits soon after partial and one-way cuts with uneven logs: graph %i',
       async (seed) => {
-        const graph = drawGraph(seed);
+        const graph = sampleGraph(seed);
         const failure = await failureOf(
           `cluster ${graph.count} ${protocol} seed ${seed}`,
           'run until leader',

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { AnyProtocol } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { formatScript, messages, nodes, type PlainStep, Player, type Step } from '../../scenario/index.js';
+import { formatScript, messages, nodes, type PlainStep, ScenarioRunner, type Step } from '../../scenario/index.js';
 import { withProcess } from '../testing/index.js';
-import { VirtualStage } from './virtual-stage.js';
+import { VirtualDriver } from './virtual-stage.js';
 
 const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 40;
 const voters = 5;
@@ -93,14 +93,14 @@ const scenario = fc
  * Runs the steps that are possible and skips the rest. Returns any violation together with a scenario that
  * reproduces it, or null.
  */
-async function findFall(steps: readonly Step[], protocol: AnyProtocol): Promise<string | null> {
-  const stage = new VirtualStage(() => protocol);
-  const player = new Player(stage);
+async function findViolation(steps: readonly Step[], protocol: AnyProtocol): Promise<string | null> {
+  const driver = new VirtualDriver(() => protocol);
+  const runner = new ScenarioRunner(driver);
   const done: Step[] = [];
   for (const [at, step] of steps.entries()) {
-    const { why } = await player.take(step, at);
-    if (why === null || stage.fall !== null || step.type === 'runUntil') done.push(step);
-    if (stage.fall !== null || (why !== null && step.type === 'runUntil'))
+    const { why } = await runner.runStep(step, at);
+    if (why === null || driver.violation !== null || step.type === 'runUntil') done.push(step);
+    if (driver.violation !== null || (why !== null && step.type === 'runUntil'))
       return `${why}\n${formatScript(done)}`;
   }
   return null;
@@ -115,7 +115,7 @@ function known(): AnyProtocol {
 describe('random scenarios', () => {
   test('violate no invariant and end with equal stores after healing', async () => {
     const property = fc.asyncProperty(scenario, async (steps) => {
-      expect(await findFall(steps, known())).toBeNull();
+      expect(await findViolation(steps, known())).toBeNull();
     });
     await fc.assert(property, { numRuns: runs, seed: 20 });
   });
@@ -129,10 +129,10 @@ describe('random scenarios', () => {
           return { ...effect, ops: effect.ops.filter(({ kind }) => kind !== 'set') };
         }),
     }));
-    const property = fc.asyncProperty(scenario, async (steps) => (await findFall(steps, protocol)) === null);
+    const property = fc.asyncProperty(scenario, async (steps) => (await findViolation(steps, protocol)) === null);
     const { failed, counterexample } = await fc.check(property, { numRuns: 20, seed: 20 });
     expect(failed).toBe(true);
     const [steps = []] = counterexample ?? [];
-    expect(await findFall(steps, protocol)).toMatch(/^promise-needs-disk violated at n\d: .*\ncluster 5 raft/s);
+    expect(await findViolation(steps, protocol)).toMatch(/^promise-needs-disk violated at n\d: .*\ncluster 5 raft/s);
   });
 });

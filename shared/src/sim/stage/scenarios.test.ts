@@ -7,11 +7,11 @@ import {
   formatStep,
   parseScript,
   parseStep,
-  play,
+  runScenario,
   rewriteScript,
   ScenarioError,
 } from '../../scenario/index.js';
-import { VirtualStage } from './virtual-stage.js';
+import { VirtualDriver } from './virtual-stage.js';
 
 const root = path.join(import.meta.dirname, '../..');
 /**
@@ -26,27 +26,27 @@ const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
 /** Transcripts are always compared, so a sample is enough for the determinism check. */
 const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
 
-async function playSource(source: string) {
+async function runSource(source: string) {
   const script = parseScript(source);
   const steps = script.map(({ step }) => step);
-  return { script, played: await play(steps, new VirtualStage()) };
+  return { script, result: await runScenario(steps, new VirtualDriver()) };
 }
 
 describe('scenario files', () => {
   test.each(files)('%s matches its transcript', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
-    const { script, played } = await playSource(source);
-    if (rewrites && played.failure === null) {
-      writeFileSync(path.join(root, file), rewriteScript(source, played));
+    const { script, result } = await runSource(source);
+    if (rewrites && result.failure === null) {
+      writeFileSync(path.join(root, file), rewriteScript(source, result));
     } else {
-      expect(describeDifference(script, played) ?? 'as it is written').toBe('as it is written');
+      expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
     }
   });
 
   test.each(repeated)('%s gives an identical transcript when run twice', async (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
-    const [first, second] = [await playSource(source), await playSource(source)];
-    expect(rewriteScript(source, second.played)).toBe(rewriteScript(source, first.played));
+    const [first, second] = [await runSource(source), await runSource(source)];
+    expect(rewriteScript(source, second.result)).toBe(rewriteScript(source, first.result));
   });
 
   test('are found in the source tree', () => {
@@ -56,13 +56,13 @@ describe('scenario files', () => {
 
 describe('docs/scenarios.md', () => {
   const page = readFileSync(path.join(root, '../../docs/scenarios.md'), 'utf8');
-  const story = /```scenario\n([^`]*)```/.exec(page)?.[1] ?? '';
+  const example = /```scenario\n([^`]*)```/.exec(page)?.[1] ?? '';
   const rows = page.split('\n').filter((row) => row.startsWith('| `'));
   const examples = rows.map((row) => /`([^`]+)` \|$/.exec(row)?.[1]?.replace('\\|', '|') ?? row);
 
   test('has an example scenario that matches its transcript', async () => {
-    const { script, played } = await playSource(story);
-    expect(describeDifference(script, played) ?? 'as it is written').toBe('as it is written');
+    const { script, result } = await runSource(example);
+    expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
   });
 
   test.each(examples)('has an example command that parses: %s', (example) => {
@@ -73,13 +73,13 @@ describe('docs/scenarios.md', () => {
     const named = rows.flatMap((row) =>
       [...(row.split('|')[1] ?? '').matchAll(/`(\w+)/g)].map((match) => match[1]),
     );
-    const known = /write (.*), quietly and/.exec(refusalOf('explode'))?.[1]?.split(', ') ?? [];
+    const known = /write (.*), quietly and/.exec(errorOf('explode'))?.[1]?.split(', ') ?? [];
     expect(known.length).toBeGreaterThan(20);
     expect(named).toEqual(expect.arrayContaining(known));
   });
 });
 
-function refusalOf(command: string): string {
+function errorOf(command: string): string {
   try {
     parseStep(command);
   } catch (error) {

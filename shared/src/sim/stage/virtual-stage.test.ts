@@ -1,29 +1,29 @@
 import { describe, expect, test } from 'vitest';
 import { type AnyProtocol, AssertionFailed, type Effect } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { type Played, parseScript, play } from '../../scenario/index.js';
+import { type ScenarioResult, parseScript, runScenario } from '../../scenario/index.js';
 import { withProcess } from '../testing/index.js';
-import { VirtualStage } from './virtual-stage.js';
+import { VirtualDriver } from './virtual-stage.js';
 
 const raft = findProtocol('raft');
 if (raft === null) throw new Error('there is no raft');
 const known: AnyProtocol = raft;
 
 /** Runs commands, one per line. */
-function played(commands: string, protocol: AnyProtocol = known): Promise<Played> {
+function runCommands(commands: string, protocol: AnyProtocol = known): Promise<ScenarioResult> {
   const steps = parseScript(commands).map(({ step }) => step);
-  return play(steps, new VirtualStage((name) => (name === protocol.name ? protocol : null)));
+  return runScenario(steps, new VirtualDriver((name) => (name === protocol.name ? protocol : null)));
 }
 
 async function failureOf(commands: string, protocol?: AnyProtocol): Promise<string> {
-  const { failure } = await played(commands, protocol);
+  const { failure } = await runCommands(commands, protocol);
   if (failure === null) throw new Error('nothing failed');
   return `step ${failure.step + 1}: ${failure.why}`;
 }
 
 /** Runs a scenario that must pass and returns the transcript of its last step. */
 async function lastTranscript(commands: string): Promise<readonly string[]> {
-  const { transcripts, failure } = await played(commands);
+  const { transcripts, failure } = await runCommands(commands);
   expect(failure).toBeNull();
   return transcripts.at(-1) ?? [];
 }
@@ -71,7 +71,7 @@ describe('scenario failures', () => {
     }));
     const forgetful: AnyProtocol = {
       ...forgetting,
-      rules: { createChecker: () => ({ rules: [], afterStep: () => null, afterCrash: () => undefined }) },
+      invariants: { createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }) },
     };
     const why = await failureOf('cluster 3 raft\nrun until leader\nput /x 1 at 2\nrun 1s', forgetful);
     expect(why).toContain('step 4: equal-stores violated at n1: Applying the same entries produces the same store.');
@@ -80,8 +80,8 @@ describe('scenario failures', () => {
   test.each([
     ['expect leader', 'expected leader, but no node leads'],
     ['expect all are leader', 'expected all is leader, but n1 is follower, n2 is follower, n3 is follower'],
-    ['expect 2 has reign 3', 'expected 2 has reign 3, but n2 has reign 0'],
-    ['expect leader has reign 3', 'but there is no leader now: write run until leader first'],
+    ['expect 2 has epoch 3', 'expected 2 has epoch 3, but n2 has epoch 0'],
+    ['expect leader has epoch 3', 'but there is no leader now: write run until leader first'],
     ['expect 1 follows 2', 'but n1 follows no leader'],
     ['expect /x = 1 at 3', 'expected /x = 1 at 3, but n3 has no /x'],
     ['expect not /x is absent', 'but n1 has no /x, n2 has no /x, n3 has no /x'],
@@ -105,7 +105,7 @@ describe('scenario failures', () => {
     ['fire heartbeat at 2', 'n2 has no timer heartbeat now: there is election'],
     ['deliver messages', 'no such message is held: none is held at all; write hold before'],
     ['cluster 3 raft', 'there is a cluster already: one for each scenario'],
-    ['expect 1 has luck 3', 'nodes of this protocol have no luck: write reign, leader, firstIndex'],
+    ['expect 1 has luck 3', 'nodes of this protocol have no luck: write epoch, leader, firstIndex'],
     ['expect write answered', 'no request is called write: write as write after one'],
   ])('explains why "%s" cannot be performed', async (step, why) => {
     expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(`step 3: ${why}`);
@@ -127,9 +127,9 @@ describe('scenario failures', () => {
   );
 
   test('fails a step without a cluster and passes an empty scenario', async () => {
-    const stage = new VirtualStage();
-    expect((await play([{ type: 'settle' }], stage)).failure?.why).toContain('there is no cluster yet');
-    expect(await play([], stage)).toEqual({ transcripts: [], failure: null });
+    const driver = new VirtualDriver();
+    expect((await runScenario([{ type: 'settle' }], driver)).failure?.why).toContain('there is no cluster yet');
+    expect(await runScenario([], driver)).toEqual({ transcripts: [], failure: null });
   });
 
   test('rejects a write failure on a node that is down', async () => {
@@ -164,7 +164,7 @@ describe('scenario failures', () => {
 
 describe('VirtualDriver', () => {
   test('omits a quiet step from the transcript', async () => {
-    const { transcripts } = await played('cluster 3 raft\nquietly run 1s\nrun 1s');
+    const { transcripts } = await runCommands('cluster 3 raft\nquietly run 1s\nrun 1s');
     expect(transcripts.map(({ length }) => length)).toEqual([1, 0, 0]);
   });
 
@@ -214,7 +214,7 @@ describe('VirtualDriver', () => {
 
   test('resolves majority and minority only while a partition lasts', async () => {
     const lines = await lastTranscript('cluster 5 raft\npartition 2 4\ncrash minority\nrestart down');
-    expect(lines).toEqual(['0ms n2 n4: is follower, reign 0']);
+    expect(lines).toEqual(['0ms n2 n4: is follower, epoch 0']);
     const healed = 'cluster 5 raft\npartition 2 4\nheal\ncrash minority';
     expect(await failureOf(healed)).toContain('the cluster has no such side now');
   });
@@ -261,8 +261,8 @@ describe('VirtualDriver', () => {
   });
 
   test('samples different election timeouts for different seeds', async () => {
-    const first = await played('cluster 3 raft seed 1\nrun until leader');
-    const second = await played('cluster 3 raft seed 2\nrun until leader');
+    const first = await runCommands('cluster 3 raft seed 1\nrun until leader');
+    const second = await runCommands('cluster 3 raft seed 2\nrun until leader');
     expect(first.transcripts).not.toEqual(second.transcripts);
   });
 });

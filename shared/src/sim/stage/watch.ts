@@ -6,24 +6,24 @@ import type {
   ProcessEvent,
   Violation,
 } from '../../core/index.js';
-import type { Fall } from '../../scenario/index.js';
-import { sentenceOf } from '../sentences.js';
+import type { ScenarioViolation } from '../../scenario/index.js';
+import { describeInvariant } from '../sentences.js';
 import { StoreDigestChecker } from '../store-digests.js';
 
 /** Checks the invariants after every server step and records the first violation. */
-export class Watch {
+export class InvariantMonitor {
   readonly #checker: InvariantChecker<unknown, unknown>;
   readonly #nowMs: () => number;
   readonly #digests = new StoreDigestChecker();
-  #fall: Fall | null = null;
+  #violation: ScenarioViolation | null = null;
 
   constructor(protocol: AnyProtocol, voters: readonly NodeId[], options: unknown, nowMs: () => number) {
-    this.#checker = protocol.rules.createChecker(voters, options);
+    this.#checker = protocol.invariants.createChecker(voters, options);
     this.#nowMs = nowMs;
   }
 
-  get fall(): Fall | null {
-    return this.#fall;
+  get violation(): ScenarioViolation | null {
+    return this.#violation;
   }
 
   afterStep(
@@ -34,16 +34,16 @@ export class Watch {
   ): void {
     const violation =
       this.#checker.afterStep(node, state, event, effects) ?? this.#digests.check(node, event);
-    if (violation !== null) this.fell(violation);
+    if (violation !== null) this.reportViolation(violation);
   }
 
   afterCrash(node: NodeId): void {
     this.#checker.afterCrash(node);
   }
 
-  fell(violation: Violation): void {
-    if (this.#fall !== null) return;
-    const sentence = sentenceOf(this.#checker.rules, violation.rule);
-    this.#fall = { ...violation, sentence, atMs: this.#nowMs() };
+  reportViolation(violation: Violation): void {
+    if (this.#violation !== null) return;
+    const sentence = describeInvariant(this.#checker.invariants, violation.rule);
+    this.#violation = { ...violation, sentence, atMs: this.#nowMs() };
   }
 }

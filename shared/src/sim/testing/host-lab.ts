@@ -1,36 +1,36 @@
-import type { Effect, NodeId, Notice, ProcessEvent } from '../../core/index.js';
+import type { Effect, NodeId, ClientNotification, ProcessEvent } from '../../core/index.js';
 import {
   type Clock,
   type Crypto,
   createRun,
-  Host,
-  type HostOptions,
+  Runtime,
+  type RuntimeOptions,
   type Network,
-  type RequestAnswer,
+  type RequestResult,
   type RunSpec,
-  readImage,
-  restoreHost,
+  parseCheckpoint,
+  restoreRuntime,
 } from '../../host/index.js';
-import { everything, type TraceEvent } from '../../trace/index.js';
+import { unlimitedTrace, type TraceEvent } from '../../trace/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import { createMemoryDisk, type MemoryDisk } from '../disk/memory-disk.js';
 import { Scheduler } from '../scheduler.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';
 
-export type Step = {
+export type RecordedStep = {
   readonly instance: string;
   readonly event: ProcessEvent<unknown>;
   readonly effects: readonly Effect<unknown>[];
 };
 
-export type LabOptions = {
+export type HarnessOptions = {
   readonly nodes: number;
   /** Transit time of a frame in ms. */
   readonly transitMs?: number;
   readonly flushMs?: number;
   readonly toy?: ToyOptions;
   readonly crypto?: (node: NodeId, scheduler: Scheduler) => Crypto;
-  readonly host?: Partial<HostOptions>;
+  readonly runtime?: Partial<RuntimeOptions>;
   /** Called for each frame. Returning false drops it. */
   readonly passes?: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
 };
@@ -39,98 +39,98 @@ export type LabOptions = {
  * Synchronous test crypto whose signature is the signer's name and the signed bytes, so that any change is
  * detected.
  */
-export function honestCrypto(self: NodeId): Crypto {
-  const seal = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
+export function fakeCrypto(self: NodeId): Crypto {
+  const signatureOf = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
   const encode = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
   const decode = (bytes: Uint8Array): string =>
     Array.from(bytes, (code) => String.fromCharCode(code)).join('');
   return {
-    sign: (bytes, done) => done(encode(seal(self, bytes))),
-    verify: (signer, bytes, signature, done) => done(decode(signature) === seal(signer, bytes)),
+    sign: (bytes, done) => done(encode(signatureOf(self, bytes))),
+    verify: (signer, bytes, signature, done) => done(decode(signature) === signatureOf(signer, bytes)),
   };
 }
 
-export const labRun = 'run1';
+export const harnessRun = 'run1';
 
 /**
  * One node of a `RuntimeHarness`. Its disk survives crashes, and it records every step, trace event and
  * failure.
  */
-export class LabNode {
+export class HarnessNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
-  readonly #lab: Lab;
-  #host: Host | null = null;
-  life = 0;
-  steps: Step[] = [];
+  readonly #harness: RuntimeHarness;
+  #runtime: Runtime | null = null;
+  incarnation = 0;
+  steps: RecordedStep[] = [];
   trace: TraceEvent[] = [];
   readonly failures: string[] = [];
   readonly violations: string[] = [];
   readonly indications: unknown[] = [];
-  readonly notices: Notice[] = [];
+  readonly notices: ClientNotification[] = [];
   /** The requested links, each as its owner and peer. */
-  readonly wishes = new Set<string>();
+  readonly requestedLinks = new Set<string>();
 
-  constructor(id: NodeId, lab: Lab) {
+  constructor(id: NodeId, harness: RuntimeHarness) {
     this.id = id;
-    this.#lab = lab;
+    this.#harness = harness;
     this.disk = createMemoryDisk({
-      schedule: (afterMs, callback) => void lab.scheduler.schedule(afterMs, callback),
-      flushMs: () => lab.options.flushMs ?? 1,
+      schedule: (afterMs, callback) => void harness.scheduler.schedule(afterMs, callback),
+      flushMs: () => harness.options.flushMs ?? 1,
     });
   }
 
-  get host(): Host {
-    if (this.#host === null) throw new Error(`${this.id} is down`);
-    return this.#host;
+  get runtime(): Runtime {
+    if (this.#runtime === null) throw new Error(`${this.id} is down`);
+    return this.#runtime;
   }
 
   get isUp(): boolean {
-    return this.#host !== null;
+    return this.#runtime !== null;
   }
 
   /** Starts a runtime without any run. */
   boot(): void {
-    this.life += 1;
-    this.#host = new Host({ self: this.id, life: this.life, ...this.#options() });
-    for (const peer of this.#lab.nodes) if (peer.id !== this.id) this.#host.peerUp(peer.id);
+    this.incarnation += 1;
+    this.#runtime = new Runtime({ self: this.id, incarnation: this.incarnation, ...this.#options() });
+    for (const peer of this.#harness.nodes) if (peer.id !== this.id) this.#runtime.peerUp(peer.id);
   }
 
   /** Replaces the runtime with one restored from a checkpoint. Throws a `CheckpointError` if that fails. */
-  goOn(image: Uint8Array): void {
-    const read = readImage(image);
-    this.#host = new Host({ ...this.#options(), self: read.self, life: read.life });
-    restoreHost(this.#host, read, () => toyProtocol);
+  restoreFromCheckpoint(checkpoint: Uint8Array): void {
+    const read = parseCheckpoint(checkpoint);
+    this.#runtime = new Runtime({ ...this.#options(), self: read.self, incarnation: read.incarnation });
+    restoreRuntime(this.#runtime, read, () => toyProtocol);
   }
 
-  #options(): Omit<HostOptions, 'self' | 'life'> {
-    const { scheduler, options, nodes } = this.#lab;
-    const { life } = this;
-    const alive = (): boolean => this.life === life && this.#host !== null;
+  #options(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+    const { scheduler, options, nodes } = this.#harness;
+    const { incarnation } = this;
+    const alive = (): boolean => this.incarnation === incarnation && this.#runtime !== null;
     const network: Network = {
-      send: (to, frame) => this.#lab.carry(this.id, to, frame),
+      send: (to, frame) => this.#harness.carry(this.id, to, frame),
       connect: (peer, owner, done) => {
-        this.wishes.add(`${owner} ${peer}`);
-        scheduler.schedule(this.#lab.options.transitMs ?? 1, () => {
+        this.requestedLinks.add(`${owner} ${peer}`);
+        scheduler.schedule(this.#harness.options.transitMs ?? 1, () => {
           if (alive()) done(nodes.some((node) => node.id === peer && node.isUp));
         });
       },
-      disconnect: (peer, owner) => this.wishes.delete(`${owner} ${peer}`),
+      disconnect: (peer, owner) => this.requestedLinks.delete(`${owner} ${peer}`),
     };
     return {
       createRun,
       // A different seed for each node and incarnation, because equal seeds would time out together forever.
-      seed: life * 1_000 + nodes.indexOf(this),
+      seed: incarnation * 1_000 + nodes.indexOf(this),
       ports: {
         disk: this.disk,
         network,
-        clock: this.#lab.clock(alive),
-        crypto: options.crypto?.(this.id, scheduler) ?? honestCrypto(this.id),
+        clock: this.#harness.clock(alive),
+        crypto: options.crypto?.(this.id, scheduler) ?? fakeCrypto(this.id),
       },
       wallMs: () => scheduler.nowMs,
       onTrace: (events) => this.trace.push(...events),
       traceEveryMs: 10,
-      traceLimits: everything,
+      traceLimits: unlimitedTrace,
       onFailure: (why, cause) => {
         this.failures.push(`${why}: ${cause.message}`);
         this.crash();
@@ -140,43 +140,43 @@ export class LabNode {
       onNotify: (_run, notice) => this.notices.push(notice),
       onStep: (_run, instance, _state, event, effects) => this.steps.push({ instance, event, effects }),
       membershipOf: () => ({ servers: nodes.map(({ id }) => id), isGroup: false, removed: [] }),
-      ...options.host,
+      ...options.runtime,
     };
   }
 
   crash(survivingWrites = 0): void {
-    this.#host?.close();
-    this.#host = null;
+    this.#runtime?.close();
+    this.#runtime = null;
     this.disk.crash(survivingWrites);
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    this.#host?.receive(from, frame);
+    this.#runtime?.receive(from, frame);
   }
 
   /** Makes the node's `Process` return these effects, by sending it a `do` message. */
-  do(effects: readonly ToyEffect[], instance = 'server'): void {
-    this.hear('puppeteer', { type: 'do', effects }, instance);
+  performEffects(effects: readonly ToyEffect[], instance = 'server'): void {
+    this.injectMessage('puppeteer', { type: 'do', effects }, instance);
   }
 
   /** Delivers a message to the node immediately, as if `from` had sent it. */
-  hear(from: NodeId, message: unknown, instance = 'server', run = labRun): void {
+  injectMessage(from: NodeId, message: unknown, instance = 'server', run = harnessRun): void {
     this.receive(from, messageFrame(message, instance, run));
   }
 
   /** Sends a text from this node's server to another node's server. */
-  say(to: LabNode, text: string): void {
-    this.do([{ type: 'send', to: to.id, message: { type: 'say', text } }]);
+  sendText(to: HarnessNode, text: string): void {
+    this.performEffects([{ type: 'send', to: to.id, message: { type: 'say', text } }]);
   }
 
-  request(kind: 'propose' | 'read', operation: Uint8Array): RequestAnswer[] {
-    const answers: RequestAnswer[] = [];
-    this.host.request(labRun, kind, operation, (answer) => answers.push(answer));
+  request(kind: 'propose' | 'read', operation: Uint8Array): RequestResult[] {
+    const answers: RequestResult[] = [];
+    this.runtime.request(harnessRun, kind, operation, (answer) => answers.push(answer));
     return answers;
   }
 
   /** Returns the events of one type that the `Process` has received, oldest first. */
-  seen<Type extends ProcessEvent<ToyMessage>['type']>(
+  eventsOfType<Type extends ProcessEvent<ToyMessage>['type']>(
     type: Type,
     instance = 'server',
   ): Extract<ProcessEvent<ToyMessage>, { type: Type }>[] {
@@ -189,7 +189,7 @@ export class LabNode {
 
   /** Returns the texts that the node has received, oldest first. */
   texts(): string[] {
-    return this.seen('deliver').flatMap(({ message }) => {
+    return this.eventsOfType('deliver').flatMap(({ message }) => {
       if (message.type === 'claim') return [message.claim.body.text];
       return message.type === 'say' ? [message.text] : [];
     });
@@ -204,7 +204,7 @@ export class LabNode {
 let outsiderMessages = 0;
 
 /** Encodes a message frame from outside the harness, with a unique message number. */
-export function messageFrame(body: unknown, to = 'server', run = labRun): Uint8Array {
+export function messageFrame(body: unknown, to = 'server', run = harnessRun): Uint8Array {
   outsiderMessages += 1;
   return encodeFrame({
     kind: 'message',
@@ -212,7 +212,7 @@ export function messageFrame(body: unknown, to = 'server', run = labRun): Uint8A
     from: to,
     to,
     message: outsiderMessages,
-    life: 1,
+    incarnation: 1,
     clock: 0,
     body,
   });
@@ -222,19 +222,19 @@ export function messageFrame(body: unknown, to = 'server', run = labRun): Uint8A
  * A test harness that runs several runtimes in virtual time over ordered links, by default with the toy
  * protocol.
  */
-export class Lab {
+export class RuntimeHarness {
   readonly scheduler = new Scheduler();
-  readonly options: LabOptions;
-  readonly nodes: readonly LabNode[];
+  readonly options: HarnessOptions;
+  readonly nodes: readonly HarnessNode[];
   #asleepMs = 0;
-  #stoodStillMs = 0;
+  #clockStoppedMs = 0;
 
-  constructor(options: LabOptions) {
+  constructor(options: HarnessOptions) {
     this.options = options;
-    this.nodes = Array.from({ length: options.nodes }, (_, i) => new LabNode(`n${i + 1}`, this));
+    this.nodes = Array.from({ length: options.nodes }, (_, i) => new HarnessNode(`n${i + 1}`, this));
   }
 
-  node(number: number): LabNode {
+  node(number: number): HarnessNode {
     const node = this.nodes[number - 1];
     if (node === undefined) throw new RangeError(`there is no node ${number}`);
     return node;
@@ -250,11 +250,11 @@ export class Lab {
     return this;
   }
 
-  startRun(node: LabNode, spec: Partial<RunSpec> = {}, ready?: () => void): void {
+  startRun(node: HarnessNode, spec: Partial<RunSpec> = {}, ready?: () => void): void {
     const voters = this.nodes.map(({ id }) => id);
     const options = this.options.toy ?? {};
     const instances = ['server', 'client'];
-    node.host.startRun({ run: labRun, protocol: toyProtocol, voters, options, instances, ...spec }, ready);
+    node.runtime.startRun({ run: harnessRun, protocol: toyProtocol, voters, options, instances, ...spec }, ready);
   }
 
   /** Advances virtual time. */
@@ -270,14 +270,14 @@ export class Lab {
   }
 
   /** Simulates sleep on machines whose monotonic clock stops, so that only the date advances. */
-  standStill(forMs: number): void {
-    this.#stoodStillMs += forMs;
+  sleepWithStoppedClock(forMs: number): void {
+    this.#clockStoppedMs += forMs;
   }
 
   clock(alive: () => boolean): Clock {
     const clock = this.scheduler.clock(alive);
     const nowMs = (): number => clock.nowMs() + this.#asleepMs;
-    return { nowMs, dateMs: () => nowMs() + this.#stoodStillMs, schedule: clock.schedule };
+    return { nowMs, dateMs: () => nowMs() + this.#clockStoppedMs, schedule: clock.schedule };
   }
 
   /** Delivers a frame after the transit time. Returns false if the receiver is not a node of the harness. */

@@ -1,5 +1,5 @@
 /** PBFT options that produce checkpoints, full windows and view changes within a few hundred steps. */
-export const smallGroup = {
+export const smallPbftOptions = {
   checkpointInterval: 4,
   window: 8,
   requestsPerBatchMax: 4,

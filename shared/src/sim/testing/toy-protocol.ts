@@ -43,13 +43,13 @@ export type ToyState = {
   readonly self: string;
   readonly on: { readonly [event: string]: readonly ToyEffect[] };
   readonly random: RandomState;
-  readonly heard: { [from: string]: number };
+  readonly receivedCounts: { [from: string]: number };
   events: number;
   lastText: string;
-  lastDraw: number;
+  lastSample: number;
   lastIndex: Index;
   role: string;
-  asked: { readonly index: Index; readonly request: RequestId }[];
+  pending: { readonly index: Index; readonly request: RequestId }[];
 };
 
 type ToyEvent = ProcessEvent<ToyMessage>;
@@ -62,19 +62,19 @@ function create({ self, options, seed }: { self: string; options: ToyOptions; se
     self,
     on: options.on ?? {},
     random: seedRandom(seed, 'toy'),
-    heard: {},
+    receivedCounts: {},
     events: 0,
     lastText: '',
-    lastDraw: 0,
+    lastSample: 0,
     lastIndex: 0,
     role: 'toy',
-    asked: [],
+    pending: [],
   };
 }
 
 function step(state: ToyState, event: ToyEvent): ToyEffect[] {
   state.events += 1;
-  state.lastDraw = nextUint32(state.random);
+  state.lastSample = nextUint32(state.random);
   return [...react(state, event), ...(state.on[event.type] ?? [])];
 }
 
@@ -84,8 +84,8 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
       state.lastIndex = event.disk.snapshot?.index ?? 0;
       return [];
     case 'deliver':
-      state.heard[event.from] = (state.heard[event.from] ?? 0) + 1;
-      return hear(state, event.from, event.message);
+      state.receivedCounts[event.from] = (state.receivedCounts[event.from] ?? 0) + 1;
+      return onMessage(state, event.from, event.message);
     case 'propose':
     case 'read':
       return [
@@ -98,9 +98,9 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
     case 'executed':
       return event.outcomes.flatMap(({ index, result }) => {
         state.lastIndex = Math.max(state.lastIndex, index);
-        const asked = state.asked.find((one) => one.index === index);
-        state.asked = state.asked.filter((one) => one.index !== index);
-        return asked === undefined ? [] : [answer(state, asked.request, result)];
+        const pending = state.pending.find((one) => one.index === index);
+        state.pending = state.pending.filter((one) => one.index !== index);
+        return pending === undefined ? [] : [answer(state, pending.request, result)];
       });
     case 'queried':
       return [answer(state, event.query, event.result)];
@@ -109,7 +109,7 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
   }
 }
 
-function hear(state: ToyState, from: string, message: ToyMessage): ToyEffect[] {
+function onMessage(state: ToyState, from: string, message: ToyMessage): ToyEffect[] {
   switch (message.type) {
     case 'say':
       state.lastText = message.text;
@@ -138,8 +138,8 @@ function ask(
 ): ToyEffect[] {
   if (kind === 'read') return [{ type: 'query', query: request, operation, atIndex: state.lastIndex }];
   state.lastIndex += 1;
-  state.asked.push({ index: state.lastIndex, request });
-  return [{ type: 'commit', entries: [{ index: state.lastIndex, reign: 1, command: operation }] }];
+  state.pending.push({ index: state.lastIndex, request });
+  return [{ type: 'commit', entries: [{ index: state.lastIndex, epoch: 1, command: operation }] }];
 }
 
 function send(to: string, message: ToyMessage, instance?: string): ToyEffect {
@@ -154,13 +154,13 @@ function observe(state: ToyState): Observation {
   assert(state.role !== unshowable, 'a toy can be shown');
   return {
     role: state.role,
-    reign: 1,
+    epoch: 1,
     leader: null,
     firstIndex: 1,
     lastIndex: state.lastIndex,
     commitIndex: state.lastIndex,
     appliedIndex: state.lastIndex,
-    logReigns: [],
+    logEpochs: [],
     detail: { events: state.events },
   };
 }
@@ -199,18 +199,18 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
   parseOptions: (given) => given as ToyOptions,
   parseMessage,
   senderOf: () => 'participant',
-  signed: { partsOf: signedParts },
+  signed: { statementsIn: signedParts },
   describe: (message) => ({
     kind: message.type,
-    reign: 1,
+    epoch: 1,
     entries: 0,
     summary: message.type === 'say' ? { text: message.text } : {},
   }),
-  bears: {
-    drawOptions: () => ({}),
+  faultModel: {
+    sampleOptions: () => ({}),
   },
-  rules: {
-    createChecker: () => ({ rules: [], afterStep: () => null, afterCrash: () => undefined }),
-    provingNotes: ['a-vote'],
+  invariants: {
+    createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
+    evidenceNotes: ['a-vote'],
   },
 };

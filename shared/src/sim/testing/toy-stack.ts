@@ -1,10 +1,10 @@
 import {
   type AnyProtocol,
-  indications,
+  toIndication,
   type NodeId,
   type Observation,
   type Process,
-  suspicions,
+  toSuspicion,
 } from '../../core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
 
@@ -12,13 +12,13 @@ type DetectorState = { readonly others: readonly NodeId[] };
 
 const shown: Observation = {
   role: 'toy',
-  reign: 0,
+  epoch: 0,
   leader: null,
   firstIndex: 1,
   lastIndex: 0,
   commitIndex: 0,
   appliedIndex: 0,
-  logReigns: [],
+  logEpochs: [],
   detail: {},
 };
 
@@ -70,8 +70,8 @@ export const toyStack: AnyProtocol = {
     broadcast: { process: toyBroadcast, runsAt: 'all' },
     server: {
       ...toyProtocol.instances.server,
-      uses: { detector: suspicions, broadcast: indications },
+      uses: { detector: toSuspicion, broadcast: toIndication },
     },
-    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: indications } },
+    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toIndication } },
   },
 };

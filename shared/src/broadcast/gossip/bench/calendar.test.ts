@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Calendar } from './calendar.js';
+import { CalendarQueue } from './calendar.js';
 
 describe('CalendarQueue', () => {
   it('runs callbacks in order of due time and then of insertion', () => {
-    const calendar = new Calendar();
+    const calendar = new CalendarQueue();
     const called: string[] = [];
     for (const [afterMs, name] of [
       [20, 'late'],
@@ -22,7 +22,7 @@ describe('CalendarQueue', () => {
   });
 
   it('runs callbacks that other callbacks schedule, including those for the same time', () => {
-    const calendar = new Calendar();
+    const calendar = new CalendarQueue();
     const called: number[] = [];
     calendar.add(5, () => {
       calendar.add(0, () => called.push(calendar.nowMs));

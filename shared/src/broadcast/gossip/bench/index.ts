@@ -1,2 +1,2 @@
-export { type Cell, measureCell, type Row, rowsOf } from './table.js';
-export { benchOptions, conditions, type Figures, plan } from './trial.js';
+export { type BenchmarkCell, runBenchmarkCell, type BenchmarkRow, toBenchmarkRows } from './table.js';
+export { benchOptions, benchNetworkConditions, type BroadcastMetrics, benchSchedule } from './trial.js';

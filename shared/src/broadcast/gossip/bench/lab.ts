@@ -1,5 +1,5 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type Effect,
   emptyDisk,
   isDelivery,
@@ -13,13 +13,13 @@ import { gossipServer } from '../gossip.js';
 import { type GossipMessage, messageKey } from '../messages.js';
 import type { GossipOptions } from '../options.js';
 import type { GossipState } from '../state.js';
-import { Calendar } from './calendar.js';
+import { CalendarQueue } from './calendar.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
 /** A process event without its timestamp, which the network adds. */
 type EventBody = GossipEvent extends infer E ? (E extends GossipEvent ? Omit<E, 'now'> : never) : never;
 
-export type LabOptions = {
+export type GossipNetworkOptions = {
   readonly nodes: number;
   readonly seed: number;
   readonly options: GossipOptions;
@@ -42,7 +42,7 @@ export type LabOptions = {
   readonly knowsAll?: boolean;
 };
 
-export type LabNode = {
+export type GossipNetworkNode = {
   readonly id: NodeId;
   readonly index: number;
   state: GossipState;
@@ -51,34 +51,34 @@ export type LabNode = {
   readonly links: Set<NodeId>;
   readonly wants: Set<NodeId>;
   /** The latest version of each timer. Callbacks from earlier versions are ignored. */
-  readonly settings: Map<string, number>;
+  readonly timerVersions: Map<string, number>;
 };
 
 /** Statistics for one broadcast: the nodes that delivered it, the payloads sent and the largest hop count. */
-export type Spread = { delivered: number; payloads: number; lastHop: number };
+export type BroadcastStats = { delivered: number; payloads: number; lastHop: number };
 
 /** The number of messages sent, by kind. */
-export type Counts = { payload: number; ihave: number; graft: number; prune: number; membership: number };
+export type MessageCounts = { payload: number; ihave: number; graft: number; prune: number; membership: number };
 
 /**
  * A lightweight, deterministic simulator that runs thousands of gossip processes in virtual time without
  * runtimes. Links have latency, open on request and lose no messages. Many nodes can be failed at once.
  */
-export class Lab {
-  readonly nodes: readonly LabNode[];
-  readonly counts: Counts = { payload: 0, ihave: 0, graft: 0, prune: 0, membership: 0 };
-  readonly #options: LabOptions;
-  readonly #byId: ReadonlyMap<NodeId, LabNode>;
+export class GossipNetwork {
+  readonly nodes: readonly GossipNetworkNode[];
+  readonly counts: MessageCounts = { payload: 0, ihave: 0, graft: 0, prune: 0, membership: 0 };
+  readonly #options: GossipNetworkOptions;
+  readonly #byId: ReadonlyMap<NodeId, GossipNetworkNode>;
   readonly #ids: readonly NodeId[];
-  readonly #calendar = new Calendar();
+  readonly #calendar = new CalendarQueue();
   readonly #random: RandomState;
   /** The directions, as `from to`, in which messages are dropped although the link stays up. */
   readonly cuts = new Set<string>();
-  readonly #spreads = new Map<string, Spread>();
-  #settings = 0;
+  readonly #broadcastStats = new Map<string, BroadcastStats>();
+  #lastTimerVersion = 0;
   #request = 0;
 
-  constructor(options: LabOptions) {
+  constructor(options: GossipNetworkOptions) {
     this.#options = options;
     this.#random = seedRandom(options.seed, 'lab');
     this.#ids = Array.from({ length: options.nodes }, (_, i) => `n${i}`);
@@ -89,7 +89,7 @@ export class Lab {
       isUp: false,
       links: new Set(),
       wants: new Set(),
-      settings: new Map(),
+      timerVersions: new Map(),
     }));
     this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
     this.nodes.forEach((node, i) => {
@@ -101,7 +101,7 @@ export class Lab {
     return this.#calendar.nowMs;
   }
 
-  get up(): readonly LabNode[] {
+  get up(): readonly GossipNetworkNode[] {
     return this.nodes.filter(({ isUp }) => isUp);
   }
 
@@ -113,27 +113,27 @@ export class Lab {
    * Broadcasts from the given node, or from a random running one. Returns statistics that keep updating as
    * time advances.
    */
-  broadcast(from?: LabNode): Spread {
+  broadcast(from?: GossipNetworkNode): BroadcastStats {
     const { up } = this;
     const node = from ?? up[nextInt(this.#random, 0, up.length - 1)];
     if (node === undefined) throw new RangeError('no node is running');
-    const spread: Spread = { delivered: 0, payloads: 0, lastHop: 0 };
+    const stats: BroadcastStats = { delivered: 0, payloads: 0, lastHop: 0 };
     const { origin } = node.state;
-    const { incarnation, nextSequence: sequence } = origin;
-    this.#spreads.set(messageKey({ origin: node.id, incarnation, sequence }), spread);
+    const { incarnation: originIncarnation, nextSequence: sequence } = origin;
+    this.#broadcastStats.set(messageKey({ origin: node.id, originIncarnation, sequence }), stats);
     this.#request += 1;
     this.#handle(node, {
       type: 'propose',
       request: this.#request,
       operation: new Uint8Array([this.#request]),
     });
-    return spread;
+    return stats;
   }
 
   /** Crashes the given fraction (0 to 1) of the running nodes at once. */
-  fail(part: number): void {
+  failFraction(fraction: number): void {
     const left = [...this.up];
-    const count = Math.round(left.length * part);
+    const count = Math.round(left.length * fraction);
     for (let i = 0; i < count; i++) {
       const [node] = left.splice(nextInt(this.#random, 0, left.length - 1), 1);
       if (node !== undefined) this.crash(node);
@@ -141,9 +141,9 @@ export class Lab {
   }
 
   /** Crashes a node. Its neighbours detect the crash after `detectionMs`. */
-  crash(node: LabNode): void {
+  crash(node: GossipNetworkNode): void {
     node.isUp = false;
-    node.settings.clear();
+    node.timerVersions.clear();
     node.wants.clear();
     for (const id of [...node.links]) {
       const peer = this.#node(id);
@@ -153,7 +153,7 @@ export class Lab {
   }
 
   /** Restarts a crashed node with its persisted incarnation number. */
-  restart(node: LabNode): void {
+  restart(node: GossipNetworkNode): void {
     const { incarnation } = node.state.origin;
     node.state = this.#create(node.id, node.index);
     this.#start(node, { ...emptyDisk, values: { incarnation } });
@@ -177,12 +177,12 @@ export class Lab {
     });
   }
 
-  #start(node: LabNode, disk: DiskImage = emptyDisk): void {
+  #start(node: GossipNetworkNode, disk: DiskContents = emptyDisk): void {
     node.isUp = true;
     this.#handle(node, { type: 'start', disk });
   }
 
-  #node(id: NodeId): LabNode {
+  #node(id: NodeId): GossipNetworkNode {
     const node = this.#byId.get(id);
     if (node === undefined) throw new RangeError(`unknown node ${id}`);
     return node;
@@ -192,15 +192,15 @@ export class Lab {
     this.#calendar.add(afterMs, callback);
   }
 
-  #handle(node: LabNode, body: EventBody): void {
+  #handle(node: GossipNetworkNode, body: EventBody): void {
     if (!node.isUp) return;
     // Mutate the event instead of copying it, because there are millions.
     const event = Object.assign(body, { now: this.#calendar.nowMs }) as GossipEvent;
     const effects = gossipServer.step(node.state, event);
-    for (const effect of effects) this.#carryOut(node, effect, event);
+    for (const effect of effects) this.#performEffect(node, effect, event);
   }
 
-  #carryOut(node: LabNode, effect: Effect<GossipMessage>, event: GossipEvent): void {
+  #performEffect(node: GossipNetworkNode, effect: Effect<GossipMessage>, event: GossipEvent): void {
     switch (effect.type) {
       case 'send':
         return this.#send(node, effect.to, effect.message);
@@ -210,12 +210,12 @@ export class Lab {
         return this.#later(0, () => this.#handle(node, { type: 'persisted', write: effect.write }));
       case 'indicate':
         if (isDelivery(effect.output)) {
-          const spread = this.#spreads.get(messageKey(effect.output));
-          if (spread === undefined) return;
-          spread.delivered += 1;
+          const stats = this.#broadcastStats.get(messageKey(effect.output));
+          if (stats === undefined) return;
+          stats.delivered += 1;
           const hop =
             event.type === 'deliver' && event.message.type === 'gossip' ? event.message.round + 1 : 0;
-          spread.lastHop = Math.max(spread.lastHop, hop);
+          stats.lastHop = Math.max(stats.lastHop, hop);
         }
         return;
       case 'connect':
@@ -227,16 +227,16 @@ export class Lab {
     }
   }
 
-  #setTimer(node: LabNode, timer: string, afterMs: number): void {
-    this.#settings += 1;
-    const setting = this.#settings;
-    node.settings.set(timer, setting);
+  #setTimer(node: GossipNetworkNode, timer: string, afterMs: number): void {
+    this.#lastTimerVersion += 1;
+    const version = this.#lastTimerVersion;
+    node.timerVersions.set(timer, version);
     this.#later(afterMs, () => {
-      if (node.settings.get(timer) === setting) this.#handle(node, { type: 'timeout', timer });
+      if (node.timerVersions.get(timer) === version) this.#handle(node, { type: 'timeout', timer });
     });
   }
 
-  #send(from: LabNode, to: NodeId, message: GossipMessage): void {
+  #send(from: GossipNetworkNode, to: NodeId, message: GossipMessage): void {
     this.#count(message);
     if (this.cuts.has(`${from.id} ${to}`) || (!this.#options.isOpen && !from.links.has(to))) return;
     const node = this.#node(to);
@@ -250,8 +250,8 @@ export class Lab {
     switch (message.type) {
       case 'gossip': {
         this.counts.payload += 1;
-        const spread = this.#spreads.get(messageKey(message.message));
-        if (spread !== undefined) spread.payloads += 1;
+        const stats = this.#broadcastStats.get(messageKey(message.message));
+        if (stats !== undefined) stats.payloads += 1;
         return;
       }
       case 'ihave':
@@ -268,17 +268,17 @@ export class Lab {
    * Returns the latency between two nodes, derived from a hash of the pair and the seed. It is the same in
    * both directions.
    */
-  #latencyMs(a: LabNode, b: LabNode): number {
+  #latencyMs(a: GossipNetworkNode, b: GossipNetworkNode): number {
     const { latencyMinMs, latencyMaxMs, seed } = this.#options;
     let hash = Math.imul(Math.min(a.index, b.index) + 1, 0x9e3779b1) ^ Math.imul(seed, 0x27d4eb2f);
     hash =
       Math.imul(hash ^ (hash >>> 15), 0x85ebca6b) ^ Math.imul(Math.max(a.index, b.index) + 1, 0xc2b2ae35);
     hash = Math.imul(hash ^ (hash >>> 13), 0x2c1b3c6d);
-    const draw = ((hash ^ (hash >>> 16)) >>> 0) / 0x100000000;
-    return latencyMinMs + draw * (latencyMaxMs - latencyMinMs);
+    const fraction = ((hash ^ (hash >>> 16)) >>> 0) / 0x100000000;
+    return latencyMinMs + fraction * (latencyMaxMs - latencyMinMs);
   }
 
-  #connect(node: LabNode, peer: LabNode): void {
+  #connect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
     node.wants.add(peer.id);
     if (node.links.has(peer.id)) return;
     const { detectionMs } = this.#options;
@@ -295,7 +295,7 @@ export class Lab {
   }
 
   /** Closes a link that neither end wants, after the messages in flight have arrived. */
-  #disconnect(node: LabNode, peer: LabNode): void {
+  #disconnect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
     node.wants.delete(peer.id);
     this.#later(this.#latencyMs(node, peer), () => {
       if (!node.links.has(peer.id) || node.wants.has(peer.id) || peer.wants.has(node.id)) return;
@@ -305,7 +305,7 @@ export class Lab {
     });
   }
 
-  #cut(a: LabNode, b: LabNode): void {
+  #cut(a: GossipNetworkNode, b: GossipNetworkNode): void {
     a.links.delete(b.id);
     b.links.delete(a.id);
   }

@@ -1,18 +1,18 @@
-import { type FanOutTrial, type Figures, mean, type OverlayTrial, runFanOut, runOverlay } from './trial.js';
+import { type FanOutResult, type BroadcastMetrics, mean, type OverlayResult, runFanOutExperiment, runOverlayExperiment } from './trial.js';
 
 /** The benchmark results for one overlay size and one fraction of failing nodes, over several seeds. */
-export type Cell = {
+export type BenchmarkCell = {
   readonly nodes: number;
   readonly failing: number;
-  readonly overlay: readonly OverlayTrial[];
-  readonly fanOut: readonly FanOutTrial[];
+  readonly overlay: readonly OverlayResult[];
+  readonly fanOut: readonly FanOutResult[];
 };
 
 /**
  * One row of the benchmark table. Values are means over the seeds, except `reliabilityMin`, which is the
  * worst of all broadcasts.
  */
-export type Row = Figures & {
+export type BenchmarkRow = BroadcastMetrics & {
   readonly nodes: number;
   /**
    * The phase: `stable`, or the fraction of failed nodes, either before (`at once`) or after (`healed`) the
@@ -22,17 +22,17 @@ export type Row = Figures & {
   readonly how: 'plumtree' | 'flooding' | 'fan-out';
 };
 
-export function measureCell(
+export function runBenchmarkCell(
   nodes: number,
   failing: number,
   seeds: readonly number[],
   onSeed: (seed: number) => void,
-): Cell {
-  const overlay: OverlayTrial[] = [];
-  const fanOut: FanOutTrial[] = [];
+): BenchmarkCell {
+  const overlay: OverlayResult[] = [];
+  const fanOut: FanOutResult[] = [];
   for (const seed of seeds) {
-    overlay.push(runOverlay({ nodes, seed, failing }));
-    fanOut.push(runFanOut({ nodes, seed, failing }));
+    overlay.push(runOverlayExperiment({ nodes, seed, failing }));
+    fanOut.push(runFanOutExperiment({ nodes, seed, failing }));
     onSeed(seed);
   }
   return { nodes, failing, overlay, fanOut };
@@ -42,11 +42,11 @@ export function measureCell(
  * Returns the table rows for one overlay size: the stable overlay once, followed by each fraction of failing
  * nodes.
  */
-export function rowsOf(cells: readonly Cell[]): readonly Row[] {
+export function toBenchmarkRows(cells: readonly BenchmarkCell[]): readonly BenchmarkRow[] {
   const [first] = cells;
   if (first === undefined) return [];
   const { nodes } = first;
-  const rows: Row[] = [
+  const rows: BenchmarkRow[] = [
     row(
       nodes,
       'stable',
@@ -104,8 +104,8 @@ export function rowsOf(cells: readonly Cell[]): readonly Row[] {
   return rows;
 }
 
-function row(nodes: number, when: string, how: Row['how'], all: readonly Figures[]): Row {
-  const over = (pick: (figures: Figures) => number): number => mean(all.map(pick));
+function row(nodes: number, when: string, how: BenchmarkRow['how'], all: readonly BroadcastMetrics[]): BenchmarkRow {
+  const over = (pick: (figures: BroadcastMetrics) => number): number => mean(all.map(pick));
   return {
     nodes,
     when,

@@ -1,8 +1,8 @@
 import { type GossipOptions, parseOptions } from '../options.js';
-import { type Counts, Lab, type LabOptions, type Spread } from './lab.js';
+import { type MessageCounts, GossipNetwork, type GossipNetworkOptions, type BroadcastStats } from './lab.js';
 
 /** Metrics for a series of broadcasts, averaged over the series. */
-export type Figures = {
+export type BroadcastMetrics = {
   readonly broadcasts: number;
   /**
    * The mean fraction (0 to 1) of running nodes that a broadcast reached. `reliabilityMin` is the worst case.
@@ -21,25 +21,25 @@ export type Figures = {
  * Metrics for one network before and after some of its nodes fail, for both Plumtree and flooding on the same
  * overlay.
  */
-export type OverlayTrial = {
-  readonly stable: Figures;
-  readonly stableFlooding: Figures;
+export type OverlayResult = {
+  readonly stable: BroadcastMetrics;
+  readonly stableFlooding: BroadcastMetrics;
   /** Metrics for the broadcasts sent before the failures are detected. */
-  readonly atOnce: Figures;
-  readonly healed: Figures;
-  readonly healedFlooding: Figures;
-  readonly shape: Shape;
-  readonly healedShape: Shape;
+  readonly atOnce: BroadcastMetrics;
+  readonly healed: BroadcastMetrics;
+  readonly healedFlooding: BroadcastMetrics;
+  readonly shape: OverlayShape;
+  readonly healedShape: OverlayShape;
 };
 
 /**
  * Metrics for fan-out gossip with full membership: before any failures, with undetected failures, and among
  * the survivors.
  */
-export type FanOutTrial = { readonly stable: Figures; readonly atOnce: Figures; readonly healed: Figures };
+export type FanOutResult = { readonly stable: BroadcastMetrics; readonly atOnce: BroadcastMetrics; readonly healed: BroadcastMetrics };
 
 /** Structural properties of the overlay. */
-export type Shape = {
+export type OverlayShape = {
   /**
    * The fraction of nodes reachable from the first through active views. `spanned` is the same for eager
    * links.
@@ -53,7 +53,7 @@ export type Shape = {
   readonly neighboursMean: number;
 };
 
-export type TrialSize = {
+export type ExperimentParams = {
   readonly nodes: number;
   readonly seed: number;
   /** The fraction of nodes that fail, from 0 to 1. */
@@ -64,7 +64,7 @@ export type TrialSize = {
  * The durations of the benchmark's phases in milliseconds of virtual time, and the number of broadcasts in
  * each.
  */
-export const plan = {
+export const benchSchedule = {
   settleMs: 20_000,
   everyMs: 1_000,
   /** Time to wait after the last broadcast before collecting results. */
@@ -78,7 +78,7 @@ export const plan = {
   healMs: 30_000,
 } as const;
 
-export const conditions = { latencyMinMs: 10, latencyMaxMs: 50, detectionMs: 1_000 } as const;
+export const benchNetworkConditions = { latencyMinMs: 10, latencyMaxMs: 50, detectionMs: 1_000 } as const;
 
 /**
  * The gossip options for the benchmark. Anti-entropy is off, because its repairs would hide what the tree
@@ -86,38 +86,38 @@ export const conditions = { latencyMinMs: 10, latencyMaxMs: 50, detectionMs: 1_0
  */
 export const benchOptions: GossipOptions = parseOptions({ antiEntropyMs: 0, keepaliveMs: 5_000 });
 
-export function runOverlay({ nodes, seed, failing }: TrialSize): OverlayTrial {
-  const lab = new Lab(labOptions(nodes, seed, benchOptions, false));
-  lab.runFor(nodes * joinEveryMs(nodes) + plan.settleMs);
-  measure(lab, plan.forming);
-  const stable = measure(lab, plan.measured);
-  const shape = shapeOf(lab);
-  const stableFlooding = measureFlooding(lab);
-  lab.fail(failing);
-  const atOnce = measure(lab, plan.atOnce, plan.atOnceEveryMs);
-  lab.runFor(plan.healMs);
-  measure(lab, plan.forming);
-  const healed = measure(lab, plan.measured);
-  const healedShape = shapeOf(lab);
-  const healedFlooding = measureFlooding(lab);
+export function runOverlayExperiment({ nodes, seed, failing }: ExperimentParams): OverlayResult {
+  const network = new GossipNetwork(networkOptions(nodes, seed, benchOptions, false));
+  network.runFor(nodes * joinEveryMs(nodes) + benchSchedule.settleMs);
+  measure(network, benchSchedule.forming);
+  const stable = measure(network, benchSchedule.measured);
+  const shape = measureOverlayShape(network);
+  const stableFlooding = measureFlooding(network);
+  network.failFraction(failing);
+  const atOnce = measure(network, benchSchedule.atOnce, benchSchedule.atOnceEveryMs);
+  network.runFor(benchSchedule.healMs);
+  measure(network, benchSchedule.forming);
+  const healed = measure(network, benchSchedule.measured);
+  const healedShape = measureOverlayShape(network);
+  const healedFlooding = measureFlooding(network);
   return { stable, stableFlooding, atOnce, healed, healedFlooding, shape, healedShape };
 }
 
-export function runFanOut({ nodes, seed, failing }: TrialSize): FanOutTrial {
+export function runFanOutExperiment({ nodes, seed, failing }: ExperimentParams): FanOutResult {
   const options = parseOptions({ variant: 'fan-out', fanOutAmong: 'voters' });
-  const lab = new Lab(labOptions(nodes, seed, options, true));
-  lab.runFor(nodes * joinEveryMs(nodes) + plan.settleMs);
-  const stable = measure(lab, plan.measured);
-  lab.fail(failing);
-  const atOnce = measure(lab, plan.atOnce, plan.atOnceEveryMs);
-  const left = lab.up.length;
-  const later = new Lab(labOptions(left, seed, options, true));
-  later.runFor(left * joinEveryMs(left) + plan.settleMs);
-  return { stable, atOnce, healed: measure(later, plan.measured) };
+  const network = new GossipNetwork(networkOptions(nodes, seed, options, true));
+  network.runFor(nodes * joinEveryMs(nodes) + benchSchedule.settleMs);
+  const stable = measure(network, benchSchedule.measured);
+  network.failFraction(failing);
+  const atOnce = measure(network, benchSchedule.atOnce, benchSchedule.atOnceEveryMs);
+  const left = network.up.length;
+  const later = new GossipNetwork(networkOptions(left, seed, options, true));
+  later.runFor(left * joinEveryMs(left) + benchSchedule.settleMs);
+  return { stable, atOnce, healed: measure(later, benchSchedule.measured) };
 }
 
-function labOptions(nodes: number, seed: number, options: GossipOptions, isOpen: boolean): LabOptions {
-  return { nodes, seed, options, ...conditions, joinEveryMs: joinEveryMs(nodes), isOpen };
+function networkOptions(nodes: number, seed: number, options: GossipOptions, isOpen: boolean): GossipNetworkOptions {
+  return { nodes, seed, options, ...benchNetworkConditions, joinEveryMs: joinEveryMs(nodes), isOpen };
 }
 
 /** Returns the interval between joins, which is shorter for overlays of more than a thousand nodes. */
@@ -125,31 +125,31 @@ function joinEveryMs(nodes: number): number {
   return nodes > 1_000 ? 5 : 20;
 }
 
-function measureFlooding(lab: Lab): Figures {
-  lab.setFlooding(true);
-  const figures = measure(lab, plan.flooded);
-  lab.setFlooding(false);
-  return figures;
+function measureFlooding(network: GossipNetwork): BroadcastMetrics {
+  network.setFlooding(true);
+  const metrics = measure(network, benchSchedule.flooded);
+  network.setFlooding(false);
+  return metrics;
 }
 
-function measure(lab: Lab, broadcasts: number, everyMs: number = plan.everyMs): Figures {
-  const before: Counts = { ...lab.counts };
-  const spreads: Spread[] = [];
+function measure(network: GossipNetwork, broadcasts: number, everyMs: number = benchSchedule.everyMs): BroadcastMetrics {
+  const before: MessageCounts = { ...network.counts };
+  const results: BroadcastStats[] = [];
   for (let i = 0; i < broadcasts; i++) {
-    spreads.push(lab.broadcast());
-    lab.runFor(everyMs);
+    results.push(network.broadcast());
+    network.runFor(everyMs);
   }
-  lab.runFor(plan.drainMs);
-  const { ihave, graft, prune } = lab.counts;
+  network.runFor(benchSchedule.drainMs);
+  const { ihave, graft, prune } = network.counts;
   const control = ihave - before.ihave + graft - before.graft + prune - before.prune;
-  const up = lab.up.length;
-  const reached = spreads.map(({ delivered }) => delivered / up);
+  const up = network.up.length;
+  const reached = results.map(({ delivered }) => delivered / up);
   return {
     broadcasts,
     reliability: mean(reached),
     reliabilityMin: Math.min(...reached),
-    redundancy: mean(spreads.map(({ payloads, delivered }) => payloads / Math.max(1, delivered - 1) - 1)),
-    lastHop: mean(spreads.map(({ lastHop }) => lastHop)),
+    redundancy: mean(results.map(({ payloads, delivered }) => payloads / Math.max(1, delivered - 1) - 1)),
+    lastHop: mean(results.map(({ lastHop }) => lastHop)),
     control: control / broadcasts / up,
   };
 }
@@ -158,10 +158,10 @@ export function mean(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0) / values.length;
 }
 
-export function shapeOf(lab: Lab): Shape {
+export function measureOverlayShape(network: GossipNetwork): OverlayShape {
   const active = new Map<string, readonly string[]>();
   const eager = new Map<string, readonly string[]>();
-  for (const { id, state } of lab.up) {
+  for (const { id, state } of network.up) {
     if (state.kind !== 'overlay') continue;
     active.set(
       id,
@@ -178,15 +178,15 @@ export function shapeOf(lab: Lab): Shape {
     eagerLinks += eager.get(id)?.length ?? 0;
   }
   return {
-    connected: reachedPart(active),
-    spanned: reachedPart(eager),
+    connected: reachableFraction(active),
+    spanned: reachableFraction(eager),
     asymmetric,
     treeLinks: eagerLinks / 2 / (active.size - 1),
     neighboursMean: neighbours / active.size,
   };
 }
 
-function reachedPart(links: ReadonlyMap<string, readonly string[]>): number {
+function reachableFraction(links: ReadonlyMap<string, readonly string[]>): number {
   const [first] = links.keys();
   if (first === undefined) return 0;
   const reached = new Set([first]);

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../../core/index.js';
-import { lostMax } from '../limits.js';
+import { maxLostPeers } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipState } from '../state.js';
-import { receivers, sent, TestNode } from '../testing/node.js';
+import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
 
 const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };
@@ -18,7 +18,7 @@ describe('JOIN', () => {
   it('sends JOIN to the first contact once the link is up', () => {
     const node = new TestNode({}, ['a', 'b']);
     expect(node.timeout('repair')).toContainEqual({ type: 'connect', peer: 'b' });
-    expect(sent(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
+    expect(sentMessages(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
     node.deliver('b', { type: 'neighborReply', accepted: true });
     expect(node.active).toEqual(['b']);
   });
@@ -58,25 +58,25 @@ describe('JOIN', () => {
     expect([...new Set(triesUntilRest(node.timeout('repair')))]).toEqual(['b', 'c', 'd']);
     // A peer that reconnects is asked immediately.
     const back = node.peer('c', true);
-    expect(receivers(back, 'join')).toEqual(['c']);
+    expect(receiversOf(back, 'join')).toEqual(['c']);
   });
 
   it('adds the new node and sends FORWARDJOIN to every other neighbour', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('d', join);
-    expect(sent(effects)).toEqual([
+    expect(sentMessages(effects)).toEqual([
       { to: 'd', message: { type: 'neighborReply', accepted: true } },
       { to: 'b', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
       { to: 'c', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
     ]);
     expect(effects).toContainEqual({ type: 'connect', peer: 'd' });
     // The JOIN is repeated because the reply was lost, and the walks are not restarted.
-    expect(receivers(node.deliver('d', join), 'forwardJoin')).toEqual([]);
+    expect(receiversOf(node.deliver('d', join), 'forwardJoin')).toEqual([]);
   });
 
   it('evicts a neighbour to the passive view with DISCONNECT when the active view is full', () => {
     const node = TestNode.withNeighbours(five);
-    const [dropped] = receivers(node.deliver('g', join), 'disconnect');
+    const [dropped] = receiversOf(node.deliver('g', join), 'disconnect');
     expect(node.active).toHaveLength(5);
     expect(node.active).toContain('g');
     expect(five).toContain(dropped);
@@ -88,7 +88,7 @@ describe('JOIN', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 0 });
     expect(effects).toContainEqual({ type: 'connect', peer: 'n' });
-    expect(sent(node.peer('n', true))).toEqual([
+    expect(sentMessages(node.peer('n', true))).toEqual([
       { to: 'n', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
@@ -96,7 +96,7 @@ describe('JOIN', () => {
   it('forwards FORWARDJOIN to another neighbour, and adds the new node to the passive view at PRWL', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const timeToLive of [6, 3]) {
-      const [next] = sent(node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }));
+      const [next] = sentMessages(node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }));
       expect(next).toEqual({
         to: 'c',
         message: { type: 'forwardJoin', newNode: 'd', timeToLive: timeToLive - 1 },
@@ -111,7 +111,7 @@ describe('JOIN', () => {
 describe('NEIGHBOR', () => {
   it('refuses a low-priority request when the view is full, but accepts a high-priority one', () => {
     const node = TestNode.withNeighbours(five);
-    expect(sent(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
+    expect(sentMessages(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
       { to: 'g', message: { type: 'neighborReply', accepted: false } },
     ]);
     expect(node.active).toEqual(five);
@@ -122,7 +122,7 @@ describe('NEIGHBOR', () => {
 
   it('answers a late acceptance with DISCONNECT', () => {
     const node = TestNode.withNeighbours(['b']);
-    expect(sent(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
+    expect(sentMessages(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
@@ -130,11 +130,11 @@ describe('NEIGHBOR', () => {
   it('replaces a failed neighbour from the passive view, with high priority only if no neighbour is left', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.peer('p', true);
-    expect(receivers(node.peer('b', false), 'neighbor')).toEqual(['p']);
+    expect(receiversOf(node.peer('b', false), 'neighbor')).toEqual(['p']);
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', ask: 'low' }]);
     const lone = TestNode.withNeighbours(['b']);
     lone.peer('p', true);
-    expect(sent(lone.peer('b', false))).toEqual([
+    expect(sentMessages(lone.peer('b', false))).toEqual([
       { to: 'p', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
@@ -143,7 +143,7 @@ describe('NEIGHBOR', () => {
     const node = TestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.peer('b', false);
-    expect(sent(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
+    expect(sentMessages(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
       { to: 'p', message: join },
     ]);
   });
@@ -169,7 +169,7 @@ describe('NEIGHBOR', () => {
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
     node.peer('p', true);
     const effects = node.timeout('repair');
-    expect(sent(effects)).toContainEqual({ to: 'p', message: { type: 'neighbor', priority: 'high' } });
+    expect(sentMessages(effects)).toContainEqual({ to: 'p', message: { type: 'neighbor', priority: 'high' } });
     node.deliver('p', { type: 'neighborReply', accepted: true });
     expect(node.active).toContain('p');
     expect(node.active).toHaveLength(neighbours.length);
@@ -195,7 +195,7 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.state.membership.passive).toEqual(['b']);
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'b' });
     // The peer is not asked again immediately.
-    expect(receivers(effects, 'neighbor')).toEqual([]);
+    expect(receiversOf(effects, 'neighbor')).toEqual([]);
   });
 
   it('removes a neighbour that misses too many keepalives and sends it DISCONNECT', () => {
@@ -203,12 +203,12 @@ describe('DISCONNECT and keepalives', () => {
     for (let i = 1; i <= 4; i++) {
       node.now += 1_000;
       node.deliver('c', { type: 'keepalive' });
-      expect(receivers(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
+      expect(receiversOf(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
     }
     node.now += 1_000;
     node.deliver('c', { type: 'keepalive' });
     const effects = node.timeout('keepalive');
-    expect(sent(effects)).toEqual([
+    expect(sentMessages(effects)).toEqual([
       { to: 'b', message: { type: 'disconnect' } },
       { to: 'c', message: { type: 'keepalive' } },
     ]);
@@ -247,7 +247,7 @@ describe('DISCONNECT and keepalives', () => {
 
   it('answers a keepalive from a non-neighbour with DISCONNECT', () => {
     const node = TestNode.withNeighbours(['b']);
-    expect(sent(node.deliver('g', { type: 'keepalive' }))).toEqual([
+    expect(sentMessages(node.deliver('g', { type: 'keepalive' }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
@@ -265,7 +265,7 @@ describe('SHUFFLE', () => {
   it('sends itself, three nodes from the active view and four from the passive view', () => {
     const node = TestNode.withNeighbours(five);
     for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peer(peer, true);
-    const [only] = sent(node.timeout('shuffle'));
+    const [only] = sentMessages(node.timeout('shuffle'));
     if (only?.message.type !== 'shuffle') throw new Error('no shuffle was sent');
     const { nodes, path, timeToLive } = only.message;
     expect([path, timeToLive]).toEqual([['a'], 6]);
@@ -284,11 +284,11 @@ describe('SHUFFLE', () => {
       path: ['o', 'b'],
       nodes: ['o', 'x'],
     } as const;
-    expect(sent(node.deliver('b', shuffle))).toEqual([
+    expect(sentMessages(node.deliver('b', shuffle))).toEqual([
       { to: 'c', message: { ...shuffle, timeToLive: 2, path: ['o', 'b', 'a'] } },
     ]);
     node.peer('p', true);
-    const [answer] = sent(node.deliver('b', { ...shuffle, timeToLive: 1 }));
+    const [answer] = sentMessages(node.deliver('b', { ...shuffle, timeToLive: 1 }));
     expect(answer).toEqual({
       to: 'b',
       message: { type: 'shuffleReply', shuffle: 1, path: ['o', 'b'], nodes: ['p'] },
@@ -299,14 +299,14 @@ describe('SHUFFLE', () => {
   it('ignores a shuffle whose path does not end with its sender', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const forged = { type: 'shuffle', shuffle: 1, timeToLive: 1, path: ['victim'], nodes: ['x'] } as const;
-    expect(sent(node.deliver('b', forged))).toEqual([]);
+    expect(sentMessages(node.deliver('b', forged))).toEqual([]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
   it('forwards a shuffle reply back along the path', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['o', 'b', 'a'], nodes: ['x'] } as const;
-    expect(sent(node.deliver('c', reply))).toEqual([{ to: 'b', message: { ...reply, path: ['o', 'b'] } }]);
+    expect(sentMessages(node.deliver('c', reply))).toEqual([{ to: 'b', message: { ...reply, path: ['o', 'b'] } }]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
@@ -347,13 +347,13 @@ describe('lost peers', () => {
 
   it('forgets the oldest lost peers beyond the limit', () => {
     const node = TestNode.withNeighbours(['b']);
-    for (let i = 0; i < lostMax + 10; i++) {
+    for (let i = 0; i < maxLostPeers + 10; i++) {
       node.peer(`n${i}`, true);
       node.deliver(`n${i}`, join);
       node.peer(`n${i}`, false);
     }
-    expect(node.state.membership.lost).toHaveLength(lostMax);
-    expect(node.state.membership.lost.at(-1)).toBe(`n${lostMax + 9}`);
+    expect(node.state.membership.lost).toHaveLength(maxLostPeers);
+    expect(node.state.membership.lost.at(-1)).toBe(`n${maxLostPeers + 9}`);
   });
 });
 

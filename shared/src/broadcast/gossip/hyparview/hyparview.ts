@@ -83,7 +83,7 @@ export function onPeerDown(step: OverlayStep, peer: NodeId): void {
   fillActiveView(step);
 }
 
-export function onPeerUnreached(step: OverlayStep, peer: NodeId): void {
+export function onPeerUnreachable(step: OverlayStep, peer: NodeId): void {
   onConnectFailed(step, peer);
   fillActiveView(step);
 }

@@ -7,7 +7,7 @@ export function setKeepaliveTimer(step: OverlayStep): void {
 }
 
 /** Resets a neighbour's silence counter. Any received message counts as a keepalive. */
-export function hear({ state }: OverlayStep, from: NodeId): void {
+export function markNeighbourAlive({ state }: OverlayStep, from: NodeId): void {
   const neighbour = state.membership.active.find(({ node }) => node === from);
   if (neighbour !== undefined) neighbour.silentRounds = 0;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { refusalsMax, requestsMax } from '../limits.js';
+import { maxRefusals, maxNeighbourRequests } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { receivers, sent, TestNode } from '../testing/node.js';
+import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
 
 const yes: GossipMessage = { type: 'neighborReply', accepted: true };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
@@ -28,12 +28,12 @@ describe('sending NEIGHBOR requests', () => {
 
   it('keeps at most eight requests outstanding and sends one more after each reply', () => {
     const node = nodeWith('b', peers(20), { activeViewMax: 32 });
-    expect(receivers(node.timeout('repair'), 'neighbor')).toHaveLength(requestsMax);
+    expect(receiversOf(node.timeout('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
-    expect(receivers(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
-    expect(receivers(node.deliver(second, no), 'neighbor')).toHaveLength(1);
+    expect(receiversOf(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
+    expect(receiversOf(node.deliver(second, no), 'neighbor')).toHaveLength(1);
     expect(node.active).toEqual(['b', first]);
-    expect(node.state.membership.requests).toHaveLength(requestsMax);
+    expect(node.state.membership.requests).toHaveLength(maxNeighbourRequests);
   });
 
   it('allows the full timeout for the link to open and again for the reply', () => {
@@ -45,7 +45,7 @@ describe('sending NEIGHBOR requests', () => {
       return node.timeout('repair');
     };
     expect(repairAfter(1_999)).not.toContainEqual(failed);
-    expect(sent(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
+    expect(sentMessages(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
     expect(repairAfter(1_999)).not.toContainEqual(failed);
     expect(repairAfter(1)).toContainEqual(failed);
     expect(node.state.membership.lost).toEqual(['n']);
@@ -59,7 +59,7 @@ describe('sending NEIGHBOR requests', () => {
       { type: 'disconnect', peer: 'm' },
       { type: 'note', code: 'candidate-failed', data: { node: 'm' } },
     ]);
-    expect(receivers(node.peer('n', true), 'neighbor')).toEqual(['n']);
+    expect(receiversOf(node.peer('n', true), 'neighbor')).toEqual(['n']);
     // The peer that accepts already has a link.
     expect(node.deliver('n', yes)).toEqual([]);
     expect(node.active).toEqual(['b', 'n']);
@@ -79,17 +79,17 @@ describe('sending NEIGHBOR requests', () => {
   it('asks the next candidate after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
       const node = nodeWith('bcde', peers(3));
-      const [asked = ''] = receivers(node.timeout('repair'), 'neighbor');
-      const [next] = receivers(node.deliver(asked, answer), 'neighbor');
+      const [asked = ''] = receiversOf(node.timeout('repair'), 'neighbor');
+      const [next] = receiversOf(node.deliver(asked, answer), 'neighbor');
       expect(peers(3).filter((peer) => peer !== asked)).toContain(next);
     }
   });
 
   it('answers the acceptance of a low-priority request with DISCONNECT if the view has filled meanwhile', () => {
     const node = nodeWith('bcde', ['p']);
-    expect(sent(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
+    expect(sentMessages(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
-    expect(sent(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
+    expect(sentMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
     expect(node.state.membership.passive).toEqual(['p']);
   });
@@ -99,7 +99,7 @@ describe('receiving NEIGHBOR requests and replies', () => {
   it('accepts a low-priority request if the view has space or the sender is already a neighbour', () => {
     const node = nodeWith('bcd', []);
     for (const peer of ['e', 'f', 'f'])
-      expect(sent(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
+      expect(sentMessages(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
   });
 
@@ -114,7 +114,7 @@ describe('receiving NEIGHBOR requests and replies', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
-    expect(sent(node.deliver('n', { type: 'keepalive' }))).toEqual([{ to: 'n', message: disconnect }]);
+    expect(sentMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([{ to: 'n', message: disconnect }]);
     node.deliver('m', { type: 'keepalive' });
     expect(node.active).toEqual(['b', 'm']);
   });
@@ -123,19 +123,19 @@ describe('receiving NEIGHBOR requests and replies', () => {
 describe('losing a neighbour', () => {
   it('asks a candidate immediately after a DISCONNECT', () => {
     const node = nodeWith('bcdef', ['p']);
-    expect(receivers(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
+    expect(receiversOf(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
   it('asks a candidate in the keepalive round that removes a silent neighbour, and not before', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.timeout('keepalive');
-      expect(receivers(effects, 'neighbor')).toEqual([]);
+      expect(receiversOf(effects, 'neighbor')).toEqual([]);
       expect(effects).toContainEqual({ type: 'setTimer', timer: 'keepalive', afterMs: 700 });
       for (const peer of ['b', 'c']) node.deliver(peer, { type: 'keepalive' });
     }
     const effects = node.timeout('keepalive');
-    expect(receivers(effects, 'neighbor')).toEqual(['p']);
+    expect(receiversOf(effects, 'neighbor')).toEqual(['p']);
     expect(effects).toContainEqual({
       type: 'note',
       code: 'neighbour-down',
@@ -150,7 +150,7 @@ describe('losing a neighbour', () => {
       node.deliver(peer, { type: 'join' });
       node.deliver(peer, disconnect);
     }
-    expect(node.state.membership.refused).toEqual(peers(refusalsMax));
+    expect(node.state.membership.refused).toEqual(peers(maxRefusals));
   });
 });
 
@@ -180,7 +180,7 @@ describe('link changes', () => {
     node.state.membership.requests.length = 0;
     node.peer(last, true);
     expect(node.state.membership.lost[0]).toBe(last);
-    expect(receivers(node.timeout('repair'), 'neighbor')).toEqual([last]);
+    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual([last]);
   });
 
   it('keeps the probe backoff when a peer that was not lost connects or joins', () => {

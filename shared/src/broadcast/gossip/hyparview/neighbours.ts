@@ -1,27 +1,27 @@
 import { type NodeId, note } from '../../../core/index.js';
-import { refusalsMax, requestsMax } from '../limits.js';
-import type { Neighbor } from '../messages.js';
-import { isActive, type Request } from '../state.js';
-import { type OverlayStep, remove, send } from '../step.js';
-import { addActive, addLost, addPassive, release, removeActive, requestTo, want } from './views.js';
+import { maxRefusals, maxNeighbourRequests } from '../limits.js';
+import type { NeighborMessage } from '../messages.js';
+import { isInActiveView, type NeighbourRequest } from '../state.js';
+import { type OverlayStep, removeFirst, send } from '../step.js';
+import { addActive, addLost, addPassive, releaseLink, removeActive, findRequestTo, requestLink } from './views.js';
 
 /**
  * Sends a JOIN or NEIGHBOR request to a peer as soon as there is a link. Returns false if the peer is already
  * a neighbour, already has a request, or too many requests are outstanding.
  */
-export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: Request['ask']): boolean {
+export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: NeighbourRequest['ask']): boolean {
   const { membership, options } = step.state;
-  if (isActive(membership, peer) || requestTo(step, peer) !== undefined) return false;
-  if (membership.requests.length >= requestsMax) return false;
+  if (isInActiveView(membership, peer) || findRequestTo(step, peer) !== undefined) return false;
+  if (membership.requests.length >= maxNeighbourRequests) return false;
   const deadlineAt = step.now + options.neighborTimeoutMs;
-  const request: Request = { peer, ask, sent: false, deadlineAt };
+  const request: NeighbourRequest = { peer, ask, sent: false, deadlineAt };
   membership.requests.push(request);
-  want(step, peer);
+  requestLink(step, peer);
   if (membership.linked.includes(peer)) sendRequest(step, request);
   return true;
 }
 
-function sendRequest(step: OverlayStep, request: Request): void {
+function sendRequest(step: OverlayStep, request: NeighbourRequest): void {
   request.sent = true;
   request.deadlineAt = step.now + step.state.options.neighborTimeoutMs;
   const { peer, ask } = request;
@@ -34,7 +34,7 @@ function sendRequest(step: OverlayStep, request: Request): void {
  */
 export function onJoin(step: OverlayStep, from: NodeId): void {
   const { membership, options } = step.state;
-  const isNew = !isActive(membership, from);
+  const isNew = !isInActiveView(membership, from);
   accept(step, from);
   // A repeated JOIN means that the reply was lost. The random walks have already started.
   if (!isNew) return;
@@ -48,10 +48,10 @@ export function onJoin(step: OverlayStep, from: NodeId): void {
  * Handles NEIGHBOR. A high-priority request is always accepted, and a low-priority one only if the active
  * view has space.
  */
-export function onNeighbor(step: OverlayStep, from: NodeId, { priority }: Neighbor): void {
+export function onNeighbor(step: OverlayStep, from: NodeId, { priority }: NeighborMessage): void {
   const { membership, options } = step.state;
-  const hasRoom = isActive(membership, from) || membership.active.length < options.activeViewMax;
-  if (priority === 'high' || hasRoom) return accept(step, from);
+  const hasCapacity = isInActiveView(membership, from) || membership.active.length < options.activeViewMax;
+  if (priority === 'high' || hasCapacity) return accept(step, from);
   addPassive(step, from);
   send(step, from, { type: 'neighborReply', accepted: false });
 }
@@ -74,69 +74,69 @@ function accept(step: OverlayStep, from: NodeId): void {
  * view.
  */
 export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boolean): boolean {
-  const request = requestTo(step, from);
+  const request = findRequestTo(step, from);
   if (request === undefined) {
     // The request has already been abandoned, so the peer must remove this node from its view.
-    if (accepted && !isActive(step.state.membership, from)) send(step, from, { type: 'disconnect' });
+    if (accepted && !isInActiveView(step.state.membership, from)) send(step, from, { type: 'disconnect' });
     return false;
   }
-  if (accepted) established(step, request);
-  else refuse(step, request);
+  if (accepted) onRequestAccepted(step, request);
+  else onRequestRefused(step, request);
   return true;
 }
 
 /** Completes a request that the peer has accepted, either with a reply or with a keepalive. */
-function established(step: OverlayStep, request: Request): void {
+function onRequestAccepted(step: OverlayStep, request: NeighbourRequest): void {
   const { membership, options } = step.state;
   if (request.ask === 'low' && membership.active.length >= options.activeViewMax) {
     // The active view has filled up meanwhile, and a low-priority request does not justify an eviction.
-    refuse(step, request);
+    onRequestRefused(step, request);
     send(step, request.peer, { type: 'disconnect' });
     return;
   }
   addActive(step, request.peer);
 }
 
-function refuse(step: OverlayStep, request: Request): void {
-  drop(step, request);
-  remove(step.state.membership.lost, request.peer);
+function onRequestRefused(step: OverlayStep, request: NeighbourRequest): void {
+  removeRequest(step, request);
+  removeFirst(step.state.membership.lost, request.peer);
   addPassive(step, request.peer);
-  avoid(step, request.peer);
+  markRefused(step, request.peer);
 }
 
 /** Excludes a peer from the current attempt to fill the active view. */
-function avoid(step: OverlayStep, peer: NodeId): void {
+function markRefused(step: OverlayStep, peer: NodeId): void {
   const { refused } = step.state.membership;
-  if (refused.length < refusalsMax) refused.push(peer);
+  if (refused.length < maxRefusals) refused.push(peer);
 }
 
 /** Removes a finished or failed request and releases its link. */
-function drop(step: OverlayStep, request: Request): void {
-  remove(step.state.membership.requests, request);
-  release(step, request.peer);
+function removeRequest(step: OverlayStep, request: NeighbourRequest): void {
+  removeFirst(step.state.membership.requests, request);
+  releaseLink(step, request.peer);
 }
 
 /**
  * Abandons a request to a candidate that is unreachable or silent, and moves the candidate from the passive
  * view to the lost peers.
  */
-export function failRequest(step: OverlayStep, request: Request): void {
-  drop(step, request);
+export function failRequest(step: OverlayStep, request: NeighbourRequest): void {
+  removeRequest(step, request);
   addLost(step, request.peer);
   note(step, 'candidate-failed', { node: request.peer });
 }
 
 /** Handles DISCONNECT (Algorithm 1). Returns whether a neighbour was removed or a request was refused. */
 export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
-  if (isActive(step.state.membership, from)) {
+  if (isInActiveView(step.state.membership, from)) {
     removeActive(step, from, 'disconnected');
-    avoid(step, from);
+    markRefused(step, from);
     return true;
   }
-  const request = requestTo(step, from);
+  const request = findRequestTo(step, from);
   // A DISCONNECT cannot be the answer to a request that has not been sent yet.
   if (request?.sent !== true) return false;
-  refuse(step, request);
+  onRequestRefused(step, request);
   return true;
 }
 
@@ -145,9 +145,9 @@ export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
  * DISCONNECT to keep the views symmetric.
  */
 export function onKeepalive(step: OverlayStep, from: NodeId): void {
-  if (isActive(step.state.membership, from)) return;
-  const request = requestTo(step, from);
-  if (request?.sent === true) established(step, request);
+  if (isInActiveView(step.state.membership, from)) return;
+  const request = findRequestTo(step, from);
+  if (request?.sent === true) onRequestAccepted(step, request);
   else send(step, from, { type: 'disconnect' });
 }
 
@@ -156,12 +156,12 @@ export function onLinkUp(step: OverlayStep, peer: NodeId): void {
   const { membership } = step.state;
   if (!membership.linked.includes(peer)) membership.linked.push(peer);
   // An earlier attempt that failed for lack of a link no longer counts.
-  remove(membership.tried, peer);
-  const request = requestTo(step, peer);
+  removeFirst(membership.tried, peer);
+  const request = findRequestTo(step, peer);
   if (request?.sent === false) sendRequest(step, request);
   if (!membership.lost.includes(peer)) return;
   // Probe this lost peer next, and soon.
-  remove(membership.lost, peer);
+  removeFirst(membership.lost, peer);
   membership.lost.unshift(peer);
   membership.probeIn = 1;
   membership.probeEvery = 1;
@@ -179,8 +179,8 @@ export function onConnectFailed(step: OverlayStep, peer: NodeId): void {
 /** Handles a link that has closed or could not be opened. */
 export function onLinkDown(step: OverlayStep, peer: NodeId): void {
   const { membership } = step.state;
-  remove(membership.linked, peer);
-  const request = requestTo(step, peer);
-  if (isActive(membership, peer)) removeActive(step, peer, 'failed');
+  removeFirst(membership.linked, peer);
+  const request = findRequestTo(step, peer);
+  if (isInActiveView(membership, peer)) removeActive(step, peer, 'failed');
   else if (request !== undefined) failRequest(step, request);
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { triedMax } from '../limits.js';
+import { maxJoinAttempts } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { receivers, sent, TestNode } from '../testing/node.js';
+import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
 
 const join: GossipMessage = { type: 'join' };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
@@ -15,8 +15,8 @@ function nodeWith(neighbours: string, linked: readonly string[], options = {}): 
 
 /** Refuses every NEIGHBOR request until the node stops sending them. Returns the number of requests. */
 function refuseAll(node: TestNode, effects: ReturnType<TestNode['timeout']>): number {
-  const asked = [...receivers(effects, 'neighbor')];
-  for (const peer of asked) asked.push(...receivers(node.deliver(peer, no), 'neighbor'));
+  const asked = [...receiversOf(effects, 'neighbor')];
+  for (const peer of asked) asked.push(...receiversOf(node.deliver(peer, no), 'neighbor'));
   return asked.length;
 }
 
@@ -32,8 +32,8 @@ describe('active view repair', () => {
 
   it('sends one request per free slot, counting outstanding requests', () => {
     const node = nodeWith('bcd', peers(9));
-    expect(receivers(node.timeout('repair'), 'neighbor')).toHaveLength(2);
-    expect(receivers(node.timeout('repair'), 'neighbor')).toEqual([]);
+    expect(receiversOf(node.timeout('repair'), 'neighbor')).toHaveLength(2);
+    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual([]);
   });
 
   it('stops after five refusals and backs off exponentially while attempts fail', () => {
@@ -53,7 +53,7 @@ describe('active view repair', () => {
     node.peer('b', false);
     node.state.membership.requests.length = 0;
     node.state.membership.fillIn = 9;
-    expect(receivers(node.timeout('repair'), 'neighbor')).toEqual(['p']);
+    expect(receiversOf(node.timeout('repair'), 'neighbor')).toEqual(['p']);
   });
 });
 
@@ -64,14 +64,14 @@ describe('a node that has never had a neighbour', () => {
     const { requests } = node.state.membership;
     expect(requests).toMatchObject([{ peer: 'c', ask: 'join', sent: true }]);
     const effects = node.timeout('repair');
-    expect(receivers(effects, 'join')).toEqual([]);
-    expect(sent(effects)).toEqual([{ to: 'd', message: { type: 'neighbor', priority: 'high' } }]);
+    expect(receiversOf(effects, 'join')).toEqual([]);
+    expect(sentMessages(effects)).toEqual([{ to: 'd', message: { type: 'neighbor', priority: 'high' } }]);
   });
 
   it('prefers connected peers to the run’s initial contacts', () => {
     for (const seed of ['x', 'y', 'z']) {
       const node = new TestNode({}, ['a', ...peers(9)]);
-      expect(receivers(node.peer(seed, true), 'join')).toEqual([seed]);
+      expect(receiversOf(node.peer(seed, true), 'join')).toEqual([seed]);
     }
   });
 
@@ -86,7 +86,7 @@ describe('a node that has never had a neighbour', () => {
       asked.add(peer);
       effects = node.step({ type: 'connectFailed', now: node.now, peer });
     }
-    expect(asked.size).toBe(triedMax);
+    expect(asked.size).toBe(maxJoinAttempts);
   });
 });
 

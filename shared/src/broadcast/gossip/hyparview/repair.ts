@@ -1,41 +1,41 @@
 import type { NodeId } from '../../../core/index.js';
-import { backoffMax, refusalsMax, triedMax } from '../limits.js';
-import type { Membership } from '../state.js';
-import { jittered, type OverlayStep, oneOf, setTimer, timers } from '../step.js';
+import { maxBackoffFactor, maxRefusals, maxJoinAttempts } from '../limits.js';
+import type { MembershipState } from '../state.js';
+import { jittered, type OverlayStep, pickOrNull, setTimer, timers } from '../step.js';
 import { failRequest, requestNeighbour } from './neighbours.js';
-import { requestTo } from './views.js';
+import { findRequestTo } from './views.js';
 
 /** Sends NEIGHBOR requests to candidates from the passive view, one for each free slot in the active view. */
 export function fillActiveView(step: OverlayStep): void {
   const { membership, options } = step.state;
   const isAlone = membership.active.length === 0 && membership.requests.length === 0;
-  if (isAlone && !membership.hasJoined) return joinAnew(step);
+  if (isAlone && !membership.hasJoined) return joinViaContact(step);
   for (;;) {
     const open = membership.active.length + membership.requests.length;
-    if (open >= options.activeViewMax || membership.refused.length >= refusalsMax) return;
-    const candidate = oneOf(
+    if (open >= options.activeViewMax || membership.refused.length >= maxRefusals) return;
+    const candidate = pickOrNull(
       membership.random,
       membership.passive.filter(
-        (node) => !membership.refused.includes(node) && requestTo(step, node) === undefined,
+        (node) => !membership.refused.includes(node) && findRequestTo(step, node) === undefined,
       ),
     );
     if (candidate === null) break;
     if (!requestNeighbour(step, candidate, membership.active.length === 0 ? 'high' : 'low')) return;
   }
-  if (membership.active.length === 0 && membership.requests.length === 0) joinAnew(step);
+  if (membership.active.length === 0 && membership.requests.length === 0) joinViaContact(step);
 }
 
 /**
  * Sends JOIN to a contact, preferably a connected peer, when the node has no neighbours. Each contact is
  * tried once per repair interval, because attempts that fail immediately would otherwise loop forever.
  */
-function joinAnew(step: OverlayStep): void {
+function joinViaContact(step: OverlayStep): void {
   const { self, membership } = step.state;
   const { linked, contacts, lost, tried, random } = membership;
-  if (tried.length >= triedMax) return;
+  if (tried.length >= maxJoinAttempts) return;
   const isUntried = (node: NodeId): boolean => node !== self && !tried.includes(node);
   const near = linked.filter((node) => isUntried(node) && !lost.includes(node));
-  const contact = oneOf(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
+  const contact = pickOrNull(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
   if (contact === null) return;
   tried.push(contact);
   requestNeighbour(step, contact, 'join');
@@ -54,7 +54,7 @@ export function onRepairTimeout(step: OverlayStep): void {
   membership.fillIn -= 1;
   if (membership.fillIn <= 0 || membership.active.length === 0) {
     membership.fillIn = membership.fillEvery;
-    membership.fillEvery = Math.min(backoffMax, membership.fillEvery * 2);
+    membership.fillEvery = Math.min(maxBackoffFactor, membership.fillEvery * 2);
     membership.refused.length = 0;
     membership.tried.length = 0;
     fillActiveView(step);
@@ -71,15 +71,15 @@ function probeLost(step: OverlayStep): void {
   const { membership } = step.state;
   membership.probeIn -= 1;
   if (membership.probeIn > 0) return;
-  const peer = membership.lost.find((node) => requestTo(step, node) === undefined);
+  const peer = membership.lost.find((node) => findRequestTo(step, node) === undefined);
   if (peer === undefined) return;
   membership.probeIn = membership.probeEvery;
-  membership.probeEvery = Math.min(backoffMax, membership.probeEvery * 2);
-  moveBack(membership, peer);
+  membership.probeEvery = Math.min(maxBackoffFactor, membership.probeEvery * 2);
+  moveToEnd(membership, peer);
   requestNeighbour(step, peer, 'high');
 }
 
-function moveBack({ lost }: Membership, peer: NodeId): void {
+function moveToEnd({ lost }: MembershipState, peer: NodeId): void {
   lost.splice(lost.indexOf(peer), 1);
   lost.push(peer);
 }

@@ -1,13 +1,13 @@
 import { assert, type NodeId, nextInt, note } from '../../../core/index.js';
-import { lostMax } from '../limits.js';
-import { isActive, type Request } from '../state.js';
-import { type OverlayStep, oneOf, remove, send } from '../step.js';
+import { maxLostPeers } from '../limits.js';
+import { isInActiveView, type NeighbourRequest } from '../state.js';
+import { type OverlayStep, pickOrNull, removeFirst, send } from '../step.js';
 
 /** Why a node left the active view: it failed, it sent DISCONNECT, or this node evicted it. */
-export type Leaving = 'failed' | 'disconnected' | 'dropped';
+export type NeighbourRemovalReason = 'failed' | 'disconnected' | 'dropped';
 
 /** Asks the runtime for a link to the peer, unless one has already been requested. */
-export function want(step: OverlayStep, peer: NodeId): void {
+export function requestLink(step: OverlayStep, peer: NodeId): void {
   const { wanted } = step.state.membership;
   if (wanted.includes(peer)) return;
   wanted.push(peer);
@@ -15,12 +15,12 @@ export function want(step: OverlayStep, peer: NodeId): void {
 }
 
 /** Releases the link to a peer that is no longer a neighbour and has no outstanding request. */
-export function release(step: OverlayStep, peer: NodeId): void {
-  if (remove(step.state.membership.wanted, peer)) step.effects.push({ type: 'disconnect', peer });
+export function releaseLink(step: OverlayStep, peer: NodeId): void {
+  if (removeFirst(step.state.membership.wanted, peer)) step.effects.push({ type: 'disconnect', peer });
 }
 
 /** Returns the outstanding request to this peer, if there is one. */
-export function requestTo({ state }: OverlayStep, peer: NodeId): Request | undefined {
+export function findRequestTo({ state }: OverlayStep, peer: NodeId): NeighbourRequest | undefined {
   return state.membership.requests.find((request) => request.peer === peer);
 }
 
@@ -31,24 +31,24 @@ export function requestTo({ state }: OverlayStep, peer: NodeId): Request | undef
 export function addActive(step: OverlayStep, node: NodeId): void {
   const { self, membership, options } = step.state;
   assert(node !== self, 'a node cannot be its own neighbour');
-  assert(!isActive(membership, node), 'the node is already in the active view');
+  assert(!isInActiveView(membership, node), 'the node is already in the active view');
   if (membership.active.length >= options.activeViewMax) dropRandom(step);
-  remove(membership.passive, node);
+  removeFirst(membership.passive, node);
   // A lost peer has returned, so others may have returned too.
-  if (remove(membership.lost, node)) membership.probeEvery = 1;
-  const request = requestTo(step, node);
-  if (request !== undefined) remove(membership.requests, request);
+  if (removeFirst(membership.lost, node)) membership.probeEvery = 1;
+  const request = findRequestTo(step, node);
+  if (request !== undefined) removeFirst(membership.requests, request);
   membership.active.push({ node, silentRounds: 0 });
   membership.fillEvery = 1;
   membership.hasJoined = true;
-  want(step, node);
+  requestLink(step, node);
   step.changes.push({ node, up: true });
 }
 
 /** Evicts a random neighbour (dropRandomElementFromActiveView in Algorithm 1). */
 function dropRandom(step: OverlayStep): void {
   const { random, active } = step.state.membership;
-  const chosen = oneOf(random, active);
+  const chosen = pickOrNull(random, active);
   assert(chosen !== null, 'a full view must not be empty');
   send(step, chosen.node, { type: 'disconnect' });
   removeActive(step, chosen.node, 'dropped');
@@ -58,7 +58,7 @@ function dropRandom(step: OverlayStep): void {
  * Removes a neighbour from the active view. A failed neighbour joins the lost peers, and any other moves to
  * the passive view.
  */
-export function removeActive(step: OverlayStep, node: NodeId, why: Leaving): void {
+export function removeActive(step: OverlayStep, node: NodeId, why: NeighbourRemovalReason): void {
   const { membership } = step.state;
   const at = membership.active.findIndex((neighbour) => neighbour.node === node);
   assert(at >= 0, 'the node is not in the active view');
@@ -73,7 +73,7 @@ export function removeActive(step: OverlayStep, node: NodeId, why: Leaving): voi
     addPassive(step, node);
   }
   note(step, 'neighbour-down', { node, why });
-  release(step, node);
+  releaseLink(step, node);
 }
 
 /**
@@ -84,7 +84,7 @@ export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly
   const { self, membership, options } = step.state;
   const { passive, random, lost } = membership;
   // Skip lost peers: other nodes keep advertising them for a while, and they are probed separately.
-  if (node === self || isActive(membership, node) || passive.includes(node) || lost.includes(node)) return;
+  if (node === self || isInActiveView(membership, node) || passive.includes(node) || lost.includes(node)) return;
   if (passive.length >= options.passiveViewMax) {
     const sent = passive.findIndex((candidate) => expendable.includes(candidate));
     passive.splice(sent >= 0 ? sent : nextInt(random, 0, passive.length - 1), 1);
@@ -97,8 +97,8 @@ export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly
  */
 export function addLost(step: OverlayStep, node: NodeId): void {
   const { lost, passive } = step.state.membership;
-  remove(passive, node);
-  remove(lost, node);
+  removeFirst(passive, node);
+  removeFirst(lost, node);
   lost.push(node);
-  if (lost.length > lostMax) lost.shift();
+  if (lost.length > maxLostPeers) lost.shift();
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sent, TestNode } from '../testing/node.js';
+import { sentMessages, TestNode } from '../testing/node.js';
 
 describe('FORWARDJOIN', () => {
   it('ends the walk and connects to the new node when no other neighbour is available', () => {
@@ -17,7 +17,7 @@ describe('FORWARDJOIN', () => {
 
   it('caps the time to live at the configured walk length', () => {
     const node = TestNode.withNeighbours(['b', 'c'], { activeWalkLength: 4 });
-    const [only] = sent(node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 16 }));
+    const [only] = sentMessages(node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 16 }));
     expect(only).toEqual({ to: 'c', message: { type: 'forwardJoin', newNode: 'n', timeToLive: 3 } });
   });
 });
@@ -50,11 +50,11 @@ describe('SHUFFLE', () => {
       path: ['o', 'c', 'p', 'b'],
       nodes: ['o'],
     } as const;
-    expect(sent(node.deliver('b', shuffle))).toEqual([
+    expect(sentMessages(node.deliver('b', shuffle))).toEqual([
       { to: 'b', message: { type: 'shuffleReply', shuffle: 7, path: shuffle.path, nodes: [] } },
     ]);
     const reply = { type: 'shuffleReply', shuffle: 7, path: ['o', 'c', 'p', 'a'], nodes: ['x'] } as const;
-    expect(sent(node.deliver('b', reply))).toEqual([
+    expect(sentMessages(node.deliver('b', reply))).toEqual([
       { to: 'p', message: { ...reply, path: ['o', 'c', 'p'] } },
     ]);
     expect(node.deliver('b', { ...reply, path: ['a', 'c'] })).toEqual([]);

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../core/index.js';
-import type { ForwardJoin, Shuffle, ShuffleReply } from '../messages.js';
-import { jittered, type OverlayStep, oneOf, sample, send, setTimer, timers } from '../step.js';
+import type { ForwardJoinMessage, ShuffleMessage, ShuffleReplyMessage } from '../messages.js';
+import { jittered, type OverlayStep, pickOrNull, sample, send, setTimer, timers } from '../step.js';
 import { requestNeighbour } from './neighbours.js';
 import { addPassive } from './views.js';
 
 /** Handles FORWARDJOIN (Algorithm 1). */
-export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJoin): void {
+export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJoinMessage): void {
   const { self, options } = step.state;
   const { newNode } = message;
   const timeToLive = Math.min(message.timeToLive, options.activeWalkLength);
@@ -21,7 +21,7 @@ export function onForwardJoin(step: OverlayStep, from: NodeId, message: ForwardJ
 
 function nextOfWalk({ state }: OverlayStep, except: readonly NodeId[]): NodeId | null {
   const { random, active } = state.membership;
-  return oneOf(
+  return pickOrNull(
     random,
     active.map(({ node }) => node).filter((node) => !except.includes(node)),
   );
@@ -57,7 +57,7 @@ export function onShuffleTimeout(step: OverlayStep): void {
   });
 }
 
-export function onShuffle(step: OverlayStep, from: NodeId, message: Shuffle): void {
+export function onShuffle(step: OverlayStep, from: NodeId, message: ShuffleMessage): void {
   const { self, membership, options } = step.state;
   const { shuffle, path, nodes } = message;
   if (path.at(-1) !== from || path.includes(self)) return;
@@ -76,7 +76,7 @@ export function onShuffle(step: OverlayStep, from: NodeId, message: Shuffle): vo
  * Forwards a SHUFFLEREPLY towards its initiator, or merges its nodes into the passive view if this node is
  * the initiator.
  */
-export function onShuffleReply(step: OverlayStep, message: ShuffleReply): void {
+export function onShuffleReply(step: OverlayStep, message: ShuffleReplyMessage): void {
   const { self, membership } = step.state;
   const { shuffle, path, nodes } = message;
   if (path.at(-1) !== self) return;
@@ -89,7 +89,7 @@ export function onShuffleReply(step: OverlayStep, message: ShuffleReply): void {
   integrate(step, nodes, sent);
 }
 
-function sendBack(step: OverlayStep, message: ShuffleReply): void {
+function sendBack(step: OverlayStep, message: ShuffleReplyMessage): void {
   const to = message.path.at(-1);
   if (to !== undefined) send(step, to, message);
 }

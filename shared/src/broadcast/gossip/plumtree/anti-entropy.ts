@@ -1,27 +1,27 @@
 import type { NodeId } from '../../../core/index.js';
 import {
-  digestAnswersMax,
-  digestRangesMax,
-  digestStreamsMax,
-  repairBytesMax,
-  repairMessagesMax,
+  maxDigestAnswers,
+  maxDigestRanges,
+  maxDigestStreams,
+  maxRepairBytes,
+  maxRepairMessages,
 } from '../limits.js';
 import {
-  type Digest,
-  type DigestPart,
-  type Missed,
-  type Repair,
+  type AntiEntropyDigest,
+  type DigestRange,
+  type MissedMessage,
+  type RepairMessage,
   type StreamDigest,
   streamKey,
 } from '../messages.js';
-import { contains, lacksAny } from '../receipt/ranges.js';
-import { findStream, hearOfLife, isForgotten, sortedStreams } from '../receipt/streams.js';
-import type { Receipt } from '../state.js';
-import { jittered, type OverlayStep, oneOf, send, setTimer, timers } from '../step.js';
+import { rangesContain, isMissingAny } from '../receipt/ranges.js';
+import { findStream, trackIncarnation, isForgotten, sortedStreams } from '../receipt/streams.js';
+import type { MessageStore } from '../state.js';
+import { jittered, type OverlayStep, pickOrNull, send, setTimer, timers } from '../step.js';
 import { isNeighbour } from './links.js';
 import { forgetMissing } from './missing.js';
-import { takeIn } from './push.js';
-import { mayAnswer } from './quota.js';
+import { deliverAndForward } from './push.js';
+import { consumeAnswerQuota } from './quota.js';
 
 export function setAntiEntropyTimer(step: OverlayStep): void {
   const { tree, options } = step.state;
@@ -33,15 +33,15 @@ export function setAntiEntropyTimer(step: OverlayStep): void {
 export function onAntiEntropyTimeout(step: OverlayStep): void {
   const { tree } = step.state;
   setAntiEntropyTimer(step);
-  const peer = oneOf(tree.random, [...tree.eager, ...tree.lazy]);
+  const peer = pickOrNull(tree.random, [...tree.eager, ...tree.lazy]);
   if (peer !== null) sendDigest(step, peer);
 }
 
 /** Sends a digest of as many streams as fit, by default continuing after the previous digest. */
-export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tree.digested.upTo): void {
-  const { tree, receipt } = step.state;
-  const digest = digestWithin(receipt, { after, upTo: null });
-  tree.digested = { after, upTo: digest.upTo };
+export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tree.lastDigestRange.upTo): void {
+  const { tree, store } = step.state;
+  const digest = digestWithin(store, { after, upTo: null });
+  tree.lastDigestRange = { after, upTo: digest.upTo };
   send(step, to, { type: 'digest', ...digest, isReply: false });
 }
 
@@ -49,58 +49,58 @@ export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tre
  * Builds a digest of the streams in the given range. It covers fewer if they do not all fit, but always at
  * least one.
  */
-function digestWithin(receipt: Receipt, within: DigestPart): DigestPart & Pick<Digest, 'streams'> {
-  const all = sortedStreams(receipt).filter(([key]) => isWithin(key, within));
+function digestWithin(store: MessageStore, within: DigestRange): DigestRange & Pick<AntiEntropyDigest, 'streams'> {
+  const all = sortedStreams(store).filter(([key]) => isWithin(key, within));
   let rangeCount = 0;
   const end = all.findIndex(([, { ranges }], i) => {
     rangeCount += ranges.length;
-    return i > 0 && (i >= digestStreamsMax || rangeCount > digestRangesMax);
+    return i > 0 && (i >= maxDigestStreams || rangeCount > maxDigestRanges);
   });
   const part = end < 0 ? all : all.slice(0, end);
   const upTo = end < 0 ? within.upTo : (part.at(-1)?.[0] ?? null);
   return { after: within.after, upTo, streams: part.map(([, stream]) => digestOf(stream)) };
 }
 
-function digestOf({ origin, incarnation, ranges }: StreamDigest): StreamDigest {
-  return { origin, incarnation, ranges: ranges.map(([first, last]) => [first, last]) };
+function digestOf({ origin, originIncarnation, ranges }: StreamDigest): StreamDigest {
+  return { origin, originIncarnation, ranges: ranges.map(([first, last]) => [first, last]) };
 }
 
 /**
  * Handles a digest: sends the messages that the peer lacks, and replies with a digest of the same range if
  * this node lacks any.
  */
-export function onDigest(step: OverlayStep, from: NodeId, digest: Digest): void {
-  const { tree, receipt } = step.state;
-  if (!isNeighbour(tree, from) || !mayAnswer(step, from, 'digests', digestAnswersMax)) return;
-  for (const stream of digest.streams) hearOfLife(receipt, stream);
+export function onDigest(step: OverlayStep, from: NodeId, digest: AntiEntropyDigest): void {
+  const { tree, store } = step.state;
+  if (!isNeighbour(tree, from) || !consumeAnswerQuota(step, from, 'digests', maxDigestAnswers)) return;
+  for (const stream of digest.streams) trackIncarnation(store, stream);
   const theirs = new Map(digest.streams.map((stream) => [streamKey(stream), stream.ranges]));
-  const missed: Missed[] = [];
+  const missed: MissedMessage[] = [];
   let bytes = 0;
   let more = false;
-  for (const key of receipt.order) {
-    const stored = receipt.stored[key];
+  for (const key of store.order) {
+    const stored = store.stored[key];
     if (stored === undefined) continue;
     const { message } = stored;
     const stream = streamKey(message);
-    if (!isWithin(stream, digest) || contains(theirs.get(stream) ?? [], message.sequence)) continue;
-    more = missed.length >= repairMessagesMax || bytes + message.payload.length > repairBytesMax;
+    if (!isWithin(stream, digest) || rangesContain(theirs.get(stream) ?? [], message.sequence)) continue;
+    more = missed.length >= maxRepairMessages || bytes + message.payload.length > maxRepairBytes;
     if (more) break;
     missed.push({ message, round: stored.round });
     bytes += message.payload.length;
   }
   if (missed.length > 0) send(step, from, { type: 'repair', messages: missed, more });
-  if (digest.isReply || !lacksOf(step, digest)) return;
-  send(step, from, { type: 'digest', ...digestWithin(receipt, digest), isReply: true });
+  if (digest.isReply || !isMissingAnyOf(step, digest)) return;
+  send(step, from, { type: 'digest', ...digestWithin(store, digest), isReply: true });
 }
 
-function isWithin(key: string, { after, upTo }: DigestPart): boolean {
+function isWithin(key: string, { after, upTo }: DigestRange): boolean {
   return (after === null || key > after) && (upTo === null || key <= upTo);
 }
 
-function lacksOf({ state }: OverlayStep, { streams }: Digest): boolean {
+function isMissingAnyOf({ state }: OverlayStep, { streams }: AntiEntropyDigest): boolean {
   return streams.some((stream) => {
-    if (isForgotten(state.receipt, stream)) return false;
-    return lacksAny(findStream(state.receipt, stream)?.ranges ?? [], stream.ranges);
+    if (isForgotten(state.store, stream)) return false;
+    return isMissingAny(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
   });
 }
 
@@ -108,13 +108,13 @@ function lacksOf({ state }: OverlayStep, { streams }: Digest): boolean {
  * Delivers recovered messages and pushes them along the tree, because nodes downstream have probably missed
  * them too.
  */
-export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: Repair): void {
+export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: RepairMessage): void {
   let taken = false;
   for (const { message, round } of messages) {
-    if (!takeIn(step, from, { message, round, isRepair: true })) continue;
+    if (!deliverAndForward(step, from, { message, round, isRepair: true })) continue;
     forgetMissing(step.state.tree, message);
     taken = true;
   }
   // Request the rest of the same range. If nothing was new, that request has already been made.
-  if (more && taken) sendDigest(step, from, step.state.tree.digested.after);
+  if (more && taken) sendDigest(step, from, step.state.tree.lastDigestRange.after);
 }

@@ -1,6 +1,6 @@
 import { assert, type NodeId } from '../../../core/index.js';
-import type { Tree } from '../state.js';
-import { type OverlayStep, remove } from '../step.js';
+import type { TreeState } from '../state.js';
+import { type OverlayStep, removeFirst } from '../step.js';
 
 /** Adds a new neighbour as an eager peer (NeighborUp in Algorithm 3). */
 export function neighbourUp({ state }: OverlayStep, node: NodeId): void {
@@ -12,21 +12,21 @@ export function neighbourUp({ state }: OverlayStep, node: NodeId): void {
 /** Removes a neighbour from the tree (NeighborDown in Algorithm 3). */
 export function neighbourDown({ state }: OverlayStep, node: NodeId): void {
   const { tree } = state;
-  const was = remove(tree.eager, node) || remove(tree.lazy, node);
+  const was = removeFirst(tree.eager, node) || removeFirst(tree.lazy, node);
   assert(was, 'the node is not a neighbour');
   delete tree.answers[node];
 }
 
-export function isNeighbour({ eager, lazy }: Tree, node: NodeId): boolean {
+export function isNeighbour({ eager, lazy }: TreeState, node: NodeId): boolean {
   return eager.includes(node) || lazy.includes(node);
 }
 
 /** Makes a lazy link eager, so that it is part of the tree. Does nothing for a non-neighbour. */
-export function makeEager({ eager, lazy }: Tree, node: NodeId): void {
-  if (remove(lazy, node)) eager.push(node);
+export function makeEager({ eager, lazy }: TreeState, node: NodeId): void {
+  if (removeFirst(lazy, node)) eager.push(node);
 }
 
 /** Makes an eager link lazy, so that it carries only announcements. */
-export function makeLazy({ eager, lazy }: Tree, node: NodeId): void {
-  if (remove(eager, node)) lazy.push(node);
+export function makeLazy({ eager, lazy }: TreeState, node: NodeId): void {
+  if (removeFirst(eager, node)) lazy.push(node);
 }

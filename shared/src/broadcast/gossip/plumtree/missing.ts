@@ -1,8 +1,8 @@
 import { type NodeId, note } from '../../../core/index.js';
-import { missingMax, missingPerPeerMax } from '../limits.js';
-import { type Announcement, idOf, type MessageId, messageKey } from '../messages.js';
+import { maxMissingMessages, maxMissingPerPeer } from '../limits.js';
+import { type Announcement, toMessageId, type MessageId, messageKey } from '../messages.js';
 import { hasReceived } from '../receipt/streams.js';
-import type { Missing, Tree } from '../state.js';
+import type { MissingMessage, TreeState } from '../state.js';
 import { type OverlayStep, send, setTimer, timers } from '../step.js';
 import { makeEager } from './links.js';
 
@@ -11,26 +11,26 @@ import { makeEager } from './links.js';
  * arrive in time.
  */
 export function onIHave(step: OverlayStep, from: NodeId, announcements: readonly Announcement[]): void {
-  const { tree, receipt } = step.state;
-  let room = missingPerPeerMax - announcedBy(tree, from);
+  const { tree, store } = step.state;
+  let capacity = maxMissingPerPeer - announcedBy(tree, from);
   for (const announcement of announcements) {
-    if (hasReceived(receipt, announcement)) continue;
+    if (hasReceived(store, announcement)) continue;
     // Announcements that do not fit are dropped. Anti-entropy recovers their messages later.
-    if (room <= 0) break;
-    if (announce(step, from, announcement)) room -= 1;
+    if (capacity <= 0) break;
+    if (recordAnnouncement(step, from, announcement)) capacity -= 1;
   }
   armTimer(step);
 }
 
-function announcedBy(tree: Tree, peer: NodeId): number {
+function announcedBy(tree: TreeState, peer: NodeId): number {
   return Object.values(tree.missing).filter(({ announcements }) => isAnnouncedBy(announcements, peer)).length;
 }
 
-function isAnnouncedBy(announcements: Missing['announcements'], peer: NodeId): boolean {
+function isAnnouncedBy(announcements: MissingMessage['announcements'], peer: NodeId): boolean {
   return announcements.some(({ node }) => node === peer);
 }
 
-function announce({ state, now }: OverlayStep, from: NodeId, announcement: Announcement): boolean {
+function recordAnnouncement({ state, now }: OverlayStep, from: NodeId, announcement: Announcement): boolean {
   const { tree, options } = state;
   const key = messageKey(announcement);
   const { round } = announcement;
@@ -40,9 +40,9 @@ function announce({ state, now }: OverlayStep, from: NodeId, announcement: Annou
     known.announcements.push({ node: from, round });
     return true;
   }
-  if (tree.missingCount >= missingMax) return false;
+  if (tree.missingCount >= maxMissingMessages) return false;
   tree.missing[key] = {
-    id: idOf(announcement),
+    id: toMessageId(announcement),
     announcements: [{ node: from, round }],
     dueAt: now + options.ihaveTimeoutMs,
   };
@@ -50,13 +50,13 @@ function announce({ state, now }: OverlayStep, from: NodeId, announcement: Annou
   return true;
 }
 
-export function findMissing(tree: Tree, id: MessageId): Missing | null {
+export function findMissing(tree: TreeState, id: MessageId): MissingMessage | null {
   const key = messageKey(id);
   return Object.hasOwn(tree.missing, key) ? (tree.missing[key] ?? null) : null;
 }
 
 /** Stops tracking a missing message, because it has arrived or there is no announcer left to ask. */
-export function forgetMissing(tree: Tree, id: MessageId): void {
+export function forgetMissing(tree: TreeState, id: MessageId): void {
   const key = messageKey(id);
   if (!Object.hasOwn(tree.missing, key)) return;
   delete tree.missing[key];

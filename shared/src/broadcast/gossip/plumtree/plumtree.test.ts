@@ -1,67 +1,67 @@
 import { describe, expect, it } from 'vitest';
-import { announcementsMax, graftAnswersMax, missingMax, missingPerPeerMax } from '../limits.js';
-import { idOf } from '../messages.js';
-import { broadcastOf, delivered, gossipOf, receivers, sent, TestNode } from '../testing/node.js';
+import { maxAnnouncements, maxGraftAnswers, maxMissingMessages, maxMissingPerPeer } from '../limits.js';
+import { toMessageId } from '../messages.js';
+import { makeBroadcast, deliveriesIn, makeGossip, receiversOf, sentMessages, TestNode } from '../testing/node.js';
 
-const first = broadcastOf('x', 1);
+const first = makeBroadcast('x', 1);
 const ihave = (sequence: number, round = 1) =>
-  ({ type: 'ihave', announcements: [{ origin: 'x', incarnation: 1, sequence, round }] }) as const;
+  ({ type: 'ihave', announcements: [{ origin: 'x', originIncarnation: 1, sequence, round }] }) as const;
 
 describe('eager push', () => {
   it('delivers its own broadcast and sends it to every eager neighbour', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const effects = node.propose('hello');
-    expect(receivers(effects, 'gossip')).toEqual(['b', 'c']);
-    expect(delivered(effects)).toMatchObject([{ origin: 'a', incarnation: 1, sequence: 1 }]);
+    expect(receiversOf(effects, 'gossip')).toEqual(['b', 'c']);
+    expect(deliveriesIn(effects)).toMatchObject([{ origin: 'a', originIncarnation: 1, sequence: 1 }]);
   });
 
   it('forwards a new message with an incremented hop count and delivers it exactly once', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
-    const effects = node.deliver('b', gossipOf(first, 4));
-    expect(sent(effects)).toEqual([
-      { to: 'c', message: gossipOf(first, 5) },
-      { to: 'd', message: gossipOf(first, 5) },
+    const effects = node.deliver('b', makeGossip(first, 4));
+    expect(sentMessages(effects)).toEqual([
+      { to: 'c', message: makeGossip(first, 5) },
+      { to: 'd', message: makeGossip(first, 5) },
     ]);
-    expect(delivered(effects)).toHaveLength(1);
+    expect(deliveriesIn(effects)).toHaveLength(1);
     for (const from of ['b', 'c', 'd', 'stranger'])
-      expect(delivered(node.deliver(from, gossipOf(first)))).toEqual([]);
+      expect(deliveriesIn(node.deliver(from, makeGossip(first)))).toEqual([]);
   });
 
   it('answers a duplicate with PRUNE and then sends only announcements on that link', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.deliver('b', gossipOf(first));
-    expect(sent(node.deliver('c', gossipOf(first)))).toEqual([{ to: 'c', message: { type: 'prune' } }]);
+    node.deliver('b', makeGossip(first));
+    expect(sentMessages(node.deliver('c', makeGossip(first)))).toEqual([{ to: 'c', message: { type: 'prune' } }]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c'] });
-    expect(receivers(node.deliver('b', gossipOf(broadcastOf('x', 2))), 'gossip')).toEqual([]);
-    expect(sent(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
+    expect(receiversOf(node.deliver('b', makeGossip(makeBroadcast('x', 2))), 'gossip')).toEqual([]);
+    expect(sentMessages(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
   });
 
   it('makes a link lazy on PRUNE, and eager again when a new message arrives on it', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', { type: 'prune' });
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: ['b'] });
-    node.deliver('b', gossipOf(first));
+    node.deliver('b', makeGossip(first));
     expect(node.state.tree).toMatchObject({ eager: ['c', 'b'], lazy: [] });
   });
 
   it('does not prune a link for a duplicate that is marked as a repair', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.deliver('b', gossipOf(first));
-    expect(sent(node.deliver('c', gossipOf(first, 3, true)))).toEqual([]);
+    node.deliver('b', makeGossip(first));
+    expect(sentMessages(node.deliver('c', makeGossip(first, 3, true)))).toEqual([]);
     expect(node.state.tree.eager).toEqual(['b', 'c']);
   });
 
   it('delivers a message from a non-neighbour without changing any link', () => {
     const node = TestNode.withNeighbours(['b']);
-    expect(delivered(node.deliver('stranger', gossipOf(first)))).toHaveLength(1);
-    expect(sent(node.deliver('stranger', gossipOf(first)))).toEqual([]);
+    expect(deliveriesIn(node.deliver('stranger', makeGossip(first)))).toHaveLength(1);
+    expect(sentMessages(node.deliver('stranger', makeGossip(first)))).toEqual([]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: [] });
   });
 
   it('forwards to every neighbour and never prunes when flooding', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd'], { variant: 'flooding' });
-    expect(receivers(node.deliver('b', gossipOf(first)), 'gossip')).toEqual(['c', 'd']);
-    expect(sent(node.deliver('c', gossipOf(first)))).toEqual([]);
+    expect(receiversOf(node.deliver('b', makeGossip(first)), 'gossip')).toEqual(['c', 'd']);
+    expect(sentMessages(node.deliver('c', makeGossip(first)))).toEqual([]);
   });
 });
 
@@ -69,11 +69,11 @@ describe('lazy push', () => {
   it('batches announcements into one IHAVE and does not announce a message to its sender', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
-    node.deliver('b', gossipOf(broadcastOf('x', 1)));
+    node.deliver('b', makeGossip(makeBroadcast('x', 1)));
     // A message from a lazy neighbour makes its link eager, and its PRUNE makes the link lazy again.
-    node.deliver('c', gossipOf(broadcastOf('x', 2)));
+    node.deliver('c', makeGossip(makeBroadcast('x', 2)));
     node.deliver('c', { type: 'prune' });
-    const [toD, toC] = sent(node.timeout('lazy-push'));
+    const [toD, toC] = sentMessages(node.timeout('lazy-push'));
     expect(toD).toMatchObject({ to: 'd', message: { announcements: [{ sequence: 1 }, { sequence: 2 }] } });
     expect(toC).toMatchObject({ to: 'c', message: { announcements: [{ sequence: 1 }] } });
   });
@@ -81,11 +81,11 @@ describe('lazy push', () => {
   it('still announces a message to a peer that became eager after the push', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
-    expect(receivers(node.propose('m'), 'gossip')).toEqual(['b']);
-    node.deliver('c', gossipOf(first));
+    expect(receiversOf(node.propose('m'), 'gossip')).toEqual(['b']);
+    node.deliver('c', makeGossip(first));
     expect(node.state.tree.eager).toContain('c');
-    const announcement = { origin: 'a', incarnation: 1, sequence: 1, round: 0 };
-    expect(sent(node.timeout('lazy-push'))).toEqual([
+    const announcement = { origin: 'a', originIncarnation: 1, sequence: 1, round: 0 };
+    expect(sentMessages(node.timeout('lazy-push'))).toEqual([
       { to: 'c', message: { type: 'ihave', announcements: [announcement] } },
     ]);
   });
@@ -95,7 +95,7 @@ describe('lazy push', () => {
     node.deliver('c', { type: 'prune' });
     node.propose('m');
     node.deliver('b', { type: 'prune' });
-    expect(receivers(node.timeout('lazy-push'), 'ihave')).toEqual(['c']);
+    expect(receiversOf(node.timeout('lazy-push'), 'ihave')).toEqual(['c']);
   });
 
   it('sends GRAFT to the first announcer after the IHAVE timeout, and then to the next', () => {
@@ -104,34 +104,34 @@ describe('lazy push', () => {
     expect(node.deliver('b', ihave(1))).toContainEqual({ type: 'setTimer', timer: 'missing', afterMs: 300 });
     node.deliver('c', ihave(1));
     node.now += 299;
-    expect(sent(node.timeout('missing'))).toEqual([]);
+    expect(sentMessages(node.timeout('missing'))).toEqual([]);
     node.now += 1;
-    const graft = { type: 'graft', message: idOf(first), round: 1 } as const;
-    expect(sent(node.timeout('missing'))).toEqual([{ to: 'b', message: graft }]);
+    const graft = { type: 'graft', message: toMessageId(first), round: 1 } as const;
+    expect(sentMessages(node.timeout('missing'))).toEqual([{ to: 'b', message: graft }]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c'] });
     node.now += 150;
-    expect(sent(node.timeout('missing'))).toEqual([{ to: 'c', message: graft }]);
+    expect(sentMessages(node.timeout('missing'))).toEqual([{ to: 'c', message: graft }]);
     node.now += 150;
-    expect(sent(node.timeout('missing'))).toEqual([]);
+    expect(sentMessages(node.timeout('missing'))).toEqual([]);
     expect(node.state.tree.missingCount).toBe(0);
   });
 
   it('sends no GRAFT for a message that arrives in time', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', ihave(1));
-    node.deliver('b', gossipOf(first));
+    node.deliver('b', makeGossip(first));
     node.now += 1_000;
-    expect(sent(node.timeout('missing'))).toEqual([]);
+    expect(sentMessages(node.timeout('missing'))).toEqual([]);
     node.deliver('c', ihave(1));
     expect(node.state.tree.missingCount).toBe(0);
   });
 
   it('answers GRAFT with the message and makes the link eager', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.deliver('b', gossipOf(first, 2));
+    node.deliver('b', makeGossip(first, 2));
     node.deliver('c', { type: 'prune' });
-    const effects = node.deliver('c', { type: 'graft', message: idOf(first), round: 3 });
-    expect(sent(effects)).toEqual([{ to: 'c', message: gossipOf(first, 3) }]);
+    const effects = node.deliver('c', { type: 'graft', message: toMessageId(first), round: 3 });
+    expect(sentMessages(effects)).toEqual([{ to: 'c', message: makeGossip(first, 3) }]);
     expect(node.state.tree.eager).toEqual(['b', 'c']);
   });
 
@@ -140,13 +140,13 @@ describe('lazy push', () => {
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.deliver('d', ihave(1, 8));
     node.deliver('c', ihave(1, 7));
-    const effects = node.deliver('b', gossipOf(first, 10));
-    expect(sent(effects).slice(-2)).toEqual([
+    const effects = node.deliver('b', makeGossip(first, 10));
+    expect(sentMessages(effects).slice(-2)).toEqual([
       { to: 'c', message: { type: 'graft', message: null, round: 7 } },
       { to: 'b', message: { type: 'prune' } },
     ]);
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: ['d', 'b'] });
-    expect(sent(node.deliver('d', { type: 'graft', message: null, round: 1 }))).toEqual([]);
+    expect(sentMessages(node.deliver('d', { type: 'graft', message: null, round: 1 }))).toEqual([]);
     expect(node.state.tree.eager).toEqual(['c', 'd']);
   });
 });
@@ -154,7 +154,7 @@ describe('lazy push', () => {
 describe('missing messages', () => {
   const graftsAfter = (node: TestNode, afterMs: number): readonly string[] => {
     node.now += afterMs;
-    return receivers(node.timeout('missing'), 'graft');
+    return receiversOf(node.timeout('missing'), 'graft');
   };
 
   it('asks each announcer once, at intervals of the GRAFT timeout, and then gives up', () => {
@@ -165,21 +165,21 @@ describe('missing messages', () => {
     expect(graftsAfter(node, 1)).toEqual(['c']);
     node.now += 150;
     expect(node.timeout('missing')).toEqual([
-      { type: 'note', code: 'message-given-up', data: { origin: 'x', incarnation: 1, sequence: 1 } },
+      { type: 'note', code: 'message-given-up', data: { origin: 'x', originIncarnation: 1, sequence: 1 } },
     ]);
   });
 
   it('uses one timer for the earliest missing message, and none when nothing is missing', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.deliver('b', gossipOf(first));
+    node.deliver('b', makeGossip(first));
     expect(node.deliver('c', ihave(1))).toEqual([]);
     expect(node.deliver('c', ihave(2))).toEqual([{ type: 'setTimer', timer: 'missing', afterMs: 300 }]);
     node.now += 100;
     expect(node.deliver('c', ihave(3))).toEqual([]);
     node.now += 200;
     expect(node.timeout('missing')).toEqual([
-      { type: 'note', code: 'graft', data: { to: 'c', origin: 'x', incarnation: 1, sequence: 2 } },
-      { to: 'c', type: 'send', message: { type: 'graft', message: idOf(broadcastOf('x', 2)), round: 1 } },
+      { type: 'note', code: 'graft', data: { to: 'c', origin: 'x', originIncarnation: 1, sequence: 2 } },
+      { to: 'c', type: 'send', message: { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 } },
       { type: 'setTimer', timer: 'missing', afterMs: 100 },
     ]);
   });
@@ -202,26 +202,26 @@ describe('messages that leave the tree unchanged', () => {
     const node = TestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.state.tree.floods = true;
-    expect(receivers(node.propose('m'), 'gossip')).toEqual(['b', 'c', 'd']);
-    expect(receivers(node.deliver('c', gossipOf(first)), 'gossip')).toEqual(['b', 'd']);
-    expect(node.deliver('b', gossipOf(first))).toEqual([]);
+    expect(receiversOf(node.propose('m'), 'gossip')).toEqual(['b', 'c', 'd']);
+    expect(receiversOf(node.deliver('c', makeGossip(first)), 'gossip')).toEqual(['b', 'd']);
+    expect(node.deliver('b', makeGossip(first))).toEqual([]);
     node.deliver('b', { type: 'prune' });
-    expect(node.deliver('c', { type: 'graft', message: idOf(first), round: 1 })).toEqual([]);
+    expect(node.deliver('c', { type: 'graft', message: toMessageId(first), round: 1 })).toEqual([]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c', 'd'] });
   });
 
   it('keeps a link lazy when a repair arrives on it', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
-    node.deliver('c', gossipOf(first, 3, true));
+    node.deliver('c', makeGossip(first, 3, true));
     expect(node.state.tree.lazy).toEqual(['c']);
   });
 
   it('sends nothing for a GRAFT from a non-neighbour or for a message that is not stored', () => {
     const node = TestNode.withNeighbours(['b']);
-    node.deliver('b', gossipOf(first));
-    expect(node.deliver('stranger', { type: 'graft', message: idOf(first), round: 1 })).toEqual([]);
-    expect(node.deliver('b', { type: 'graft', message: idOf(broadcastOf('x', 2)), round: 1 })).toEqual([]);
+    node.deliver('b', makeGossip(first));
+    expect(node.deliver('stranger', { type: 'graft', message: toMessageId(first), round: 1 })).toEqual([]);
+    expect(node.deliver('b', { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 })).toEqual([]);
   });
 });
 
@@ -232,11 +232,11 @@ describe('announcements', () => {
       effects.filter((effect) => effect.type === 'setTimer' && effect.timer === 'lazy-push').length;
     expect(timersSet(node.propose('no lazy peers'))).toBe(0);
     node.deliver('c', { type: 'prune' });
-    const effects = Array.from({ length: announcementsMax }, () => node.propose('m'));
+    const effects = Array.from({ length: maxAnnouncements }, () => node.propose('m'));
     expect(effects[0]).toContainEqual({ type: 'setTimer', timer: 'lazy-push', afterMs: 70 });
     expect(effects.map(timersSet).reduce((sum, count) => sum + count, 0)).toBe(1);
-    expect(effects.flatMap((each) => receivers(each, 'ihave'))).toEqual(['c']);
-    expect(receivers(effects.at(-1) ?? [], 'ihave')).toEqual(['c']);
+    expect(effects.flatMap((each) => receiversOf(each, 'ihave'))).toEqual(['c']);
+    expect(receiversOf(effects.at(-1) ?? [], 'ihave')).toEqual(['c']);
   });
 });
 
@@ -244,11 +244,11 @@ describe('tree optimisation', () => {
   const optimised = (announcer: string, options = {}): boolean => {
     const node = TestNode.withNeighbours(['b', 'c'], options);
     node.deliver(announcer, ihave(1, 7));
-    const effects = node.deliver('b', gossipOf(first, 10));
+    const effects = node.deliver('b', makeGossip(first, 10));
     const data = { from: 'b', to: 'c', hops: 10, fewer: 3 };
     if (effects.some(({ type }) => type === 'note'))
       expect(effects).toContainEqual({ type: 'note', code: 'tree-optimized', data });
-    return receivers(effects, 'prune').length > 0;
+    return receiversOf(effects, 'prune').length > 0;
   };
 
   it('optimises only if a different neighbour saves at least the threshold number of hops', () => {
@@ -276,7 +276,7 @@ describe('neighbour changes', () => {
     node.peer('b', false);
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: [] });
     node.now += 300;
-    expect(receivers(node.timeout('missing'), 'graft')).toEqual(['c']);
+    expect(receiversOf(node.timeout('missing'), 'graft')).toEqual(['c']);
   });
 
   it('makes a lazy neighbour eager when it sends JOIN again after a restart', () => {
@@ -293,7 +293,7 @@ describe('flood protection', () => {
       type: 'ihave',
       announcements: Array.from({ length: count }, (_, i) => ({
         origin: 'x',
-        incarnation: 1,
+        originIncarnation: 1,
         sequence: from + i,
         round: 1,
       })),
@@ -305,17 +305,17 @@ describe('flood protection', () => {
       for (let i = 0; i < 4; i++) node.deliver(from, many(start + 200 * i, 200));
       return node.state.tree.missingCount;
     };
-    expect(flood('b', 1)).toBe(missingPerPeerMax);
+    expect(flood('b', 1)).toBe(maxMissingPerPeer);
     // Messages that other peers have also announced count against this peer's quota too.
-    expect(flood('c', 1)).toBe(missingPerPeerMax);
-    expect(flood('c', 10_000)).toBe(missingPerPeerMax);
+    expect(flood('c', 1)).toBe(maxMissingPerPeer);
+    expect(flood('c', 10_000)).toBe(maxMissingPerPeer);
     for (const [i, from] of ['d', 'e', 'f'].entries()) flood(from, 20_000 * (i + 1));
-    expect(node.state.tree.missingCount).toBe(4 * missingPerPeerMax);
-    expect(missingMax).toBe(4 * missingPerPeerMax);
+    expect(node.state.tree.missingCount).toBe(4 * maxMissingPerPeer);
+    expect(maxMissingMessages).toBe(4 * maxMissingPerPeer);
     node.peer('g', true);
     node.deliver('b', { type: 'disconnect' });
     node.deliver('g', { type: 'join' });
-    expect(flood('g', 100_000)).toBe(missingMax);
+    expect(flood('g', 100_000)).toBe(maxMissingMessages);
   });
 
   it('ignores IHAVE from a non-neighbour', () => {
@@ -326,13 +326,13 @@ describe('flood protection', () => {
 
   it('rate-limits answers to GRAFT per neighbour and per second', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.deliver('b', gossipOf(first));
-    const graft = { type: 'graft', message: idOf(first), round: 1 } as const;
+    node.deliver('b', makeGossip(first));
+    const graft = { type: 'graft', message: toMessageId(first), round: 1 } as const;
     let answers = 0;
-    for (let i = 0; i < 2_000; i++) answers += sent(node.deliver('c', graft)).length;
-    expect(answers).toBe(graftAnswersMax);
-    expect(sent(node.deliver('b', graft))).toHaveLength(1);
+    for (let i = 0; i < 2_000; i++) answers += sentMessages(node.deliver('c', graft)).length;
+    expect(answers).toBe(maxGraftAnswers);
+    expect(sentMessages(node.deliver('b', graft))).toHaveLength(1);
     node.now += 1_000;
-    expect(sent(node.deliver('c', graft))).toHaveLength(1);
+    expect(sentMessages(node.deliver('c', graft))).toHaveLength(1);
   });
 });

@@ -39,7 +39,7 @@ export function onTreeTimeout(step: OverlayStep, timer: string): void {
 }
 
 /** Applies this step's active view changes to the tree. */
-export function followMembership(step: OverlayStep): void {
+export function applyMembershipChanges(step: OverlayStep): void {
   const { self, options } = step.state;
   for (const { node, up } of step.changes.splice(0)) {
     if (!up) {

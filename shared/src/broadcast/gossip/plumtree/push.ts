@@ -1,25 +1,25 @@
 import { type NodeId, note } from '../../../core/index.js';
-import { announcementsMax, graftAnswersMax } from '../limits.js';
-import { type Broadcast, type Gossip, type Graft, idOf } from '../messages.js';
-import { receive } from '../receipt/receive.js';
+import { maxAnnouncements, maxGraftAnswers } from '../limits.js';
+import { type BroadcastMessage, type GossipPush, type GraftMessage, toMessageId } from '../messages.js';
+import { receiveBroadcast } from '../receipt/receive.js';
 import { findStored } from '../receipt/store.js';
 import { hasReceived } from '../receipt/streams.js';
 import { type OverlayStep, send, setTimer, timers } from '../step.js';
 import { isNeighbour, makeEager, makeLazy } from './links.js';
 import { findMissing, forgetMissing } from './missing.js';
-import { mayAnswer } from './quota.js';
+import { consumeAnswerQuota } from './quota.js';
 
 /** Delivers a local broadcast and pushes it to the neighbours (Broadcast in Algorithm 1). */
-export function broadcast(step: OverlayStep, message: Broadcast): void {
-  receive(step, message, 0);
+export function broadcast(step: OverlayStep, message: BroadcastMessage): void {
+  receiveBroadcast(step, message, 0);
   push(step, { type: 'gossip', message, round: 0, isRepair: false }, null);
 }
 
 /** Handles GOSSIP (Algorithm 1). */
-export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void {
-  const { tree, receipt } = step.state;
+export function onGossip(step: OverlayStep, from: NodeId, gossip: GossipPush): void {
+  const { tree, store } = step.state;
   const { message, round, isRepair } = gossip;
-  if (hasReceived(receipt, message)) {
+  if (hasReceived(store, message)) {
     // A duplicate shows that its link is redundant in the tree, unless the duplicate is an anti-entropy
     // repair.
     if (!tree.floods && !isRepair && isNeighbour(tree, from)) {
@@ -28,7 +28,7 @@ export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void 
     }
     return;
   }
-  if (!takeIn(step, from, gossip)) return;
+  if (!deliverAndForward(step, from, gossip)) return;
   if (!tree.floods && !isRepair && isNeighbour(tree, from)) {
     makeEager(tree, from);
     optimize(step, from, message, round);
@@ -40,12 +40,12 @@ export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void 
  * Delivers a new message and forwards it. Returns false if the message was a duplicate or could not be
  * accepted.
  */
-export function takeIn(
+export function deliverAndForward(
   step: OverlayStep,
   from: NodeId,
-  { message, round, isRepair }: Omit<Gossip, 'type'>,
+  { message, round, isRepair }: Omit<GossipPush, 'type'>,
 ): boolean {
-  if (!receive(step, message, round + 1)) return false;
+  if (!receiveBroadcast(step, message, round + 1)) return false;
   push(step, { type: 'gossip', message, round: round + 1, isRepair }, from);
   return true;
 }
@@ -54,7 +54,7 @@ export function takeIn(
  * Replaces the eager link with a lazy one whose announcement took sufficiently fewer hops (Optimization in
  * Algorithm 4).
  */
-function optimize(step: OverlayStep, from: NodeId, message: Broadcast, round: number): void {
+function optimize(step: OverlayStep, from: NodeId, message: BroadcastMessage, round: number): void {
   const { tree, options } = step.state;
   const { optimizationThreshold: threshold } = options;
   if (threshold === 0) return;
@@ -74,7 +74,7 @@ function optimize(step: OverlayStep, from: NodeId, message: Broadcast, round: nu
  * Sends the message to eager peers and queues an announcement for lazy peers (EagerPush and LazyPush in
  * Algorithm 1).
  */
-function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
+function push(step: OverlayStep, gossip: GossipPush, from: NodeId | null): void {
   const { tree } = step.state;
   for (const node of tree.eager) if (node !== from) send(step, node, gossip);
   if (tree.floods) {
@@ -84,8 +84,8 @@ function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
   const owedTo = tree.lazy.filter((node) => node !== from);
   if (owedTo.length === 0) return;
   if (tree.lazyQueue.length === 0) setTimer(step, timers.lazyPush, step.state.options.lazyPushMs);
-  tree.lazyQueue.push({ announcement: { ...idOf(gossip.message), round: gossip.round }, owedTo });
-  if (tree.lazyQueue.length >= announcementsMax) announceQueued(step);
+  tree.lazyQueue.push({ announcement: { ...toMessageId(gossip.message), round: gossip.round }, owedTo });
+  if (tree.lazyQueue.length >= maxAnnouncements) announceQueued(step);
 }
 
 /**
@@ -106,13 +106,13 @@ export function announceQueued(step: OverlayStep): void {
 /**
  * Handles GRAFT (Algorithm 2): makes the link eager and sends the requested message if it is still stored.
  */
-export function onGraft(step: OverlayStep, from: NodeId, { message }: Graft): void {
-  const { tree, receipt } = step.state;
+export function onGraft(step: OverlayStep, from: NodeId, { message }: GraftMessage): void {
+  const { tree, store } = step.state;
   if (tree.floods || !isNeighbour(tree, from)) return;
   makeEager(tree, from);
   if (message === null) return;
-  const stored = findStored(receipt, message);
-  if (stored === null || !mayAnswer(step, from, 'grafts', graftAnswersMax)) return;
+  const stored = findStored(store, message);
+  if (stored === null || !consumeAnswerQuota(step, from, 'grafts', maxGraftAnswers)) return;
   send(step, from, { type: 'gossip', message: stored.message, round: stored.round, isRepair: false });
 }
 

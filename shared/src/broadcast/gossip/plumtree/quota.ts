@@ -1,12 +1,12 @@
 import type { NodeId } from '../../../core/index.js';
-import { graftWindowMs } from '../limits.js';
+import { rateLimitWindowMs } from '../limits.js';
 import type { OverlayStep } from '../step.js';
 
 /**
  * Counts one answer to a neighbour and returns whether it is within the rate limit. The limit stops small
  * requests from triggering unbounded large answers.
  */
-export function mayAnswer(
+export function consumeAnswerQuota(
   { state, now }: OverlayStep,
   node: NodeId,
   kind: 'grafts' | 'digests',
@@ -14,7 +14,7 @@ export function mayAnswer(
 ): boolean {
   const { answers } = state.tree;
   let counted = Object.hasOwn(answers, node) ? answers[node] : undefined;
-  if (counted === undefined || now - counted.since >= graftWindowMs) {
+  if (counted === undefined || now - counted.since >= rateLimitWindowMs) {
     counted = { since: now, grafts: 0, digests: 0 };
     answers[node] = counted;
   }

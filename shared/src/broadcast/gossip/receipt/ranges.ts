@@ -2,13 +2,13 @@
 export type Ranges = [number, number][];
 export type ReadonlyRanges = readonly (readonly [number, number])[];
 
-export function contains(ranges: ReadonlyRanges, value: number): boolean {
+export function rangesContain(ranges: ReadonlyRanges, value: number): boolean {
   const range = ranges[positionOf(ranges, value)];
   return range !== undefined && range[0] <= value;
 }
 
 /** Adds one number to the set, merging ranges that become adjacent. */
-export function add(ranges: Ranges, value: number): void {
+export function addToRanges(ranges: Ranges, value: number): void {
   const at = positionOf(ranges, value);
   const above = ranges[at];
   if (above !== undefined && above[0] <= value) return;
@@ -24,7 +24,7 @@ export function add(ranges: Ranges, value: number): void {
 }
 
 /** Adds all numbers from 1 to `last` to the set. */
-export function addUpTo(ranges: Ranges, last: number): void {
+export function addRangeUpTo(ranges: Ranges, last: number): void {
   if (last < 1) return;
   let end = last;
   let covered = 0;
@@ -37,7 +37,7 @@ export function addUpTo(ranges: Ranges, last: number): void {
 }
 
 /** Returns whether `others` contains a number that `ranges` does not. */
-export function lacksAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolean {
+export function isMissingAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolean {
   return others.some(([first, last]) => {
     const holding = ranges[positionOf(ranges, first)];
     return holding === undefined || holding[0] > first || holding[1] < last;
@@ -48,7 +48,7 @@ export function lacksAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolea
  * Returns whether the ranges are well formed: starting at 1 or above, ascending, and neither overlapping nor
  * touching.
  */
-export function areRanges(ranges: ReadonlyRanges): boolean {
+export function areValidRanges(ranges: ReadonlyRanges): boolean {
   return ranges.every(
     ([first, last], i) => first >= 1 && last >= first && first > (ranges[i - 1]?.[1] ?? -1) + 1,
   );

@@ -1,18 +1,18 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { heldMax, incarnationsMax, originsMax, rangesMax } from '../limits.js';
+import { maxHeldMessages, maxIncarnationsPerOrigin, maxOrigins, maxRangesPerStream } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
-import { createState, type Stream } from '../state.js';
-import { broadcastOf, delivered, gossipOf, sequences, TestNode } from '../testing/node.js';
-import { add, addUpTo, areRanges, contains, lacksAny, type Ranges } from './ranges.js';
-import { closeGapBeyond, hasReceived, markReceived } from './streams.js';
+import { createState, type StreamState } from '../state.js';
+import { makeBroadcast, deliveriesIn, makeGossip, deliveredSequences, TestNode } from '../testing/node.js';
+import { addToRanges, addRangeUpTo, areValidRanges, rangesContain, isMissingAny, type Ranges } from './ranges.js';
+import { abandonOldestGap, hasReceived, markReceived } from './streams.js';
 
 const numbers = fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 40 });
 
 function rangesOf(values: readonly number[]): Ranges {
   const ranges: Ranges = [];
-  for (const value of values) add(ranges, value);
+  for (const value of values) addToRanges(ranges, value);
   return ranges;
 }
 
@@ -22,13 +22,13 @@ describe('ranges', () => {
       fc.property(numbers, numbers, fc.integer({ min: 0, max: 30 }), (values, others, upTo) => {
         const ranges = rangesOf(values);
         const held = new Set(values);
-        for (let value = 0; value <= 31; value++) expect(contains(ranges, value)).toBe(held.has(value));
-        expect(areRanges(ranges)).toBe(true);
-        expect(lacksAny(ranges, rangesOf(others))).toBe(others.some((value) => !held.has(value)));
-        addUpTo(ranges, upTo);
+        for (let value = 0; value <= 31; value++) expect(rangesContain(ranges, value)).toBe(held.has(value));
+        expect(areValidRanges(ranges)).toBe(true);
+        expect(isMissingAny(ranges, rangesOf(others))).toBe(others.some((value) => !held.has(value)));
+        addRangeUpTo(ranges, upTo);
         for (let value = 1; value <= 31; value++)
-          expect(contains(ranges, value)).toBe(held.has(value) || value <= upTo);
-        expect(areRanges(ranges)).toBe(true);
+          expect(rangesContain(ranges, value)).toBe(held.has(value) || value <= upTo);
+        expect(areValidRanges(ranges)).toBe(true);
       }),
     );
   });
@@ -49,87 +49,87 @@ describe('ranges', () => {
       ],
     ],
   ] as const)('rejects the malformed ranges %j', (given) => {
-    expect(areRanges(given)).toBe(false);
+    expect(areValidRanges(given)).toBe(false);
   });
 });
 
 describe('tracking received messages', () => {
   it('forgets an origin’s oldest incarnation when there are too many, and ignores its messages', () => {
     const node = TestNode.withNeighbours(['b']);
-    for (let life = 1; life <= incarnationsMax + 1; life++)
-      node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 2, 1))))).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 2, 2))))).toHaveLength(1);
-    expect(Object.keys(node.state.receipt.streams)).toHaveLength(incarnationsMax);
+    for (let incarnation = 1; incarnation <= maxIncarnationsPerOrigin + 1; incarnation++)
+      node.deliver('b', makeGossip(makeBroadcast('x', 1, incarnation)));
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 2, 1))))).toEqual([]);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 2, 2))))).toHaveLength(1);
+    expect(Object.keys(node.state.store.streams)).toHaveLength(maxIncarnationsPerOrigin);
   });
 
   it('rejects new origins when the origin table is full', () => {
     const options = parseOptions({});
-    const { receipt } = createState({ self: 'a', run: 'run', voters: [], options, seed: 1 });
+    const { store } = createState({ self: 'a', run: 'run', voters: [], options, seed: 1 });
     // The remaining entry is reserved for the node itself.
-    const refused = Array.from({ length: originsMax - 1 }, (_, i) => `o${i}`).filter(
-      (origin) => markReceived(receipt, { origin, incarnation: 1, sequence: 1 }) === null,
+    const refused = Array.from({ length: maxOrigins - 1 }, (_, i) => `o${i}`).filter(
+      (origin) => markReceived(store, { origin, originIncarnation: 1, sequence: 1 }) === null,
     );
     expect(refused).toEqual([]);
-    expect(markReceived(receipt, { origin: 'one-more', incarnation: 1, sequence: 1 })).toBeNull();
-    expect(markReceived(receipt, { origin: 'a', incarnation: 1, sequence: 1 })).not.toBeNull();
-    expect(hasReceived(receipt, { origin: 'o5', incarnation: 1, sequence: 1 })).toBe(true);
+    expect(markReceived(store, { origin: 'one-more', originIncarnation: 1, sequence: 1 })).toBeNull();
+    expect(markReceived(store, { origin: 'a', originIncarnation: 1, sequence: 1 })).not.toBeNull();
+    expect(hasReceived(store, { origin: 'o5', originIncarnation: 1, sequence: 1 })).toBe(true);
   });
 
   it('delivers all reordered messages even with hundreds of open gaps', () => {
     const node = TestNode.withNeighbours(['b']);
     const numbersOf = (first: number): number[] => Array.from({ length: 300 }, (_, i) => first + 2 * i);
     const came = [...numbersOf(2), ...numbersOf(1)].flatMap((sequence) =>
-      sequences(node.deliver('b', gossipOf(broadcastOf('x', sequence)))),
+      deliveredSequences(node.deliver('b', makeGossip(makeBroadcast('x', sequence)))),
     );
     expect(came).toHaveLength(600);
   });
 
   it('abandons a stream’s oldest gap and emits a note when there are too many gaps', () => {
     const node = TestNode.withNeighbours(['b']);
-    for (let i = 1; i <= rangesMax; i++)
-      markReceived(node.state.receipt, { origin: 'x', incarnation: 1, sequence: 2 * i });
-    const effects = node.deliver('b', gossipOf(broadcastOf('x', 2 * rangesMax + 2)));
+    for (let i = 1; i <= maxRangesPerStream; i++)
+      markReceived(node.state.store, { origin: 'x', originIncarnation: 1, sequence: 2 * i });
+    const effects = node.deliver('b', makeGossip(makeBroadcast('x', 2 * maxRangesPerStream + 2)));
     expect(effects).toContainEqual({
       type: 'note',
       code: 'gap-given-up',
-      data: { origin: 'x', incarnation: 1, from: 1, to: 1 },
+      data: { origin: 'x', originIncarnation: 1, from: 1, to: 1 },
     });
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1))))).toEqual([]);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1))))).toEqual([]);
     // Abandoning the gap before the first range merged no ranges, so a second gap was abandoned too.
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 3))))).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 5))))).toHaveLength(1);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 3))))).toEqual([]);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 5))))).toHaveLength(1);
   });
 
   it('distinguishes messages from different incarnations of an origin', () => {
     const node = TestNode.withNeighbours(['b']);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 2))))).toHaveLength(1);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 1))))).toHaveLength(1);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 2))))).toEqual([]);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1, 2))))).toHaveLength(1);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1, 1))))).toHaveLength(1);
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('x', 1, 2))))).toEqual([]);
   });
 });
 
 describe('tracking incarnations and origins', () => {
-  const streams = (node: TestNode): readonly string[] => Object.keys(node.state.receipt.streams);
-  const digest = (origin: string, incarnation: number): GossipMessage => ({
+  const streams = (node: TestNode): readonly string[] => Object.keys(node.state.store.streams);
+  const digest = (origin: string, originIncarnation: number): GossipMessage => ({
     type: 'digest',
     after: null,
     upTo: null,
-    streams: [{ origin, incarnation, ranges: [] }],
+    streams: [{ origin, originIncarnation, ranges: [] }],
     isReply: true,
   });
 
   it('tracks the newest incarnations regardless of arrival order', () => {
     const node = TestNode.withNeighbours(['b']);
-    for (let life = incarnationsMax; life >= 1; life--)
-      node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
-    node.deliver('b', gossipOf(broadcastOf('x', 1, incarnationsMax + 1)));
+    for (let incarnation = maxIncarnationsPerOrigin; incarnation >= 1; incarnation--)
+      node.deliver('b', makeGossip(makeBroadcast('x', 1, incarnation)));
+    node.deliver('b', makeGossip(makeBroadcast('x', 1, maxIncarnationsPerOrigin + 1)));
     expect(streams(node)).not.toContain('x 1');
     expect(streams(node)).toContain('x 2');
     node.deliver('b', digest('x', 1));
-    expect(streams(node)).toHaveLength(incarnationsMax);
-    node.deliver('b', digest('x', incarnationsMax + 2));
-    expect(streams(node)).toContain(`x ${incarnationsMax + 2}`);
+    expect(streams(node)).toHaveLength(maxIncarnationsPerOrigin);
+    node.deliver('b', digest('x', maxIncarnationsPerOrigin + 2));
+    expect(streams(node)).toContain(`x ${maxIncarnationsPerOrigin + 2}`);
     expect(streams(node)).not.toContain('x 2');
   });
 
@@ -141,16 +141,16 @@ describe('tracking incarnations and origins', () => {
 
   it('emits a note and does not forward a message from a new origin when the table is full', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
-    node.state.receipt.originCount = originsMax;
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).toEqual([
+    node.state.store.originCount = maxOrigins;
+    expect(node.deliver('b', makeGossip(makeBroadcast('x', 1)))).toEqual([
       { type: 'note', code: 'origin-refused', data: { origin: 'x' } },
     ]);
   });
 
   it('abandons the gap before the first range, or else the one after it', () => {
-    const stream = (ranges: Ranges): Stream => ({
+    const stream = (ranges: Ranges): StreamState => ({
       origin: 'x',
-      incarnation: 1,
+      originIncarnation: 1,
       ranges,
       nextDelivery: 1,
       held: 0,
@@ -161,8 +161,8 @@ describe('tracking incarnations and origins', () => {
       [5, 5],
       [7, 7],
     ]);
-    expect(closeGapBeyond(behind, 3)).toBeNull();
-    expect(closeGapBeyond(behind, 2)).toEqual({ from: 3, to: 4 });
+    expect(abandonOldestGap(behind, 3)).toBeNull();
+    expect(abandonOldestGap(behind, 2)).toEqual({ from: 3, to: 4 });
     expect(behind.ranges).toEqual([
       [1, 5],
       [7, 7],
@@ -171,14 +171,14 @@ describe('tracking incarnations and origins', () => {
       [3, 3],
       [5, 5],
     ]);
-    expect(closeGapBeyond(before, 1)).toEqual({ from: 1, to: 2 });
+    expect(abandonOldestGap(before, 1)).toEqual({ from: 1, to: 2 });
   });
 });
 
 describe('the message store', () => {
-  const kept = (node: TestNode): readonly string[] => node.state.receipt.order;
+  const kept = (node: TestNode): readonly string[] => node.state.store.order;
   const give = (node: TestNode, sequence: number, size: number): unknown =>
-    node.deliver('b', gossipOf({ ...broadcastOf('x', sequence), payload: new Uint8Array(size) }));
+    node.deliver('b', makeGossip({ ...makeBroadcast('x', sequence), payload: new Uint8Array(size) }));
 
   it('evicts the oldest messages only when the byte limit is exceeded', () => {
     const node = TestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
@@ -186,8 +186,8 @@ describe('the message store', () => {
     expect(kept(node)).toEqual(['x 1 1', 'x 1 2']);
     give(node, 3, 1);
     expect(kept(node)).toEqual(['x 1 2', 'x 1 3']);
-    expect(node.state.receipt.storedBytes).toBe(8_193);
-    expect(Object.keys(node.state.receipt.stored)).toEqual(kept(node));
+    expect(node.state.store.storedBytes).toBe(8_193);
+    expect(Object.keys(node.state.store.stored)).toEqual(kept(node));
     give(node, 4, 16_384);
     expect(kept(node)).toEqual(['x 1 4']);
   });
@@ -195,14 +195,14 @@ describe('the message store', () => {
 
 describe('with the fifo option', () => {
   const deliver = (node: TestNode, sequence: number): readonly number[] =>
-    sequences(node.deliver('b', gossipOf(broadcastOf('x', sequence))));
+    deliveredSequences(node.deliver('b', makeGossip(makeBroadcast('x', sequence))));
 
   it('holds a message back until earlier ones have been delivered', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
     expect(deliver(node, 3)).toEqual([]);
     expect(deliver(node, 1)).toEqual([1]);
     expect(deliver(node, 2)).toEqual([2, 3]);
-    expect(node.state.receipt.heldCount).toBe(0);
+    expect(node.state.store.heldCount).toBe(0);
   });
 
   it('permanently abandons a gap after the timeout', () => {
@@ -211,61 +211,61 @@ describe('with the fifo option', () => {
     node.now += 500;
     deliver(node, 6);
     node.now += 500;
-    expect(sequences(node.timeout('gaps'))).toEqual([3]);
+    expect(deliveredSequences(node.timeout('gaps'))).toEqual([3]);
     expect(deliver(node, 2)).toEqual([]);
     node.now += 500;
-    expect(sequences(node.timeout('gaps'))).toEqual([6]);
+    expect(deliveredSequences(node.timeout('gaps'))).toEqual([6]);
     expect(deliver(node, 7)).toEqual([7]);
   });
 
   it('times out gaps separately for each origin, and emits a note for each', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     const gapsTimer = (afterMs: number) => ({ type: 'setTimer', timer: 'gaps', afterMs });
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).not.toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 9)))).toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 6)))).not.toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossip(makeBroadcast('x', 1)))).not.toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossip(makeBroadcast('x', 9)))).toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossip(makeBroadcast('x', 6)))).not.toContainEqual(gapsTimer(1_000));
     node.now += 100;
-    node.deliver('b', gossipOf(broadcastOf('y', 2)));
+    node.deliver('b', makeGossip(makeBroadcast('y', 2)));
     node.now += 900;
     const effects = node.timeout('gaps');
     const gap = (origin: string, from: number, to: number) => ({
       type: 'note',
       code: 'gap-given-up',
-      data: { origin, incarnation: 1, from, to },
+      data: { origin, originIncarnation: 1, from, to },
     });
     expect(effects.filter(({ type }) => type === 'note')).toEqual([gap('x', 2, 5), gap('x', 7, 8)]);
-    expect(delivered(effects)).toMatchObject([{ sequence: 6 }, { sequence: 9 }]);
+    expect(deliveriesIn(effects)).toMatchObject([{ sequence: 6 }, { sequence: 9 }]);
     expect(effects).toContainEqual(gapsTimer(250));
     node.now += 250;
     expect(node.timeout('gaps').at(-1)).toMatchObject({
       type: 'indicate',
       output: { origin: 'y', sequence: 2 },
     });
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 12)))).toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossip(makeBroadcast('x', 12)))).toContainEqual(gapsTimer(1_000));
   });
 
   it('abandons the oldest gap when the limit on held messages is exceeded', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
     // Stream w has no gap, and stream y was seen before x but has waited less long.
-    for (const origin of ['w', 'y']) node.deliver('b', gossipOf(broadcastOf(origin, 1)));
+    for (const origin of ['w', 'y']) node.deliver('b', makeGossip(makeBroadcast(origin, 1)));
     for (const origin of ['x', 'y', 'z']) {
-      node.deliver('b', gossipOf(broadcastOf(origin, 3)));
+      node.deliver('b', makeGossip(makeBroadcast(origin, 3)));
       node.now += 10;
     }
-    node.state.receipt.heldCount = heldMax - 1;
+    node.state.store.heldCount = maxHeldMessages - 1;
     expect(deliver(node, 5)).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('y', 5))))).toMatchObject([
+    expect(deliveriesIn(node.deliver('b', makeGossip(makeBroadcast('y', 5))))).toMatchObject([
       { origin: 'x', sequence: 3 },
     ]);
-    expect(node.state.receipt.heldCount).toBe(heldMax);
+    expect(node.state.store.heldCount).toBe(maxHeldMessages);
   });
 
   it('discards the held messages of a forgotten incarnation without affecting other streams', () => {
     const node = TestNode.withNeighbours(['b'], { fifo: true });
-    for (let life = 1; life <= 2 * incarnationsMax; life++)
-      node.deliver('b', gossipOf(broadcastOf('y', 2, life)));
-    expect(node.state.receipt.heldCount).toBe(incarnationsMax);
-    expect(Object.keys(node.state.receipt.held)).toHaveLength(incarnationsMax);
+    for (let incarnation = 1; incarnation <= 2 * maxIncarnationsPerOrigin; incarnation++)
+      node.deliver('b', makeGossip(makeBroadcast('y', 2, incarnation)));
+    expect(node.state.store.heldCount).toBe(maxIncarnationsPerOrigin);
+    expect(Object.keys(node.state.store.held)).toHaveLength(maxIncarnationsPerOrigin);
     expect(deliver(node, 2)).toEqual([]);
     expect(deliver(node, 1)).toEqual([1, 2]);
   });

@@ -1,37 +1,37 @@
-import { type Broadcast, isOf, type Life, type MessageId, messageKey } from '../messages.js';
+import { type BroadcastMessage, isInStream, type StreamId, type MessageId, messageKey } from '../messages.js';
 import type { GossipOptions } from '../options.js';
-import type { Receipt, Stored } from '../state.js';
+import type { MessageStore, StoredMessage } from '../state.js';
 
 /** Stores a message for peers that may request it, evicting the oldest messages when the store is full. */
-export function store(receipt: Receipt, message: Broadcast, round: number, options: GossipOptions): void {
+export function storeMessage(store: MessageStore, message: BroadcastMessage, round: number, options: GossipOptions): void {
   const key = messageKey(message);
-  receipt.stored[key] = { message, round };
-  receipt.order.push(key);
-  receipt.storedBytes += message.payload.length;
-  while (receipt.order.length > options.storedMessagesMax || receipt.storedBytes > options.storedBytesMax) {
-    evictOldest(receipt);
+  store.stored[key] = { message, round };
+  store.order.push(key);
+  store.storedBytes += message.payload.length;
+  while (store.order.length > options.storedMessagesMax || store.storedBytes > options.storedBytesMax) {
+    evictOldest(store);
   }
 }
 
-function evictOldest(receipt: Receipt): void {
-  const key = receipt.order.shift();
+function evictOldest(store: MessageStore): void {
+  const key = store.order.shift();
   if (key === undefined) return;
-  receipt.storedBytes -= receipt.stored[key]?.message.payload.length ?? 0;
-  delete receipt.stored[key];
+  store.storedBytes -= store.stored[key]?.message.payload.length ?? 0;
+  delete store.stored[key];
 }
 
 /** Removes all stored messages of one stream. */
-export function dropStored(receipt: Receipt, life: Life): void {
-  receipt.order = receipt.order.filter((key) => {
-    const message = receipt.stored[key]?.message;
-    if (message === undefined || !isOf(message, life)) return true;
-    receipt.storedBytes -= message.payload.length;
-    delete receipt.stored[key];
+export function dropStreamMessages(store: MessageStore, stream: StreamId): void {
+  store.order = store.order.filter((key) => {
+    const message = store.stored[key]?.message;
+    if (message === undefined || !isInStream(message, stream)) return true;
+    store.storedBytes -= message.payload.length;
+    delete store.stored[key];
     return false;
   });
 }
 
-export function findStored({ stored }: Receipt, id: MessageId): Stored | null {
+export function findStored({ stored }: MessageStore, id: MessageId): StoredMessage | null {
   const key = messageKey(id);
   return Object.hasOwn(stored, key) ? (stored[key] ?? null) : null;
 }

@@ -8,16 +8,16 @@ import {
 } from '../../../core/index.js';
 import { gossipServer } from '../gossip.js';
 import { GossipChecker } from '../invariants.js';
-import type { Broadcast, GossipMessage } from '../messages.js';
+import type { BroadcastMessage, GossipMessage } from '../messages.js';
 import { type GossipOptions, parseOptions } from '../options.js';
 import type { GossipState, OverlayState } from '../state.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
 type GossipEffect = Effect<GossipMessage>;
-export type Sent = { readonly to: NodeId; readonly message: GossipMessage };
+export type SentMessage = { readonly to: NodeId; readonly message: GossipMessage };
 
 /** The initial clock value of a `TestNode`, in milliseconds. */
-export const nowMs = 10_000;
+export const testStartTimeMs = 10_000;
 
 /**
  * A test harness for a single gossip node, by default `a`. It checks the invariants after every step and
@@ -29,7 +29,7 @@ export class TestNode<State extends GossipState = OverlayState> {
   /** The effects of the node's start event. */
   readonly started: readonly GossipEffect[];
   readonly #checker: GossipChecker;
-  now = nowMs;
+  now = testStartTimeMs;
 
   constructor(options: Partial<GossipOptions> = {}, voters: readonly NodeId[] = ['a'], self = 'a') {
     const parsed = parseOptions({ antiEntropyMs: 0, ...options });
@@ -51,7 +51,7 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 
   step(event: GossipEvent): GossipEffect[] {
-    if (event.type === 'deliver') this.#allow(event.message);
+    if (event.type === 'deliver') this.#registerRemoteBroadcasts(event.message);
     const effects = gossipServer.step(this.state, event);
     const violation = this.#checker.afterStep(this.self, this.state, event, effects);
     if (violation !== null) throw new Error(`${violation.rule}: ${violation.why}`);
@@ -61,7 +61,7 @@ export class TestNode<State extends GossipState = OverlayState> {
   /**
    * Registers other nodes' broadcasts with the checker, so that delivering them does not violate integrity.
    */
-  #allow(message: GossipMessage): void {
+  #registerRemoteBroadcasts(message: GossipMessage): void {
     const carried = message.type === 'repair' ? message.messages : message.type === 'gossip' ? [message] : [];
     for (const { message: broadcast } of carried) {
       const { origin, payload: operation } = broadcast;
@@ -84,7 +84,7 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 
   propose(text: string): GossipEffect[] {
-    return this.step({ type: 'propose', now: this.now, request: 1, operation: bytes(text) });
+    return this.step({ type: 'propose', now: this.now, request: 1, operation: textToBytes(text) });
   }
 
   get active(): readonly NodeId[] {
@@ -92,37 +92,37 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 }
 
-export function bytes(text: string): Uint8Array {
+export function textToBytes(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
 /** Builds a test broadcast with the given origin and sequence number. */
-export function broadcastOf(origin: NodeId, sequence: number, incarnation = 1): Broadcast {
-  return { origin, incarnation, sequence, payload: bytes(`${origin}${sequence}`) };
+export function makeBroadcast(origin: NodeId, sequence: number, originIncarnation = 1): BroadcastMessage {
+  return { origin, originIncarnation, sequence, payload: textToBytes(`${origin}${sequence}`) };
 }
 
-export function gossipOf(message: Broadcast, round = 0, isRepair = false): GossipMessage {
+export function makeGossip(message: BroadcastMessage, round = 0, isRepair = false): GossipMessage {
   return { type: 'gossip', message, round, isRepair };
 }
 
-export function sent(effects: readonly GossipEffect[]): readonly Sent[] {
+export function sentMessages(effects: readonly GossipEffect[]): readonly SentMessage[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }
 
 /** Returns the nodes to which the effects send a message of this type. */
-export function receivers(effects: readonly GossipEffect[], type: GossipMessage['type']): readonly NodeId[] {
-  return sent(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
+export function receiversOf(effects: readonly GossipEffect[], type: GossipMessage['type']): readonly NodeId[] {
+  return sentMessages(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
 }
 
-export function delivered(effects: readonly GossipEffect[]): readonly Delivery[] {
+export function deliveriesIn(effects: readonly GossipEffect[]): readonly Delivery[] {
   return effects.flatMap((effect) =>
     effect.type === 'indicate' && isDelivery(effect.output) ? [effect.output] : [],
   );
 }
 
 /** Returns the sequence numbers that the effects deliver, in order. */
-export function sequences(effects: readonly GossipEffect[]): readonly number[] {
-  return delivered(effects).map(({ sequence }) => sequence);
+export function deliveredSequences(effects: readonly GossipEffect[]): readonly number[] {
+  return deliveriesIn(effects).map(({ sequence }) => sequence);
 }

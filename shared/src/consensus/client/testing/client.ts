@@ -1,30 +1,30 @@
 import { type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
 import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../store/index.js';
-import { bytes, told } from '../../../testing/index.js';
+import { bytes, formatEffects } from '../../../testing/index.js';
 import { leaderClient } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
-import { type ClientOptions, clientOptions } from '../options.js';
+import { type ClientOptions, clientOptionSpecs } from '../options.js';
 
 type Body =
   ProcessEvent<ClientMessage> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 
-const life = 2 ** 32;
-export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
+const firstIncarnationBase = 2 ** 32;
+export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
 export const result = (text: string): Uint8Array => encodeAnswer({ kind: 'result', result: bytes(text) });
-export const expired = encodeAnswer({ kind: 'session-expired' });
+export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
 
 /**
  * Drives a client Process on node `z` and formats its effects as lines. Request ids omit the incarnation
  * offset.
  */
-export class Client {
+export class TestClient {
   readonly state: ClientState;
   nowMs = 0;
 
   constructor(given: Partial<ClientOptions> = {}, self = 'z') {
     const defaults = Object.fromEntries(
-      Object.entries(clientOptions).map(([name, { byDefault }]) => [name, byDefault]),
+      Object.entries(clientOptionSpecs).map(([name, { byDefault }]) => [name, byDefault]),
     );
     const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
     this.state = leaderClient.create({ self, run: 'run', voters: ['s1', 's2', 's3'], options, seed: 1 });
@@ -33,7 +33,7 @@ export class Client {
 
   step(body: Body): readonly string[] {
     const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
-    return leaderClient.step(this.state, event).map(lineOf);
+    return leaderClient.step(this.state, event).map(formatEffect);
   }
 
   write(request: number, operation = bytes('w')): readonly string[] {
@@ -44,8 +44,8 @@ export class Client {
     return this.step({ type: 'read', request, operation: bytes(text) });
   }
 
-  hear(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
-    const numbered = responses.map((response) => ({ ...response, request: life + response.request }));
+  receive(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
+    const numbered = responses.map((response) => ({ ...response, request: firstIncarnationBase + response.request }));
     return this.step({
       type: 'deliver',
       from,
@@ -59,23 +59,23 @@ export class Client {
   }
 }
 
-function lineOf(effect: Effect<ClientMessage>): string {
-  if (effect.type !== 'send') return told([effect])[0] ?? '';
+function formatEffect(effect: Effect<ClientMessage>): string {
+  if (effect.type !== 'send') return formatEffects([effect])[0] ?? '';
   const { to, message } = effect;
-  if (message.type === 'controlRequest') return `${to} <- ${message.request - life} ${message.action.kind}`;
+  if (message.type === 'controlRequest') return `${to} <- ${message.request - firstIncarnationBase} ${message.action.kind}`;
   return message.type === 'clientRequests'
-    ? `${to} <- ${message.requests.map(requestOf).join(', ')}`
+    ? `${to} <- ${message.requests.map(formatRequest).join(', ')}`
     : message.type;
 }
 
 /** Formats a request. A write shows its sequence number and the first unanswered one. */
-function requestOf({ request, mode, body }: ClientRequest): string {
+function formatRequest({ request, mode, body }: ClientRequest): string {
   const command = mode === 'read' ? null : decodeLogCommand(body);
   if (command === null)
-    return `${request - life} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
+    return `${request - firstIncarnationBase} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
   return command.kind === 'command'
-    ? `${request - life} write ${command.sequence} from ${command.firstUnanswered}`
-    : `${request - life} ${command.kind}`;
+    ? `${request - firstIncarnationBase} write ${command.sequence} from ${command.firstUnanswered}`
+    : `${request - firstIncarnationBase} ${command.kind}`;
 }
 
 export const ok = (request: number, answer: Uint8Array): ClientResponse => ({
@@ -85,17 +85,17 @@ export const ok = (request: number, answer: Uint8Array): ClientResponse => ({
 });
 export const retry = (request: number): ClientResponse => ({ request, status: 'retry' });
 export const busy = (request: number): ClientResponse => ({ request, status: 'busy' });
-export const up = (peer: string) => (z: Client) => z.step({ type: 'peerUp', peer });
-export const down = (peer: string) => (z: Client) => z.step({ type: 'peerDown', peer });
-export function ready(given: Partial<ClientOptions> = {}): Client {
-  const z = new Client(given);
+export const peerUp = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
+export const peerDown = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
+export function clientWithSession(given: Partial<ClientOptions> = {}): TestClient {
+  const z = new TestClient(given);
   z.write(1);
-  z.hear('s1', 's1', ok(1, opened));
-  z.hear('s1', 's1', ok(2, result('x')));
+  z.receive('s1', 's1', ok(1, sessionOpenedResult));
+  z.receive('s1', 's1', ok(2, result('x')));
   return z;
 }
 
-export const transfer = (request: number): Body => ({
+export const transferRequest = (request: number): Body => ({
   type: 'control',
   request,
   action: { kind: 'transferLeadership', to: 's2' },

@@ -1,18 +1,18 @@
 import type { Effect } from '../../../core/index.js';
-import { bytes, Solo, sent, told } from '../../../testing/index.js';
+import { bytes, ProcessHarness, sentMessages, formatEffects } from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import type { MultiPaxosMessage, SlotProposal } from '../messages.js';
 import { multiPaxosServer } from '../multi-paxos.js';
 import { parseOptions } from '../options.js';
 import type { MultiPaxosState } from '../state.js';
 
-export type Sent = readonly (readonly [to: string, message: MultiPaxosMessage])[];
+export type SentMessages = readonly (readonly [to: string, message: MultiPaxosMessage])[];
 
 /**
  * A single Multi-Paxos server under test, by default `a` of three voters with ballots 1, 4, 7. Its messages
  * to itself are delivered once they are durable.
  */
-export class Server extends Solo<MultiPaxosState, MultiPaxosMessage> {
+export class TestServer extends ProcessHarness<MultiPaxosState, MultiPaxosMessage> {
   constructor(options: object = {}, voters: readonly string[] = ['a', 'b', 'c'], self = 'a') {
     super(multiPaxosServer, { options: parseOptions(options), voters, self });
     this.start(...voters.filter((voter) => voter !== self));
@@ -22,23 +22,23 @@ export class Server extends Solo<MultiPaxosState, MultiPaxosMessage> {
    * Completes all writes and delivers the server's messages to itself until none are left. Returns its
    * messages to other nodes.
    */
-  settle(effects: readonly Effect<MultiPaxosMessage>[]): Sent {
+  settle(effects: readonly Effect<MultiPaxosMessage>[]): SentMessages {
     const { self } = this.state;
-    const said = [...sent(effects), ...sent(this.flush())];
-    for (let more = [...said]; more.length > 0; ) {
+    const outgoing = [...sentMessages(effects), ...sentMessages(this.flush())];
+    for (let more = [...outgoing]; more.length > 0; ) {
       const own = more.filter(([to, { type }]) => to === self && type !== 'clientResponses');
       const next = own.flatMap(([, message]) => this.deliver(self, message));
-      more = [...sent(next), ...sent(this.flush())];
-      said.push(...more);
+      more = [...sentMessages(next), ...sentMessages(this.flush())];
+      outgoing.push(...more);
     }
-    return said.filter(([to]) => to !== self);
+    return outgoing.filter(([to]) => to !== self);
   }
 
-  hear(from: string, message: MultiPaxosMessage): Sent {
+  receive(from: string, message: MultiPaxosMessage): SentMessages {
     return this.settle(this.deliver(from, message));
   }
 
-  wait(timer: string, ms: number): Sent {
+  fireAndSettle(timer: string, ms: number): SentMessages {
     return this.settle(this.fire(timer, ms));
   }
 }
@@ -61,8 +61,8 @@ export const accept = (ballot: number, slot: number, text: string, chosenIndex =
   values: [bytes(text)],
   chosenIndex,
 });
-export const to = (node: string, said: Sent): readonly MultiPaxosMessage[] =>
-  said.filter(([each]) => each === node).map(([, message]) => message);
+export const to = (node: string, outgoing: SentMessages): readonly MultiPaxosMessage[] =>
+  outgoing.filter(([each]) => each === node).map(([, message]) => message);
 
 export const heartbeat = (ballot: number, chosenIndex = 0, round = 0): MultiPaxosMessage => ({
   type: 'heartbeat',
@@ -87,14 +87,14 @@ export function requests(
 }
 
 /** Returns server `a` of three as the leader of ballot 1. */
-export function electedLeader(options: object = {}): Server {
-  const a = new Server(options);
-  a.wait('election', 300);
-  a.hear('b', promise(1));
+export function electedLeader(options: object = {}): TestServer {
+  const a = new TestServer(options);
+  a.fireAndSettle('election', 300);
+  a.receive('b', promise(1));
   return a;
 }
 
 /** Formats effects one per line, without the random length of the election timeout. */
-export function lines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
-  return told(effects).map((line) => line.replace(/^election in \d+ ms$/, 'election timer reset'));
+export function formatLines(effects: readonly Effect<MultiPaxosMessage>[]): readonly string[] {
+  return formatEffects(effects).map((line) => line.replace(/^election in \d+ ms$/, 'election timer reset'));
 }

@@ -5,31 +5,31 @@ import type { ClientState } from '../client-state.js';
 import type { PbftMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 
-export const voters = ['r0', 'r1', 'r2', 'r3'];
+export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
 /** The request numbers of a client's first incarnation start just above this value. */
-export const life = 2 ** 32;
+export const incarnationBase = 2 ** 32;
 const operation: Uint8Array = Uint8Array.of(1, 2, 3);
-export const opened = createStore().apply(1, encodeOpenSession('client', 'z'));
-export const answered = (byte: number): Uint8Array =>
+export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
+export const encodeTestResult = (byte: number): Uint8Array =>
   encodeAnswer({ kind: 'result', result: Uint8Array.of(byte) });
 
-type Place = { readonly self?: string; readonly voters?: readonly string[]; readonly incarnation?: number };
+type ClientSetup = { readonly self?: string; readonly replicaIds?: readonly string[]; readonly incarnation?: number };
 
 /**
  * A test harness for one PBFT client, by default on node `z`. Its methods feed events to the client and
  * return the effects.
  */
-export class Client {
+export class TestClient {
   readonly state: ClientState;
   /** The effects of the client's start event. */
-  readonly begun: readonly Effect<PbftMessage>[];
+  readonly startEffects: readonly Effect<PbftMessage>[];
   nowMs = 1_000;
   #nextRequest = 1;
   /** The time at which the retry timer fires, or null if it is not set. */
   #wakeAt: number | null = null;
 
-  constructor(options: Partial<PbftOptions> = {}, place: Place = {}) {
-    const { self = 'z', voters: replicas = voters, incarnation } = place;
+  constructor(options: Partial<PbftOptions> = {}, place: ClientSetup = {}) {
+    const { self = 'z', replicaIds: replicas = testReplicaIds, incarnation } = place;
     this.state = pbftClient.create({
       self,
       run: 'run',
@@ -39,7 +39,7 @@ export class Client {
     });
     for (const peer of replicas) if (peer !== self) this.step({ type: 'peerUp', now: this.nowMs, peer });
     const values = incarnation === undefined ? {} : { incarnation };
-    this.begun = this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values } });
+    this.startEffects = this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values } });
   }
 
   step(event: ProcessEvent<PbftMessage>): readonly Effect<PbftMessage>[] {
@@ -56,7 +56,7 @@ export class Client {
     return this.step({ type: 'read', now: this.nowMs, request: this.#nextRequest++, operation });
   }
 
-  hear(
+  receiveReply(
     from: string,
     number: number,
     result: Uint8Array,
@@ -67,7 +67,7 @@ export class Client {
     return this.step({ type: 'deliver', now: this.nowMs, from, message });
   }
 
-  hearRead(from: string, number: number, result: Uint8Array): readonly Effect<PbftMessage>[] {
+  receiveReadReply(from: string, number: number, result: Uint8Array): readonly Effect<PbftMessage>[] {
     return this.step({
       type: 'deliver',
       now: this.nowMs,
@@ -77,7 +77,7 @@ export class Client {
   }
 
   /** Advances the clock by `ms`, firing the retry timer whenever it is due, and returns the effects. */
-  pass(ms: number): readonly Effect<PbftMessage>[] {
+  advanceTime(ms: number): readonly Effect<PbftMessage>[] {
     const until = this.nowMs + ms;
     const effects: Effect<PbftMessage>[] = [];
     for (let fired = 0; this.#wakeAt !== null && this.#wakeAt <= until; fired++) {
@@ -91,7 +91,7 @@ export class Client {
   }
 
   /** Advances the clock by `ms` and then fires the retry timer, whether or not it is due. */
-  later(ms: number): readonly Effect<PbftMessage>[] {
+  fireTimerAfter(ms: number): readonly Effect<PbftMessage>[] {
     this.nowMs += ms;
     return this.step({ type: 'timeout', now: this.nowMs, timer: 'retry' });
   }
@@ -103,15 +103,15 @@ export const requestsIn = (effects: readonly Effect<PbftMessage>[]): { to: strin
       ? [{ to: effect.to, request: effect.message.request }]
       : [],
   );
-export const answers = (effects: readonly Effect<PbftMessage>[]): unknown[] => {
-  const told: unknown[] = [];
+export const outcomesIn = (effects: readonly Effect<PbftMessage>[]): unknown[] => {
+  const outcomes: unknown[] = [];
   for (const effect of effects) {
-    if (effect.type === 'reply') told.push([effect.request, [...effect.result]]);
-    else if (effect.type === 'refuse') told.push([effect.request, effect.error]);
+    if (effect.type === 'reply') outcomes.push([effect.request, [...effect.result]]);
+    else if (effect.type === 'refuse') outcomes.push([effect.request, effect.error]);
   }
-  return told;
+  return outcomes;
 };
-export const sequencesIn = (request: Request | undefined): unknown[] =>
+export const sessionSequencesIn = (request: Request | undefined): unknown[] =>
   (request?.body.operations ?? []).map((bytes) => {
     const command = decodeLogCommand(bytes);
     return command?.kind === 'command'
@@ -120,10 +120,10 @@ export const sequencesIn = (request: Request | undefined): unknown[] =>
   });
 
 /** Creates a test client that has opened its session and completed one command. */
-export function ready(options: Partial<PbftOptions> = {}): Client {
-  const client = new Client(options);
+export function createReadyClient(options: Partial<PbftOptions> = {}): TestClient {
+  const client = new TestClient(options);
   client.propose();
-  for (const from of ['r0', 'r1', 'r2']) client.hear(from, life + 1, opened);
-  for (const from of ['r0', 'r1', 'r2']) client.hear(from, life + 2, answered(0));
+  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, incarnationBase + 1, sessionOpenedResult);
+  for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, incarnationBase + 2, encodeTestResult(0));
   return client;
 }

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type {
-  DiskImage,
+  DiskContents,
   DiskOp,
   Effect,
   Index,
@@ -16,14 +16,14 @@ import type { PbftMessage, ReplyMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
-import { request } from './lies.js';
+import { makeRequest } from './lies.js';
 
 type PbftEvent = ProcessEvent<PbftMessage>;
 type EventBody = PbftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type PbftEffect = Effect<PbftMessage>;
 
 /** A message that has been sent but not yet delivered, with its snapshot if it announces one. */
-export type Flight = {
+export type InFlightMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: PbftMessage;
@@ -41,7 +41,7 @@ type Node = {
   store: Store;
   readonly disk: Disk;
   writes: Write[];
-  held: { readonly after: WriteId; readonly flight: Flight }[];
+  held: { readonly after: WriteId; readonly flight: InFlightMessage }[];
   durableWrite: WriteId;
   isUp: boolean;
   timers: { [timer: string]: number };
@@ -53,10 +53,10 @@ type Node = {
  * Maximum number of writes, deliveries or timer firings in one call before the harness assumes an infinite
  * loop.
  */
-const roundsMax = 1_000;
+const maxRounds = 1_000;
 
 /** Thrown when a step in a `TestGroup` violates a PBFT invariant. */
-export class RuleFell extends Error {
+export class InvariantViolatedError extends Error {
   constructor(readonly violation: Violation) {
     super(`${violation.rule} at ${violation.node}: ${violation.why}`);
   }
@@ -71,7 +71,7 @@ export class RuleFell extends Error {
 export class TestGroup {
   readonly ids: readonly NodeId[];
   readonly options: PbftOptions;
-  readonly flights: Flight[] = [];
+  readonly flights: InFlightMessage[] = [];
   readonly replies: { readonly from: NodeId; readonly to: NodeId; readonly message: ReplyMessage }[] = [];
   /** The replicas that have rolled back a tentative execution. */
   readonly rolledBack: NodeId[] = [];
@@ -115,8 +115,8 @@ export class TestGroup {
    * Marks a replica as Byzantine. It no longer takes steps or has its invariants checked, and the test sends
    * messages in its name.
    */
-  lie(id: NodeId): void {
-    this.#checker.lies(id);
+  markByzantine(id: NodeId): void {
+    this.#checker.markByzantine(id);
     this.#node(id).isUp = false;
   }
 
@@ -126,9 +126,9 @@ export class TestGroup {
     const event: PbftEvent = { ...body, now: this.nowMs };
     const effects = pbftReplica.step(node.state, event);
     const violation = this.#checker.afterStep(id, node.state, event, effects);
-    if (violation !== null) throw new RuleFell(violation);
+    if (violation !== null) throw new InvariantViolatedError(violation);
     this.onStep(id, event, effects);
-    for (const effect of effects) this.#carryOut(id, node, effect);
+    for (const effect of effects) this.#performEffect(id, node, effect);
     return effects;
   }
 
@@ -142,7 +142,7 @@ export class TestGroup {
   }
 
   /** Returns the time until a timer fires in milliseconds, or 0 if it is not set. */
-  runsMs(id: NodeId, timer: string): number {
+  timerRemainingMs(id: NodeId, timer: string): number {
     return (this.#node(id).timers[timer] ?? this.nowMs) - this.nowMs;
   }
 
@@ -152,7 +152,7 @@ export class TestGroup {
       const node = this.#node(each);
       let done = 0;
       for (let next = node.writes.shift(); next !== undefined; next = node.writes.shift()) {
-        if (done++ > roundsMax) throw new Error(`${each} keeps writing to disk`);
+        if (done++ > maxRounds) throw new Error(`${each} keeps writing to disk`);
         const event = next.perform();
         if (next.write !== null) node.durableWrite = next.write;
         this.#release(node);
@@ -162,7 +162,7 @@ export class TestGroup {
   }
 
   /** Delivers a message, as the runtime does after verifying its signatures. */
-  deliver({ from, to, message, snapshot: data }: Flight): void {
+  deliver({ from, to, message, snapshot: data }: InFlightMessage): void {
     if (data === undefined) {
       this.step(to, { type: 'deliver', from, message });
       return;
@@ -175,7 +175,7 @@ export class TestGroup {
   }
 
   /** Delivers a message from a client or a Byzantine replica to the given replicas. */
-  say(from: NodeId, message: PbftMessage, ...to: readonly NodeId[]): void {
+  sendFrom(from: NodeId, message: PbftMessage, ...to: readonly NodeId[]): void {
     for (const each of to) this.deliver({ from, to: each, message });
   }
 
@@ -183,8 +183,8 @@ export class TestGroup {
    * Flushes writes and delivers messages until none are left. Messages for which `reaches` returns false are
    * dropped.
    */
-  settle(reaches: (flight: Flight) => boolean = () => true): void {
-    for (let rounds = 0; rounds < roundsMax; rounds++) {
+  settle(reaches: (flight: InFlightMessage) => boolean = () => true): void {
+    for (let rounds = 0; rounds < maxRounds; rounds++) {
       this.flush();
       const flight = this.flights.shift();
       if (flight === undefined) return;
@@ -196,9 +196,9 @@ export class TestGroup {
   }
 
   /** Advances the clock by `ms`, firing timers when they are due and delivering messages immediately. */
-  pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
+  advanceTime(ms: number, reaches: (flight: InFlightMessage) => boolean = () => true): void {
     const until = this.nowMs + ms;
-    for (let fired = 0; fired < roundsMax; fired++) {
+    for (let fired = 0; fired < maxRounds; fired++) {
       this.settle(reaches);
       const due = this.#nextTimer();
       if (due === null || due.at > until) {
@@ -212,9 +212,9 @@ export class TestGroup {
   }
 
   /** Sends a new request from `client` to the given replicas, and returns it. */
-  ask(client: NodeId, ...to: readonly NodeId[]): Request {
-    const asked = request(client, this.#nextRequest++);
-    this.say(client, { type: 'request', request: asked }, ...to);
+  sendRequest(client: NodeId, ...to: readonly NodeId[]): Request {
+    const asked = makeRequest(client, this.#nextRequest++);
+    this.sendFrom(client, { type: 'request', request: asked }, ...to);
     return asked;
   }
 
@@ -222,9 +222,9 @@ export class TestGroup {
    * Sends `count` requests to the primary one at a time, delivering the messages that `reaches` allows after
    * each.
    */
-  order(count: number, primary: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
+  orderRequests(count: number, primary: NodeId, reaches: (flight: InFlightMessage) => boolean = () => true): void {
     for (let i = 0; i < count; i++) {
-      this.ask('client', primary);
+      this.sendRequest('client', primary);
       this.settle(reaches);
     }
   }
@@ -244,13 +244,13 @@ export class TestGroup {
   }
 
   /** Returns the undelivered messages of the given type. */
-  underWay<Type extends PbftMessage['type']>(type: Type): readonly (Flight & { message: { type: Type } })[] {
+  inFlightOfType<Type extends PbftMessage['type']>(type: Type): readonly (InFlightMessage & { message: { type: Type } })[] {
     return this.flights.filter(
-      (flight): flight is Flight & { message: { type: Type } & PbftMessage } => flight.message.type === type,
+      (flight): flight is InFlightMessage & { message: { type: Type } & PbftMessage } => flight.message.type === type,
     );
   }
 
-  noted(code: string): readonly NodeId[] {
+  nodesThatNoted(code: string): readonly NodeId[] {
     return this.notes.filter((each) => each.code === code).map(({ node }) => node);
   }
 
@@ -293,7 +293,7 @@ export class TestGroup {
       snapshot === null
         ? null
         : { index: snapshot.index, meta: snapshot.meta, digest: digestOf(snapshot.data) };
-    const disk: DiskImage = { values: { ...values }, log: [], snapshot: held };
+    const disk: DiskContents = { values: { ...values }, log: [], snapshot: held };
     this.step(id, { type: 'start', disk });
   }
 
@@ -308,14 +308,14 @@ export class TestGroup {
     return first;
   }
 
-  #carryOut(id: NodeId, node: Node, effect: PbftEffect): void {
+  #performEffect(id: NodeId, node: Node, effect: PbftEffect): void {
     switch (effect.type) {
       case 'send':
         return this.#send(id, node, effect);
       case 'persist': {
         const { write, ops } = effect;
         const perform = (): EventBody => {
-          keep(node.disk, ops);
+          applyOps(node.disk, ops);
           return { type: 'persisted', write };
         };
         node.writes.push({ write, perform });
@@ -374,7 +374,7 @@ export class TestGroup {
   #takeSnapshot(node: Node, { index, meta, ops }: Extract<PbftEffect, { type: 'takeSnapshot' }>): void {
     const data = node.store.snapshot();
     const perform = (): EventBody => {
-      keep(node.disk, ops);
+      applyOps(node.disk, ops);
       node.disk.snapshot = { index, meta, data };
       return { type: 'snapshotTaken', index, digest: digestOf(data) };
     };
@@ -385,7 +385,7 @@ export class TestGroup {
     const data = node.received;
     if (data === null) throw new Error('a snapshot must be installed in the step that receives it');
     const perform = (): EventBody => {
-      keep(node.disk, ops);
+      applyOps(node.disk, ops);
       node.store.restore(data);
       node.disk.snapshot = { index, meta, data };
       return { type: 'snapshotInstalled', index };
@@ -400,7 +400,7 @@ export class TestGroup {
   }
 }
 
-function keep(disk: Disk, ops: readonly DiskOp[]): void {
+function applyOps(disk: Disk, ops: readonly DiskOp[]): void {
   for (const op of ops) {
     if (op.kind !== 'set') throw new Error(`unexpected disk operation for a PBFT replica: ${op.kind}`);
     disk.values[op.key] = op.value;

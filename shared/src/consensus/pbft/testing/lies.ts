@@ -11,17 +11,17 @@ import type {
   SignedViewChange,
   StableCheckpoint,
 } from '../messages.js';
-import { demandedBy } from '../new-view.js';
-import { nothingStable } from '../state.js';
+import { computeNewViewContents } from '../new-view.js';
+import { initialCheckpoint } from '../state.js';
 
 /**
  * Builds a statement from any signer. `TestGroup` does not verify signatures, so it counts as validly signed.
  */
-export function signed<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
+export function makeStatement<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {
   return { signer, instance: serverInstance, statement, body, signature: null };
 }
 
-export function request(client: NodeId, number: number, text = `${client}${number}`): Request {
+export function makeRequest(client: NodeId, number: number, text = `${client}${number}`): Request {
   const operations = [Uint8Array.from(text, (letter) => letter.charCodeAt(0))];
   return {
     signer: client,
@@ -32,31 +32,31 @@ export function request(client: NodeId, number: number, text = `${client}${numbe
   };
 }
 
-export function proposal(view: number, sequence: number, batch: Batch): ProposalBody {
+export function makeProposal(view: number, sequence: number, batch: Batch): ProposalBody {
   return { view, sequence, digest: batchDigest(batch) };
 }
 
 export function prePrepare(primary: NodeId, view: number, sequence: number, batch: Batch): PrePrepareMessage {
   return {
     type: 'prePrepare',
-    prePrepare: signed(primary, 'pre-prepare', proposal(view, sequence, batch)),
+    prePrepare: makeStatement(primary, 'pre-prepare', makeProposal(view, sequence, batch)),
     batch,
   };
 }
 
-export function prepare(backup: NodeId, body: ProposalBody): SignedPrepare {
-  return signed(backup, 'prepare', body);
+export function makePrepare(backup: NodeId, body: ProposalBody): SignedPrepare {
+  return makeStatement(backup, 'prepare', body);
 }
 
 /** Builds a prepared certificate with a pre-prepare from `primary` and prepares from `backups`. */
-export function certificate(
+export function makeCertificate(
   primary: NodeId,
   backups: readonly NodeId[],
   body: ProposalBody,
 ): PreparedCertificate {
   return {
-    prePrepare: signed(primary, 'pre-prepare', body),
-    prepares: backups.map((backup) => prepare(backup, body)),
+    prePrepare: makeStatement(primary, 'pre-prepare', body),
+    prepares: backups.map((backup) => makePrepare(backup, body)),
   };
 }
 
@@ -64,9 +64,9 @@ export function viewChange(
   signer: NodeId,
   view: number,
   prepared: readonly PreparedCertificate[] = [],
-  stable: StableCheckpoint = nothingStable,
+  stable: StableCheckpoint = initialCheckpoint,
 ): SignedViewChange {
-  return signed(signer, 'view-change', { view, stable, prepared });
+  return makeStatement(signer, 'view-change', { view, stable, prepared });
 }
 
 /** Builds a NEW-VIEW from these view changes. Pass `proposals` to replace the correct pre-prepares. */
@@ -74,14 +74,14 @@ export function newView(
   primary: string,
   view: number,
   viewChanges: readonly SignedViewChange[],
-  proposals = demandedBy(view, viewChanges).proposals,
+  proposals = computeNewViewContents(view, viewChanges).proposals,
 ): PbftMessage {
   return {
     type: 'newView',
-    newView: signed(primary, 'new-view', {
+    newView: makeStatement(primary, 'new-view', {
       view,
       viewChanges: viewChanges.map((each) => [each.signer, viewChangeDigest(each)] as const),
-      prePrepares: proposals.map((body) => signed(primary, 'pre-prepare', body)),
+      prePrepares: proposals.map((body) => makeStatement(primary, 'pre-prepare', body)),
     }),
   };
 }

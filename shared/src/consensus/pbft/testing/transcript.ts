@@ -1,5 +1,5 @@
 import type { Effect, NodeId } from '../../../core/index.js';
-import { told } from '../../../testing/index.js';
+import { formatEffects } from '../../../testing/index.js';
 import type { PbftMessage } from '../messages.js';
 import type { TestGroup } from './group.js';
 
@@ -7,20 +7,20 @@ import type { TestGroup } from './group.js';
  * Matches a transcript line for a sent message. A message to several replicas is one line that starts with
  * all its receivers.
  */
-const sending = /^([\w ]+) <- (.*)$/;
+const sendLinePattern = /^([\w ]+) <- (.*)$/;
 
 /**
  * Starts recording a replica's steps. The returned array gains one line for each event and one for each
  * effect.
  */
-export function transcribe(group: TestGroup, watched: NodeId): readonly string[] {
+export function recordTranscript(group: TestGroup, watched: NodeId): readonly string[] {
   const digests = new Map<string, string>();
   const lines: string[] = [];
   group.onStep = (id, event, effects) => {
     if (id !== watched || effects.length === 0) return;
     if (event.type === 'deliver') lines.push(`- ${event.message.type} of ${event.from}`);
     else lines.push(event.type === 'timeout' ? `- timer ${event.timer}` : `- ${event.type}`);
-    lines.push(...toldInShort(effects, digests));
+    lines.push(...formatEffectsCompactly(effects, digests));
   };
   return lines;
 }
@@ -29,7 +29,7 @@ export function transcribe(group: TestGroup, watched: NodeId): readonly string[]
  * Formats each effect as one short line. Digests become letters in order of first appearance, and a statement
  * becomes its signer, type, view and sequence number, for example `r1 prepare 0/2 B`.
  */
-export function toldInShort(
+export function formatEffectsCompactly(
   effects: readonly Effect<PbftMessage>[],
   digests: Map<string, string> = new Map(),
 ): readonly string[] {
@@ -39,10 +39,10 @@ export function toldInShort(
     return known;
   };
   const lines: string[] = [];
-  for (const line of told(effects)) {
+  for (const line of formatEffects(effects)) {
     const short = shorten(line.replace(/\b[0-9a-f]{64}\b/g, letterOf));
-    const [, to, message] = sending.exec(short) ?? [];
-    const [, before, same] = sending.exec(lines.at(-1) ?? '') ?? [];
+    const [, to, message] = sendLinePattern.exec(short) ?? [];
+    const [, before, same] = sendLinePattern.exec(lines.at(-1) ?? '') ?? [];
     if (message !== undefined && message === same) lines.splice(-1, 1, `${before} ${to} <- ${message}`);
     else lines.push(short);
   }

@@ -1,6 +1,6 @@
 import {
   type ControlAction,
-  type DiskImage,
+  type DiskContents,
   type DiskOp,
   type Effect,
   emptyDisk,
@@ -12,8 +12,8 @@ import {
   seedRandom,
   type Violation,
 } from '../../../core/index.js';
-import { type ClientResponse, firstConfiguration } from '../../client/index.js';
-import { noGuard } from '../../log/index.js';
+import { type ClientResponse, initialConfigurationId } from '../../client/index.js';
+import { noGrant } from '../../log/index.js';
 import { serversOf } from '../configuration-history.js';
 import { RaftChecker } from '../invariants.js';
 import type { RaftMessage } from '../messages.js';
@@ -25,12 +25,12 @@ type RaftEvent = ProcessEvent<RaftMessage>;
 type EventBody = RaftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type RaftEffect = Effect<RaftMessage>;
 
-export type Flight = { readonly from: NodeId; readonly to: NodeId; readonly message: RaftMessage };
+export type InFlightMessage = { readonly from: NodeId; readonly to: NodeId; readonly message: RaftMessage };
 
 type Disk = {
   values: { [key: string]: unknown };
-  log: DiskImage['log'][number][];
-  snapshot: DiskImage['snapshot'];
+  log: DiskContents['log'][number][];
+  snapshot: DiskContents['snapshot'];
 };
 type Write = { readonly write: number | null; readonly perform: () => void; readonly event: EventBody };
 
@@ -38,19 +38,19 @@ type Node = {
   state: RaftState;
   readonly disk: Disk;
   writes: Write[];
-  held: { readonly after: number; readonly flight: Flight }[];
+  held: { readonly after: number; readonly flight: InFlightMessage }[];
   durableWrite: number;
   isUp: boolean;
   timers: { [timer: string]: number };
 };
 
 /** Returns a message filter that drops all messages to or from the given nodes. */
-export function without(...nodes: readonly NodeId[]): (flight: Flight) => boolean {
+export function excludingNodes(...nodes: readonly NodeId[]): (flight: InFlightMessage) => boolean {
   return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
 }
 
 /** Thrown when a step in a `TestCluster` violates a Raft invariant. */
-export class RuleFell extends Error {
+export class InvariantViolationError extends Error {
   constructor(readonly violation: Violation) {
     super(`${violation.rule} at ${violation.node}: ${violation.why}`);
   }
@@ -66,11 +66,11 @@ export class TestCluster {
   /** The initial voters. The other nodes wait until they are added. */
   readonly voters: readonly NodeId[];
   readonly options: RaftOptions;
-  readonly flights: Flight[] = [];
+  readonly inFlight: InFlightMessage[] = [];
   /** The entries applied to each node's store, in index order. */
-  readonly applied: { [node: NodeId]: { index: Index; reign: number; command: Uint8Array | null }[] } = {};
+  readonly applied: { [node: NodeId]: { index: Index; epoch: number; command: Uint8Array | null }[] } = {};
   /** All responses sent to clients. */
-  readonly answers: ClientResponse[] = [];
+  readonly responses: ClientResponse[] = [];
   readonly replies: { readonly client: NodeId; readonly message: RaftMessage }[] = [];
   /** Computes the store's result for an entry. After a restart, a node applies entries again from index 1. */
   execute: (node: NodeId, index: Index, command: Uint8Array | null) => Uint8Array = (
@@ -117,8 +117,8 @@ export class TestCluster {
     const event: RaftEvent = { ...body, now: this.nowMs };
     const effects = raftServer.step(node.state, event);
     const violation = this.#checker.afterStep(id, node.state, event, effects);
-    if (violation !== null) throw new RuleFell(violation);
-    for (const effect of effects) this.#carryOut(id, node, effect);
+    if (violation !== null) throw new InvariantViolationError(violation);
+    for (const effect of effects) this.#performEffect(id, node, effect);
     return effects;
   }
 
@@ -141,9 +141,9 @@ export class TestCluster {
     }
   }
 
-  deliver(flight: Flight): void {
-    const at = this.flights.indexOf(flight);
-    if (at >= 0) this.flights.splice(at, 1);
+  deliver(flight: InFlightMessage): void {
+    const at = this.inFlight.indexOf(flight);
+    if (at >= 0) this.inFlight.splice(at, 1);
     const { from, to, message } = flight;
     if (message.type !== 'installSnapshot') {
       this.step(to, { type: 'deliver', from, message });
@@ -155,7 +155,7 @@ export class TestCluster {
   }
 
   /** Drops a message. If it is a snapshot, the sender is notified that the transfer failed. */
-  lose({ from, to, message }: Flight): void {
+  drop({ from, to, message }: InFlightMessage): void {
     if (message.type === 'installSnapshot') this.step(from, { type: 'snapshotSent', to, ok: false });
   }
 
@@ -163,22 +163,22 @@ export class TestCluster {
    * Delivers messages and flushes writes until none are pending. Messages that fail `shouldDeliver` are
    * dropped.
    */
-  settle(reaches: (flight: Flight) => boolean = () => true): void {
+  settle(shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
     for (let rounds = 0; rounds < 10_000; rounds++) {
       this.flush();
-      const flight = this.flights.shift();
+      const flight = this.inFlight.shift();
       if (flight === undefined) return;
-      if (reaches(flight)) this.deliver(flight);
-      else this.lose(flight);
+      if (shouldDeliver(flight)) this.deliver(flight);
+      else this.drop(flight);
     }
     throw new Error('the cluster did not settle within 10,000 messages');
   }
 
   /** Advances the clock by `ms`, firing timers as they become due and delivering messages without delay. */
-  pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
+  advance(ms: number, shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
     const until = this.nowMs + ms;
     for (;;) {
-      this.settle(reaches);
+      this.settle(shouldDeliver);
       const due = this.nextTimer();
       if (due === null || due.at > until) break;
       this.nowMs = Math.max(this.nowMs, due.at);
@@ -188,10 +188,10 @@ export class TestCluster {
   }
 
   /** Makes `id` start an election now and settles the cluster. Throws if `id` does not become leader. */
-  elect(id: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
-    for (const other of this.ids) Object.assign(this.state(other), { grant: noGuard });
+  elect(id: NodeId, shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
+    for (const other of this.ids) Object.assign(this.state(other), { grant: noGrant });
     this.fire(id, 'election');
-    this.settle(reaches);
+    this.settle(shouldDeliver);
     if (this.state(id).role.name !== 'leader') throw new Error(`${id} was not elected`);
   }
 
@@ -205,7 +205,7 @@ export class TestCluster {
       type: 'clientRequests',
       client: 'client',
       hops: 0,
-      configuration: firstConfiguration,
+      configuration: initialConfigurationId,
       requests,
     };
     this.step(id, { type: 'deliver', from: 'client', message });
@@ -223,7 +223,7 @@ export class TestCluster {
         type: 'clientRequests',
         client: 'client',
         hops: 0,
-        configuration: firstConfiguration,
+        configuration: initialConfigurationId,
         requests,
       },
     });
@@ -255,9 +255,9 @@ export class TestCluster {
    * Returns the status, or the refusal reason, of each response to a request. The list is empty while the
    * request is pending.
    */
-  answered(request: number | undefined): string[] {
-    const answers = this.answers.filter((answer) => answer.request === request);
-    return answers.map((answer) => (answer.status === 'refused' ? answer.reason : answer.status));
+  statusesOf(request: number | undefined): string[] {
+    const responses = this.responses.filter((answer) => answer.request === request);
+    return responses.map((answer) => (answer.status === 'refused' ? answer.reason : answer.status));
   }
 
   /** Returns the commands applied to a node's store, in order. */
@@ -322,12 +322,12 @@ export class TestCluster {
     return first;
   }
 
-  #carryOut(id: NodeId, node: Node, effect: RaftEffect): void {
+  #performEffect(id: NodeId, node: Node, effect: RaftEffect): void {
     switch (effect.type) {
       case 'send':
         if (effect.message.type === 'clusterServers') return;
         if (effect.message.type === 'clientResponses') {
-          this.answers.push(...effect.message.responses);
+          this.responses.push(...effect.message.responses);
           this.replies.push({ client: effect.to, message: effect.message });
           return;
         }
@@ -378,7 +378,7 @@ export class TestCluster {
         return;
       }
       case 'sendSnapshot':
-        this.flights.push({ from: id, to: effect.to, message: effect.message });
+        this.inFlight.push({ from: id, to: effect.to, message: effect.message });
         return;
       case 'installSnapshot': {
         const { index, meta, ops } = effect;
@@ -401,11 +401,11 @@ export class TestCluster {
    * Delivers up to `count` in-flight messages in random order, randomly duplicating messages and flushing
    * writes.
    */
-  disorder(count: number): void {
-    for (let i = 0; i < count && this.flights.length > 0; i++) {
-      const flight = this.flights[this.random(0, this.flights.length - 1)];
+  deliverOutOfOrder(count: number): void {
+    for (let i = 0; i < count && this.inFlight.length > 0; i++) {
+      const flight = this.inFlight[this.random(0, this.inFlight.length - 1)];
       if (flight === undefined) return;
-      if (this.random(1, 5) === 1) this.flights.push({ ...flight });
+      if (this.random(1, 5) === 1) this.inFlight.push({ ...flight });
       this.deliver(flight);
       if (this.random(1, 3) === 1) this.flush(flight.to);
     }
@@ -414,7 +414,7 @@ export class TestCluster {
   #release(node: Node): void {
     const ready = node.held.filter(({ after }) => after <= node.durableWrite);
     node.held = node.held.filter(({ after }) => after > node.durableWrite);
-    this.flights.push(...ready.map(({ flight }) => flight));
+    this.inFlight.push(...ready.map(({ flight }) => flight));
   }
 }
 

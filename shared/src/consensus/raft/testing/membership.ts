@@ -1,24 +1,24 @@
-import type { NodeId, Reign } from '../../../core/index.js';
+import type { NodeId, Epoch } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
 import type { RaftState } from '../state.js';
-import type { Flight, TestCluster } from './cluster.js';
-import { deliver, persisted, server } from './step.js';
+import type { InFlightMessage, TestCluster } from './cluster.js';
+import { deliver, persisted, createServer } from './step.js';
 
-export const stable = (...voters: readonly NodeId[]): Configuration => ({
+export const stableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
   voters,
   incoming: null,
   learners: [],
 });
 
-export const joint = (voters: readonly NodeId[], incoming: readonly NodeId[]): Configuration => ({
+export const jointConfiguration = (voters: readonly NodeId[], incoming: readonly NodeId[]): Configuration => ({
   voters,
   incoming,
   learners: [],
 });
 
-export const entry = (term: Reign, configuration: Configuration): LogEntry => ({
+export const configurationEntry = (term: Epoch, configuration: Configuration): LogEntry => ({
   term,
   kind: 'configuration',
   configuration,
@@ -37,7 +37,7 @@ export const append = (
   round: 0,
 });
 
-export const accepted = (matchIndex: number, term: Reign, round = 0): RaftMessage => ({
+export const appendAccepted = (matchIndex: number, term: Epoch, round = 0): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
@@ -45,7 +45,7 @@ export const accepted = (matchIndex: number, term: Reign, round = 0): RaftMessag
   round,
 });
 
-export const granted = (term: Reign): RaftMessage => ({
+export const voteGrantedResponse = (term: Epoch): RaftMessage => ({
   type: 'requestVoteResponse',
   term,
   voteGranted: true,
@@ -61,21 +61,21 @@ export const reconfigure = (request: number, ...voters: readonly NodeId[]): Raft
 });
 
 /** Creates server `a` of the voters a, b and c, with the given configuration appended to its log. */
-export function holding(configuration: Configuration, options = {}): RaftState {
-  const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
-  deliver(state, 'b', append([entry(1, configuration)]), 0);
+export function serverWithConfiguration(configuration: Configuration, options = {}): RaftState {
+  const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+  deliver(state, 'b', append([configurationEntry(1, configuration)]), 0);
   persisted(state, state.durability.lastWrite, 0);
   return state;
 }
 
 /** Returns the configurations in a node's log, oldest first. */
-export function configurations(cluster: TestCluster, id: NodeId): readonly Configuration[] {
+export function configurationsInLog(cluster: TestCluster, id: NodeId): readonly Configuration[] {
   const { entries } = cluster.state(id).log;
   return entries.flatMap((held) => (held.kind === 'configuration' ? [held.configuration] : []));
 }
 
 /** A message filter that drops any AppendEntries containing a C_new entry. */
-export const exceptC_new = ({ message }: Flight): boolean =>
+export const dropCNewEntries = ({ message }: InFlightMessage): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(
     (held) =>

@@ -1,9 +1,9 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type Effect,
   emptyDisk,
   type ProcessEvent,
-  type Reign,
+  type Epoch,
 } from '../../../core/index.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
@@ -18,37 +18,37 @@ type RaftEffect = Effect<RaftMessage>;
 export const nowMs = 10_000;
 
 /** Options without random timeouts, so that tests can assert a step's exact effects. */
-export const steadyOptions: Partial<RaftOptions> = {
+export const deterministicOptions: Partial<RaftOptions> = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 150,
   commitNoticeMs: 0,
 };
 
-export function command(term: Reign, text = `${term}`): LogEntry {
+export function command(term: Epoch, text = `${term}`): LogEntry {
   return { term, kind: 'command', command: Uint8Array.from(text, (letter) => letter.charCodeAt(0)) };
 }
 
 /**
  * Creates server `a`, by default one of five voters, restarted from a disk with the given term, vote and log.
  */
-export function server(
-  held: {
-    readonly currentTerm?: Reign;
+export function createServer(
+  stored: {
+    readonly currentTerm?: Epoch;
     readonly votedFor?: string | null;
-    readonly terms?: readonly Reign[];
+    readonly terms?: readonly Epoch[];
     readonly voters?: readonly string[];
   } = {},
   options: Partial<RaftOptions> = {},
 ): RaftState {
-  const { currentTerm = 0, votedFor = null, terms = [], voters = ['a', 'b', 'c', 'd', 'e'] } = held;
+  const { currentTerm = 0, votedFor = null, terms = [], voters = ['a', 'b', 'c', 'd', 'e'] } = stored;
   const state = raftServer.create({
     self: 'a',
     run: 'run',
     voters,
-    options: parseOptions({ ...steadyOptions, ...options }),
+    options: parseOptions({ ...deterministicOptions, ...options }),
     seed: 1,
   });
-  const disk: DiskImage = {
+  const disk: DiskContents = {
     ...emptyDisk,
     values: currentTerm > 0 ? { hardState: { currentTerm, votedFor } } : {},
     log: terms.map((term, i) => ({ index: i + 1, value: command(term) })),
@@ -75,7 +75,7 @@ export function persisted(state: RaftState, write: number, now = nowMs): RaftEff
 }
 
 /** Makes the server the leader of its next term, with its no-op durable. */
-export function lead(state: RaftState): RaftState {
+export function electAsLeader(state: RaftState): RaftState {
   timeout(state, 'election');
   for (const from of ['b', 'c']) {
     const { currentTerm: term } = state;
@@ -90,11 +90,11 @@ export function lead(state: RaftState): RaftState {
 }
 
 /** Returns the effects other than trace notes and leader notifications to the local client. */
-export function acts(effects: readonly RaftEffect[]): RaftEffect[] {
-  return effects.filter((effect) => effect.type !== 'note' && !isNewsOfLeader(effect));
+export function essentialEffects(effects: readonly RaftEffect[]): RaftEffect[] {
+  return effects.filter((effect) => effect.type !== 'note' && !isLeaderNotification(effect));
 }
 
-function isNewsOfLeader(effect: RaftEffect): boolean {
+function isLeaderNotification(effect: RaftEffect): boolean {
   return (
     effect.type === 'send' &&
     effect.message.type === 'clientResponses' &&
@@ -111,7 +111,7 @@ export function notes(effects: readonly RaftEffect[]): { readonly code: string; 
 export function sent(
   effects: readonly RaftEffect[],
 ): { readonly to: string; readonly message: RaftMessage }[] {
-  return acts(effects).flatMap((effect) =>
+  return essentialEffects(effects).flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }

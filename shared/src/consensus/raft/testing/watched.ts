@@ -1,5 +1,5 @@
 import { type DiskOp, type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
-import { createLease, createRequests } from '../../log/index.js';
+import { createLease, createLeaderRequests } from '../../log/index.js';
 import { RaftChecker } from '../invariants.js';
 import type { LogEntry } from '../log.js';
 import * as logs from '../log.js';
@@ -9,14 +9,14 @@ import { createState, type LeaderRole, type RaftState } from '../state.js';
 import { nowMs } from './step.js';
 
 /** The initial voters of a `CheckerHarness`. */
-export const watchedVoters = ['a', 'b', 'c'];
+export const harnessVoters = ['a', 'b', 'c'];
 /** A placeholder event that the checker does not react to. */
-export const tick: ProcessEvent<RaftMessage> = { type: 'timeout', now: nowMs, timer: 'election' };
-const leads: LeaderRole = {
+export const neutralEvent: ProcessEvent<RaftMessage> = { type: 'timeout', now: nowMs, timer: 'election' };
+const leaderRole: LeaderRole = {
   name: 'leader',
   others: [],
   progress: {},
-  ...createRequests(),
+  ...createLeaderRequests(),
   lease: createLease(),
   noticeIndex: null,
   uncommittedBytes: 0,
@@ -29,22 +29,22 @@ const leads: LeaderRole = {
  * Feeds hand-made steps to a `RaftChecker`, so that tests can violate one invariant at a time. It starts with
  * three voters and the non-voter `d`.
  */
-export class Watched {
-  readonly checker = new RaftChecker(watchedVoters);
+export class CheckerHarness {
+  readonly checker = new RaftChecker(harnessVoters);
   readonly #states = new Map<string, RaftState>();
   #write = 0;
 
   constructor() {
-    for (const node of [...watchedVoters, 'd']) {
+    for (const node of [...harnessVoters, 'd']) {
       const state = createState({
         self: node,
         run: 'run',
-        voters: watchedVoters,
+        voters: harnessVoters,
         options: defaultOptions,
         seed: 1,
       });
       this.#states.set(node, state);
-      this.see(node, { type: 'start', now: nowMs, disk: emptyDisk });
+      this.check(node, { type: 'start', now: nowMs, disk: emptyDisk });
     }
   }
 
@@ -55,7 +55,7 @@ export class Watched {
   }
 
   /** Runs the checker on one step and returns the name of the violated invariant, or null. */
-  see(node: string, event = tick, effects: readonly Effect<RaftMessage>[] = []): string | null {
+  check(node: string, event = neutralEvent, effects: readonly Effect<RaftMessage>[] = []): string | null {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
 
@@ -67,8 +67,8 @@ export class Watched {
     for (const entry of entries) {
       if (entry.kind === 'configuration') this.state(node).configuration = entry.configuration;
     }
-    const found = this.see(node, tick, [{ type: 'persist', write: this.#write, ops }]);
-    return found ?? (durable ? this.see(node, { type: 'persisted', now: nowMs, write: this.#write }) : null);
+    const found = this.check(node, neutralEvent, [{ type: 'persist', write: this.#write, ops }]);
+    return found ?? (durable ? this.check(node, { type: 'persisted', now: nowMs, write: this.#write }) : null);
   }
 
   /** Persists the vote of `voter` for `votedFor` in `term`. */
@@ -76,26 +76,26 @@ export class Watched {
     this.#write += 1;
     const value = { currentTerm: term, votedFor };
     const ops: DiskOp[] = [{ kind: 'set', key: 'hardState', value }];
-    const found = this.see(voter, tick, [{ type: 'persist', write: this.#write, ops }]);
-    return found ?? this.see(voter, { type: 'persisted', now: nowMs, write: this.#write });
+    const found = this.check(voter, neutralEvent, [{ type: 'persist', write: this.#write, ops }]);
+    return found ?? this.check(voter, { type: 'persisted', now: nowMs, write: this.#write });
   }
 
-  lead(node: string, term: number, from: readonly string[] = watchedVoters): string | null {
+  lead(node: string, term: number, from: readonly string[] = harnessVoters): string | null {
     for (const voter of from) this.vote(voter, term, node);
-    Object.assign(this.state(node), { currentTerm: term, role: { ...leads } });
-    return this.see(node);
+    Object.assign(this.state(node), { currentTerm: term, role: { ...leaderRole } });
+    return this.check(node);
   }
 
   /** Commits and applies a node's entries up to `index`. */
   commit(node: string, index: number): string | null {
     const state = this.state(node);
-    const first = state.handedIndex + 1;
+    const first = state.dispatchedIndex + 1;
     const entries = logs.sliceFrom(state.log, first, index - first + 1, 1e6).entries.map((entry, i) => ({
       index: first + i,
-      reign: entry.term,
+      epoch: entry.term,
       command: entry.kind === 'command' ? entry.command : null,
     }));
     Object.assign(state, { commitIndex: index, dispatchedIndex: index });
-    return this.see(node, tick, [{ type: 'commit', entries }]);
+    return this.check(node, neutralEvent, [{ type: 'commit', entries }]);
   }
 }

@@ -1,21 +1,21 @@
 import type { Effect } from '../../../core/index.js';
-import { Solo, sent } from '../../../testing/index.js';
+import { ProcessHarness, sentMessages } from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import { lastIndex } from '../../log/index.js';
-import { type HistoryEnd, lastZxid, type Transaction } from '../history.js';
+import { type HistoryPosition, lastZxid, type Transaction } from '../history.js';
 import type { Ack, AckEpoch, Notification, Vote, ZabMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import type { ZabState } from '../state.js';
 import { zabServer } from '../zab.js';
-import { beforeAll, type Zxid } from '../zxid.js';
+import { initialZxid, type Zxid } from '../zxid.js';
 
 /** A single ZAB server under test, named `a`. */
-export type Server = Solo<ZabState, ZabMessage>;
+export type TestServer = ProcessHarness<ZabState, ZabMessage>;
 
-export const five = ['a', 'b', 'c', 'd', 'e'] as const;
+export const fiveVoters = ['a', 'b', 'c', 'd', 'e'] as const;
 
-export function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
-  return new Solo<ZabState, ZabMessage>(zabServer, { options: parseOptions(options), voters });
+export function createServer(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): TestServer {
+  return new ProcessHarness<ZabState, ZabMessage>(zabServer, { options: parseOptions(options), voters });
 }
 
 export const zxid = (epoch: number, counter: number): Zxid => ({ epoch, counter });
@@ -25,38 +25,38 @@ export const transaction = (epoch: number, counter: number): Transaction => ({
   command: Uint8Array.of(epoch, counter),
 });
 
-const nothing: HistoryEnd = { epoch: 0, zxid: beforeAll };
+const emptyHistory: HistoryPosition = { epoch: 0, zxid: initialZxid };
 
-export const voteFor = (leader: string, history: HistoryEnd = nothing): Vote => ({ leader, ...history });
+export const voteFor = (leader: string, history: HistoryPosition = emptyHistory): Vote => ({ leader, ...history });
 
 /** Builds an election notification. By default the sender is looking, has two-way contact and has no vote. */
-export const notification = (change: Partial<Notification> = {}): Notification => ({
+export const notification = (overrides: Partial<Notification> = {}): Notification => ({
   type: 'notification',
   round: 1,
   state: 'looking',
-  history: nothing,
+  history: emptyHistory,
   vote: null,
-  hears: true,
-  ...change,
+  acked: true,
+  ...overrides,
 });
 
-export const ackEpoch = (change: Partial<AckEpoch> = {}): AckEpoch => ({
+export const ackEpoch = (overrides: Partial<AckEpoch> = {}): AckEpoch => ({
   type: 'ackEpoch',
   epoch: 1,
   isPromise: true,
   currentEpoch: 0,
-  last: beforeAll,
-  ...change,
+  last: initialZxid,
+  ...overrides,
 });
 
-export const ack = (change: Partial<Ack> = {}): Ack => ({
+export const ack = (overrides: Partial<Ack> = {}): Ack => ({
   type: 'ack',
   epoch: 1,
   follows: true,
   index: 0,
   next: 1,
   round: 0,
-  ...change,
+  ...overrides,
 });
 
 export const propose = (
@@ -85,21 +85,21 @@ export const read = (request: number): ClientRequests => ({
 });
 
 /** Makes `a` follow `leader` and durably accept its epoch. */
-export function accept(a: Server, leader: string, epoch: number): Effect<ZabMessage>[] {
+export function acceptEpoch(a: TestServer, leader: string, epoch: number): Effect<ZabMessage>[] {
   a.deliver(leader, notification({ round: a.state.round, state: 'leading', vote: voteFor(leader) }));
   return [...a.deliver(leader, { type: 'leaderInfo', epoch }), ...a.flush()];
 }
 
 /** Makes `a` follow `leader` and receive an empty DIFF, so that it keeps its whole history. */
-export function synchronize(a: Server, leader: string, epoch: number): void {
-  accept(a, leader, epoch);
+export function synchronize(a: TestServer, leader: string, epoch: number): void {
+  acceptEpoch(a, leader, epoch);
   const last = lastZxid(a.state.history);
   a.deliver(leader, { type: 'synchronize', epoch, of: last, keep: last, index: lastIndex(a.state.history) });
 }
 
 /** Creates server `a` as the prospective leader, elected by all other voters. */
-export function elected(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
-  const a = solo(voters, options);
+export function prospectiveLeader(voters: readonly string[] = ['a', 'b', 'c'], options?: object): TestServer {
+  const a = createServer(voters, options);
   const others = voters.filter((voter) => voter !== 'a');
   a.start(...others);
   electAgain(a, others);
@@ -107,7 +107,7 @@ export function elected(voters: readonly string[] = ['a', 'b', 'c'], options?: o
 }
 
 /** Delivers the votes of `others` for `a` in its current election round. */
-export function electAgain(a: Server, others: readonly string[]): void {
+export function electAgain(a: TestServer, others: readonly string[]): void {
   const { round } = a.state;
   for (const voter of others) a.deliver(voter, notification({ round }));
   const { role } = a.state;
@@ -116,8 +116,8 @@ export function electAgain(a: Server, others: readonly string[]): void {
 }
 
 /** Creates server `a` as the established leader of epoch 1, followed by all voters except the last. */
-export function established(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
-  const a = elected(voters, options);
+export function establishedLeader(voters: readonly string[] = ['a', 'b', 'c'], options?: object): TestServer {
+  const a = prospectiveLeader(voters, options);
   const followers = voters.slice(1, -1);
   for (const node of followers) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
   a.flush();
@@ -129,13 +129,13 @@ export function established(voters: readonly string[] = ['a', 'b', 'c'], options
 
 /** Returns the messages that the effects send to node `to`. */
 export const sentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
-  sent(effects).flatMap(([node, message]) => (node === to ? [message] : []));
+  sentMessages(effects).flatMap(([node, message]) => (node === to ? [message] : []));
 
-export const typesTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
+export const typesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
   sentTo(effects, to).map(({ type }) => type);
 
 /** Returns the reason for each election that the effects start. */
-export const reasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
+export const electionReasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
   effects.flatMap((effect) =>
     effect.type === 'note' && effect.code === 'looking' ? [effect.data['reason']] : [],
   );
