@@ -4,11 +4,11 @@ const full = process.env['QUORATE_FULL'] === '1';
 
 /** Client tests that replace no globals and do not depend on test order, so they can share a module cache. */
 const inVirtualTime = [
-  'client/src/{be-node,course,exercises,recordings,story}/**/*.test.ts',
-  'client/src/{solo,views/model,mesh,node}/*.test.ts',
+  'client/src/{action-log,challenges,narration,quiz,recordings}/**/*.test.ts',
+  'client/src/{simulated-room,views/model,mesh,node}/*.test.ts',
   'client/src/{api,framing,mesh/paths,mesh/relay,node/worker}/**/*.test.ts',
-  'client/src/room/{api,document,lab,news,orders,tools}/*.test.ts',
-  'client/src/room/{tabs,trace}/!(unproven|evidence-log).test.ts',
+  'client/src/room/{api,control-plane,data-plane,document,remote-commands,tools}/*.test.ts',
+  'client/src/room/{tabs,trace}/!(auth-failures|evidence-log).test.ts',
 ];
 
 export default defineConfig({

@@ -13,7 +13,8 @@ const isRoot = process.getuid?.() === 0;
  * Test files that use a single page and do not race against real time, so a slow machine only makes them
  * slower.
  */
-const onePage = /\/(?:determinism|disk|errors-and-reflow|narration|offline-page|redaction|screens|views)\.spec\.ts$/;
+const onePage =
+  /\/(?:determinism|disk|errors-and-reflow|narration|offline-page|redaction|screens|views)\.spec\.ts$/;
 const noTests = ['**/dist/**', '**/bench/**'];
 
 export default defineConfig({

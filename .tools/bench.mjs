@@ -1,6 +1,6 @@
 // npm run bench: runs the benchmarks, in real browsers or in virtual time.
 import process from 'node:process';
-import { runInProcess, bundleClient, compile } from './build.mjs';
+import { bundleClient, compile, runInProcess } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
 

@@ -16,16 +16,25 @@ const layerOrders = {
     'node',
     'room',
     'recordings',
-    'be-node',
-    'check',
+    'quiz',
+    'network-check',
     'strings',
     'views',
-    'solo',
-    'course',
-    'exercises',
+    'simulated-room',
+    'action-log',
+    'challenges',
     'live',
   ],
-  'client/src/room': ['tools', 'document', 'tabs', 'news', 'trace', 'lab', 'orders', 'api'],
+  'client/src/room': [
+    'tools',
+    'document',
+    'tabs',
+    'control-plane',
+    'trace',
+    'data-plane',
+    'remote-commands',
+    'api',
+  ],
 };
 
 /**
@@ -38,7 +47,8 @@ export function findBoundaryViolations(files) {
   const violations = [];
   for (const [file, source] of files) {
     const from = moduleOf(file);
-    if (from === undefined || /\.test\.tsx?$|\/virtual-[^/]+$|^client\/src\/solo\//.test(file)) continue;
+    if (from === undefined || /\.test\.tsx?$|\/virtual-[^/]+$|^client\/src\/simulated-room\//.test(file))
+      continue;
     for (const target of relativeImports(file, source)) {
       const to = moduleOf(target);
       if (to !== from && files.has(`${to}/index.ts`) && target !== `${to}/index.ts`)
@@ -46,7 +56,9 @@ export function findBoundaryViolations(files) {
       for (const [folder, order] of Object.entries(layerOrders)) {
         const [here, there] = [subfolderOf(folder, file), subfolderOf(folder, target)];
         if (order.includes(here) && order.indexOf(there) > order.indexOf(here))
-          violations.push(`${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`);
+          violations.push(
+            `${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`,
+          );
       }
     }
   }

@@ -10,16 +10,24 @@ describe('module boundaries', () => {
   it.each([
     [
       "that bypasses another folder's index.ts",
-      'shared/src/host/run.ts',
+      'shared/src/runtime/run.ts',
       "import { a } from '../core/ids.js';",
     ],
     [
       'that bypasses index.ts and spans several lines',
-      'shared/src/host/run.ts',
+      'shared/src/runtime/run.ts',
       "import type {\n  A,\n} from '../core/ids.js';",
     ],
-    ['that bypasses index.ts in a re-export', 'shared/src/host/index.ts', "export * from '../core/ids.js';"],
-    ['that bypasses index.ts dynamically', 'client/src/views/app.ts', "const a = import('../room/roster.js');"],
+    [
+      'that bypasses index.ts in a re-export',
+      'shared/src/runtime/index.ts',
+      "export * from '../core/ids.js';",
+    ],
+    [
+      'that bypasses index.ts dynamically',
+      'client/src/views/app.ts',
+      "const a = import('../room/roster.js');",
+    ],
     [
       "of another protocol's internals",
       'shared/src/consensus/pbft/a.ts',
@@ -45,7 +53,7 @@ describe('module boundaries', () => {
   });
 
   it.each([
-    ["through a folder's index.ts", 'shared/src/host/run.ts', "import { a } from '../core/index.js';"],
+    ["through a folder's index.ts", 'shared/src/runtime/run.ts', "import { a } from '../core/index.js';"],
     ['within one folder', 'shared/src/core/quorum.ts', "import { a } from './ids.js';"],
     ['in a test', 'shared/src/host/run.test.ts', "import { a } from '../core/ids.js';"],
     [

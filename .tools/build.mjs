@@ -14,7 +14,7 @@ import {
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { readRecord, root, runPackage, log, ToolError } from './process.mjs';
+import { log, readRecord, root, runPackage, ToolError } from './process.mjs';
 
 /**
  * Compiles TypeScript projects and their references. tsc skips those that are up to date.

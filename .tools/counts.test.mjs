@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countCheck, countPlaywright, countVitest, sumCounts, formatCounts } from './counts.mjs';
+import { countCheck, countPlaywright, countVitest, formatCounts, sumCounts } from './counts.mjs';
 
 describe('counting tests', () => {
   it('counts a pass-or-fail check as one test', () => {

@@ -1,6 +1,6 @@
 // npm run fuzz: fuzzes decoders and protocols with malformed bytes and messages from fixed seeds.
 import process from 'node:process';
-import { runInProcess, compile } from './build.mjs';
+import { compile, runInProcess } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
 

@@ -94,8 +94,8 @@ const forbidden = [
 ];
 
 const pureFolders = [
-  ...['check', 'core', 'consensus/raft', 'host'].map((folder) => `shared/src/${folder}`),
-  ...['mesh', 'node/worker', 'room', 'room/api', 'solo'].map((folder) => `client/src/${folder}`),
+  ...['check', 'core', 'consensus/raft', 'runtime'].map((folder) => `shared/src/${folder}`),
+  ...['mesh', 'node/worker', 'room', 'room/api', 'simulated-room'].map((folder) => `client/src/${folder}`),
 ];
 
 describe('lint rules for the deterministic folders', () => {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
-import { runnableProtocols } from '@quorate/shared/facts';
+import { runnableProtocols } from '@quorate/shared/manifest';
 import { expect, it } from 'vitest';
 import { root } from './process.mjs';
 

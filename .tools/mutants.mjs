@@ -1,6 +1,6 @@
 // npm run mutants: checks that the simulator finds deliberately injected bugs.
 import process from 'node:process';
-import { runInProcess, compile } from './build.mjs';
+import { compile, runInProcess } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
 

@@ -2,7 +2,7 @@
 // tabs, network and server.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { runTool, log, ToolError } from './process.mjs';
+import { log, runTool, ToolError } from './process.mjs';
 import { bundleRooms } from './rooms/bundle.mjs';
 import { mutants } from './rooms/mutants.mjs';
 import { RoomWorkers } from './rooms/workers.mjs';
@@ -124,7 +124,9 @@ async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
     const isRight = found !== null && mutant.foundBy.includes(found.rule);
     if (!isRight) missed += 1;
     const how =
-      found === null ? 'NOT FOUND' : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
+      found === null
+        ? 'NOT FOUND'
+        : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
     log(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;

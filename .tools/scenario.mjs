@@ -1,6 +1,6 @@
 // npm run scenario: runs scripts written in the scenario language.
 import process from 'node:process';
-import { runInProcess, compile } from './build.mjs';
+import { compile, runInProcess } from './build.mjs';
 import { runTool } from './process.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
 

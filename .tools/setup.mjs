@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { readRecord, root, run, runPackage, log, ToolError } from './process.mjs';
+import { log, readRecord, root, run, runPackage, ToolError } from './process.mjs';
 
 /**
  * Throws a ToolError unless this Node version is within `engines.node` of package.json. Nothing is installed yet, so
@@ -142,7 +142,8 @@ export async function installPackages(folder) {
  * Throws a `ToolError` with installation advice if all fail.
  */
 export async function ensureBrowser() {
-  const found = (await findInstalled()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
+  const found =
+    (await findInstalled()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
   if (found === undefined) {
     throw new ToolError(
       'no Chromium found: install Chromium or Google Chrome, or set QUORATE_CHROMIUM to the path of one',

@@ -86,11 +86,14 @@ describe('the Node version', () => {
     }
   });
 
-  it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])('rejects %s with a one-sentence message', (version) => {
-    expect(() => requireNode(version)).toThrow(
-      `Quorate needs Node 20 (from 20.19), 22 (from 22.12), or 24 and later, but this is ${version}: see https://nodejs.org`,
-    );
-  });
+  it.each(['v9.0.0', 'v20.18.3', 'v21.7.3', 'v22.11.0'])(
+    'rejects %s with a one-sentence message',
+    (version) => {
+      expect(() => requireNode(version)).toThrow(
+        `Quorate needs Node 20 (from 20.19), 22 (from 22.12), or 24 and later, but this is ${version}: see https://nodejs.org`,
+      );
+    },
+  );
 
   it('is supported by every dependency', () => {
     /** @type {Record<string, { engines?: { node?: string }, optional?: boolean, os?: string[] }>} */
@@ -147,7 +150,10 @@ describe('isInstalled', () => {
   it.each([
     ['nothing is installed', undefined],
     ['a package is missing', { packages: shared }],
-    ['a package has a different version', { packages: { ...shared, 'node_modules/vite': { version: '8.3.7' } } }],
+    [
+      'a package has a different version',
+      { packages: { ...shared, 'node_modules/vite': { version: '8.3.7' } } },
+    ],
     [
       'a package has a different integrity hash',
       { packages: { ...shared, 'node_modules/vite': { version: '8.3.8', integrity: 'sha512-x' } } },

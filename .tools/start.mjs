@@ -1,7 +1,7 @@
 // npm start: installs and builds whatever is needed, then starts the server.
 import path from 'node:path';
 import process from 'node:process';
-import { runInProcess, bundleClient, compile } from './build.mjs';
+import { bundleClient, compile, runInProcess } from './build.mjs';
 import { requireFreePort } from './port.mjs';
 import { root, runTool } from './process.mjs';
 import { ensureDependencies, requireNode } from './setup.mjs';
@@ -15,5 +15,9 @@ await runTool(async () => {
   await ensureDependencies();
   await compile('signaling-server');
   if (!wantsHelp) await bundleClient();
-  await runInProcess('signaling-server/dist/src/main.js', ['--static', path.join(root, 'client', 'dist'), ...args]);
+  await runInProcess('signaling-server/dist/src/main.js', [
+    '--static',
+    path.join(root, 'client', 'dist'),
+    ...args,
+  ]);
 });

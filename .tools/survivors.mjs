@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { root, run, runTool, log, ToolError } from './process.mjs';
+import { log, root, run, runTool, ToolError } from './process.mjs';
 import { ensureDependencies, installPackages, requireNode } from './setup.mjs';
 import { describeFiles, describeSurvivors } from './survivors/report.mjs';
 
@@ -22,7 +22,7 @@ const folders = {
   'best-effort': 'shared/src/broadcast/best-effort',
   detector: 'shared/src/detector',
   store: 'shared/src/store',
-  host: 'shared/src/host',
+  runtime: 'shared/src/runtime',
 };
 
 const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--texts] [--workers N]

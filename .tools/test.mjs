@@ -4,8 +4,8 @@ import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { bundleClient, compile } from './build.mjs';
-import { countCheck, countPlaywright, countVitest, sumCounts, formatCounts } from './counts.mjs';
-import { root, runPackage, runTool, log, ToolError } from './process.mjs';
+import { countCheck, countPlaywright, countVitest, formatCounts, sumCounts } from './counts.mjs';
+import { log, root, runPackage, runTool, ToolError } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
 
 /** @typedef {import('./counts.mjs').Counts} Counts */

@@ -5,7 +5,17 @@ import { io, type Socket } from 'socket.io-client';
 import { recordChannels } from './support/hostile.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { waitForAgreement, waitForJoin, hostTab, waitForLeader, waitForFullMesh, nth, openRoom, startRaft, Tab } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  startRaft,
+  Tab,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForJoin,
+  waitForLeader,
+} from './support/tabs.js';
 
 test.describe('a page that has not joined a room', () => {
   test('rejects API calls with not-in-room', async ({ page, server }) => {
@@ -22,10 +32,7 @@ test.describe('a page that has not joined a room', () => {
     expect(await page.evaluate(() => window.quorate.history())).toEqual([]);
   });
 
-  test('shows an error for an unknown room code or an invalid name', async ({
-    page,
-    server,
-  }) => {
+  test('shows an error for an unknown room code or an invalid name', async ({ page, server }) => {
     for (const [search, message] of [
       ['room=maple-otter-42&name=ada', 'There is no room with this code.'],
       ['room=nonsense&name=ada', 'There is no room with this code.'],
@@ -217,7 +224,8 @@ test.describe('invalid input in a room', () => {
         [`submitAt('nobody', { op: 'get', path: '/a' })`, 'unknown-node'],
         [`submitAt('nobody', { op: 'look' })`, 'bad-command'],
       ] as const;
-      for (const [call, code] of cases) expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
+      for (const [call, code] of cases)
+        expect(await hostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
       expect(await hostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
     });
 

@@ -1,9 +1,16 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import { freezePage, hidePages, launchWithBackground, openInRoom } from './support/background.js';
+import {
+  broadcast,
+  broadcastOnBothSides,
+  deliveredMessages,
+  expectDelivered,
+  mergeSides,
+  type PartitionSides,
+} from './support/broadcasts.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { broadcast, deliveredMessages, expectDelivered, type PartitionSides, broadcastOnBothSides, mergeSides } from './support/sides.js';
-import { hostTab, waitForFullMesh, nth, openRoom, type Tab } from './support/tabs.js';
+import { hostTab, nth, openRoom, type Tab, waitForFullMesh } from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];

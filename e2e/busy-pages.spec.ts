@@ -24,7 +24,10 @@ async function blockMainThread(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-test("node workers exchange messages while their pages' main threads are blocked @full", async ({ context, server }) => {
+test("node workers exchange messages while their pages' main threads are blocked @full", async ({
+  context,
+  server,
+}) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
   // The first command may still be routed through the main threads.

@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
+import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { waitForJoin, hostTab, nth, openRoom, openTab } from './support/tabs.js';
+import { hostTab, nth, openRoom, openTab, waitForJoin } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
@@ -25,7 +25,12 @@ test('two students who collude on their phones violate agreement, and the projec
   test.setTimeout(240_000);
   const context = await browser.newContext(reducedMotionOptions);
   const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
-  const [laptop, ana, ben, cho] = [hostTab(tabs).page, nth(tabs, 1).page, nth(tabs, 2).page, nth(tabs, 3).page];
+  const [laptop, ana, ben, cho] = [
+    hostTab(tabs).page,
+    nth(tabs, 1).page,
+    nth(tabs, 2).page,
+    nth(tabs, 3).page,
+  ];
   for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
   const { page: projector } = await openTab(
     context,

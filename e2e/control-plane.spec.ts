@@ -2,10 +2,19 @@ import { expect, type Page } from '@playwright/test';
 import { createSigner } from '../client/src/live/signatures.js';
 import { createObserverIdentity } from '../client/src/node/index.js';
 import { createDocument, type RoomDocument } from '../client/src/room/document/document.js';
-import { signFirstVersion, type SignedDocument, type Signer } from '../client/src/room/document/signed.js';
+import { type SignedDocument, type Signer, signFirstVersion } from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { hostTab, waitForLeader, waitForFullMesh, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  openTab,
+  startRaft,
+  type Tab,
+  waitForFullMesh,
+  waitForLeader,
+} from './support/tabs.js';
 
 /** Evaluates an expression on `window.quorate` in a tab and asserts that it succeeds. */
 async function expectCallSucceeds(tab: Tab, expression: string): Promise<void> {
@@ -86,7 +95,9 @@ test('student permissions are enforced both in the UI and by the tab that receiv
   await eve.sendControlMessage({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
   // The warning about this malformed command proves that the earlier ones have been processed.
   await eve.sendControlMessage({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
-  await expect.poll(() => eve.consoleLines.filter((line) => line.includes('(system, malformed)'))).not.toEqual([]);
+  await expect
+    .poll(() => eve.consoleLines.filter((line) => line.includes('(system, malformed)')))
+    .not.toEqual([]);
   expect(await nth(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
   expect((await ada.room()).studentPermissions).toBe('nothing');
   for (const { nodeState } of (await eve.tab.room()).tabs) expect(nodeState).toBe('running');
@@ -144,7 +155,9 @@ test('forged, foreign and replayed room documents are rejected, shown in the UI 
   }).toPass();
 
   for (const kind of ['forged', 'other-host', 'older'])
-    await expect.poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`))).not.toEqual([]);
+    await expect
+      .poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`)))
+      .not.toEqual([]);
   for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
   await jun.page.getByRole('button', { name: /^\d+ refused$/ }).click();
   await expect(jun.page.getByText('eve sent a forged change of the room.')).toBeVisible();
@@ -179,7 +192,10 @@ test.describe('the invite link', () => {
     expect(await misled.status()).toMatchObject({ run: null });
   });
 
-  test('is rejected if its key is truncated, because a short key would match too many hosts', async ({ context, server }) => {
+  test('is rejected if its key is truncated, because a short key would match too many hosts', async ({
+    context,
+    server,
+  }) => {
     const page = await context.newPage();
     await page.goto(`${server.url}/?room=maple-otter-42&name=lea&key=abcd`);
     await expect(page.getByRole('alert')).toContainText('not whole');

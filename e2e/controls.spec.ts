@@ -3,15 +3,15 @@ import { expect } from '@playwright/test';
 import type { Fault, Json } from '../client/src/api/types.js';
 import { reducedMotionOptions, test } from './support/live.js';
 import {
-  waitForAgreement,
   hostTab,
-  waitForLeader,
   nth,
   openRoom,
   openTab,
   startRaft,
   type Tab,
   tabsExcept,
+  waitForAgreement,
+  waitForLeader,
 } from './support/tabs.js';
 
 let context: BrowserContext;

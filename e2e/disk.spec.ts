@@ -2,11 +2,11 @@ import { type Browser, test as base, chromium, expect } from '@playwright/test';
 import type { DiskHarness } from './pages/disk/harness.js';
 import { startFirefox } from './support/firefox.js';
 import {
-  type HarnessCaller,
   createHarnessCaller,
-  type ScriptablePage,
+  type HarnessCaller,
   type HarnessServer,
   insecureHostnameArg,
+  type ScriptablePage,
   serveHarness,
 } from './support/harness.js';
 
@@ -56,7 +56,9 @@ test('falls back to the IndexedDB disk on plain HTTP, where it passes the accept
   try {
     const page = await browser.newPage();
     await page.goto(server.plainUrl);
-    expect(await createHarnessCaller<DiskHarness>(page)('hold', 1, 'any', 'node', null)).toBe('indexeddb created');
+    expect(await createHarnessCaller<DiskHarness>(page)('hold', 1, 'any', 'node', null)).toBe(
+      'indexeddb created',
+    );
     expect(await runAll(page, 'indexeddb')).toEqual([]);
   } finally {
     await browser.close();
@@ -76,7 +78,10 @@ test('Firefox passes the acceptance suite with both disks @full', async () => {
   }
 });
 
-test('creates the disk in OPFS in a secure context and finds it again after a reload', async ({ call, page }) => {
+test('creates the disk in OPFS in a secure context and finds it again after a reload', async ({
+  call,
+  page,
+}) => {
   expect(await call('hasDisk', 'node')).toBe(false);
   expect(await call('hold', 1, 'any', 'node', null)).toBe('opfs created');
   expect(await call('set', 1, 'k')).toBe('ok');
@@ -115,7 +120,9 @@ test('treats an IndexedDB disk in an older format as absent', async ({ call, pag
   expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
-test('reports a required disk as lost when it is missing, and does not create a new one', async ({ call }) => {
+test('reports a required disk as lost when it is missing, and does not create a new one', async ({
+  call,
+}) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
     expect(await call('hold', 1, kind, 'node', null, true)).toBe('lost');
     expect(await call('hasDisk', 'node')).toBe(false);
@@ -146,7 +153,9 @@ test('an OPFS disk stays locked until the worker that opened it is killed', asyn
   expect(await waiting).toBe('opfs found');
 });
 
-test('an IndexedDB disk rejects writes from a holder that a newer generation has replaced', async ({ call }) => {
+test('an IndexedDB disk rejects writes from a holder that a newer generation has replaced', async ({
+  call,
+}) => {
   expect(await call('hold', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
   expect(await call('set', 1, 'before')).toBe('ok');
   expect(await call('hold', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
@@ -157,9 +166,7 @@ test('an IndexedDB disk rejects writes from a holder that a newer generation has
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
-test('an IndexedDB disk rejects writes from a replaced worker of the same generation', async ({
-  call,
-}) => {
+test('an IndexedDB disk rejects writes from a replaced worker of the same generation', async ({ call }) => {
   await call('hold', 1, 'indexeddb', 'node', 4);
   await call('hold', 2, 'indexeddb', 'node', 4);
   expect(await call('set', 1, 'late')).toBe('superseded');

@@ -2,7 +2,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
 import { repositoryRoot } from './support/root.js';
-import { useSimulatedRoom } from './support/solo.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
 const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/alone/index.html')).href;

@@ -2,9 +2,9 @@ import { createHash, createPublicKey, verify } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
 import type { Evidence, SignedEvidence } from '../client/src/api/types.js';
+import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { waitForJoin, hostTab, nth, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
+import { hostTab, nth, openRoom, startRaft, type Tab, tabsExcept, waitForJoin } from './support/tabs.js';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
@@ -126,7 +126,8 @@ test("Raft: an equivocating leader is detected from two followers' unsigned clai
   await submitWrites(nth(tabsExcept(tabs, leader), 0), 6);
   for (const tab of tabs) {
     const found = await waitForEvidence(tab, byzantineNode);
-    if (found.kind !== 'unsigned') throw new Error('Expected unsigned claims, because Raft does not sign messages.');
+    if (found.kind !== 'unsigned')
+      throw new Error('Expected unsigned claims, because Raft does not sign messages.');
     const [first, second] = found.claims;
     expect(first.reportedBy).not.toBe(second.reportedBy);
     expect(first.value).not.toBe(second.value);

@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { waitForJoin, openTab } from './support/tabs.js';
+import { openTab, waitForJoin } from './support/tabs.js';
 
 /**
  * Maximum transfer size of the scripts, styles and fonts that a phone loads to join a room. See
@@ -10,7 +10,10 @@ const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks. Joining must work even if they fail to load. */
 const lazyChunks = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
 
-test('a phone joins a room within the size budget and without the lazily loaded chunks', async ({ context, server }) => {
+test('a phone joins a room within the size budget and without the lazily loaded chunks', async ({
+  context,
+  server,
+}) => {
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
   const page = await context.newPage();
   await page.route(lazyChunks, (route) => route.abort());

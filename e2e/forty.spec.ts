@@ -46,7 +46,10 @@ async function openForty(browser: Browser, origin: string): Promise<Page[]> {
 }
 
 /** Waits until `predicate` is true for each of the pages. */
-async function waitForAll(pages: readonly Page[], predicate: (page: Page) => Promise<boolean>): Promise<void> {
+async function waitForAll(
+  pages: readonly Page[],
+  predicate: (page: Page) => Promise<boolean>,
+): Promise<void> {
   for (const page of pages) await expect.poll(() => predicate(page), pollOptions).toBe(true);
 }
 
@@ -117,10 +120,13 @@ async function broadcastFromAll(from: readonly Page[], about: string, to: readon
     return index > 0;
   };
   // A broadcast fails while there is no leader, so retry it with the same text.
-  const say = (page: Page, i: number) => expect.poll(() => isCommitted(page, nth(words, i)), pollOptions).toBe(true);
+  const say = (page: Page, i: number) =>
+    expect.poll(() => isCommitted(page, nth(words, i)), pollOptions).toBe(true);
   for (let i = 0; i < from.length; i += batch)
     await Promise.all(from.slice(i, i + batch).map((page, k) => say(page, i + k)));
-  await waitForAll(to, (page) => page.evaluate((index) => window.quorate.status().commitIndex >= index, last));
+  await waitForAll(to, (page) =>
+    page.evaluate((index) => window.quorate.status().commitIndex >= index, last),
+  );
 }
 
 /** Prints the number of seconds between the steps of a test. */

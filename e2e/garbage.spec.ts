@@ -1,11 +1,19 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
-import { findManifest, runnableProtocols } from '@quorate/shared/facts';
+import { findManifest, runnableProtocols } from '@quorate/shared/manifest';
+import { broadcast } from './support/broadcasts.js';
 import { floodWithGarbage } from './support/garbage.js';
 import { HostileTab, recordChannels } from './support/hostile.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { broadcast } from './support/sides.js';
-import { waitForAgreement, hasDelivered, hostTab, waitForFullMesh, nth, openRoom, type Tab } from './support/tabs.js';
+import {
+  hasDelivered,
+  hostTab,
+  nth,
+  openRoom,
+  type Tab,
+  waitForAgreement,
+  waitForFullMesh,
+} from './support/tabs.js';
 
 const minuteMs = 60_000;
 
@@ -45,7 +53,11 @@ const propose: Workload = async (count) => {
   expect(choice.value).toBe(0);
 };
 
-const workloadByKind: Record<ProtocolKind, Workload> = { log: writeAndRead, decision: propose, broadcast: broadcastToAll };
+const workloadByKind: Record<ProtocolKind, Workload> = {
+  log: writeAndRead,
+  decision: propose,
+  broadcast: broadcastToAll,
+};
 
 // Long timeouts, so that a busy machine does not cause elections.
 const slowElections = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 500 };

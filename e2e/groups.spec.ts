@@ -2,15 +2,15 @@ import { type BrowserContext, expect } from '@playwright/test';
 import type { GroupInfo } from '../client/src/api/types.js';
 import { test } from './support/live.js';
 import {
-  waitForAgreement,
   hostTab,
-  waitForLeader,
   nth,
   openRoom,
   openTab,
-  tolerantTimeouts,
   type Tab,
   tabsExcept,
+  tolerantTimeouts,
+  waitForAgreement,
+  waitForLeader,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tiger', 'sora', 'otter'];
@@ -100,7 +100,9 @@ test('two groups have separate leaders and stores, and faults in one do not affe
     nth(two, 1).submit({ op: 'put', path: '/mine', value: 'two' }),
   ]);
   expect(await Promise.all([read(nth(one, 2), '/mine'), read(nth(two, 2), '/mine')])).toEqual(['one', 'two']);
-  await expect(async () => expect(await waitForAgreement(one)).not.toBe(await waitForAgreement(two))).toPass();
+  await expect(async () =>
+    expect(await waitForAgreement(one)).not.toBe(await waitForAgreement(two)),
+  ).toPass();
 
   const { name: stranger } = (await first.tabInfo(await leaderTwo.id())) ?? { name: '' };
   await checkOverview(first, stranger);

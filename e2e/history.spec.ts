@@ -8,15 +8,15 @@ import type { Json } from '../client/src/api/types.js';
 import { test } from './support/live.js';
 import { HistoryRecorder } from './support/recorder.js';
 import {
-  waitForAgreement,
   hostTab,
-  waitForLeader,
-  waitForFullMesh,
   nth,
   openRoom,
   openTab,
   startRaft,
   type Tab,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForLeader,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
@@ -109,7 +109,12 @@ class WorkloadClient {
 }
 
 /** Runs clients in five tabs while killing one or two tabs per round, and returns the recorded history. */
-async function runWithKills(context: BrowserContext, url: string, seed: number, rounds: number): Promise<HistoryRecorder> {
+async function runWithKills(
+  context: BrowserContext,
+  url: string,
+  seed: number,
+  rounds: number,
+): Promise<HistoryRecorder> {
   const random = seedRandom(seed, 'kills');
   const recorder = new HistoryRecorder();
   const tabs = await openRoom(context, url, names);

@@ -1,10 +1,10 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { maxCounter } from '@quorate/shared/core';
-import { encodeFrame, encodeValue, type Frame, maxFrameBytes, frameVersion } from '@quorate/shared/wire';
-import { controlPlaneVersion } from '../client/src/room/news/messages.js';
+import { encodeFrame, encodeValue, type Frame, frameVersion, maxFrameBytes } from '@quorate/shared/wire';
+import { controlPlaneVersion } from '../client/src/room/control-plane/messages.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { hostTab, waitForFullMesh, openRoom, startRaft, type Tab } from './support/tabs.js';
+import { hostTab, openRoom, startRaft, type Tab, waitForFullMesh } from './support/tabs.js';
 
 const hugeNumber = Number.MAX_SAFE_INTEGER;
 
@@ -20,7 +20,9 @@ async function openWithHostile(context: BrowserContext, origin: string) {
 
 /** Waits until the sender's console logs that a message on `plane` was dropped with the error `code`. */
 async function expectRejectionLogged(eve: HostileTab, plane: string, code: string): Promise<void> {
-  await expect.poll(() => eve.consoleLines.filter((line) => line.includes(`(${plane}, ${code})`))).not.toEqual([]);
+  await expect
+    .poll(() => eve.consoleLines.filter((line) => line.includes(`(${plane}, ${code})`)))
+    .not.toEqual([]);
 }
 
 const message: Frame = {
@@ -49,7 +51,10 @@ test('the sender of an invalid data plane frame receives the reason, and a versi
   await expect(eve.page.getByRole('alert')).toContainText('older or newer');
 });
 
-test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({ context, server }) => {
+test('the sender of an invalid control plane message receives the reason, and a version mismatch is shown on its screen @full', async ({
+  context,
+  server,
+}) => {
   const { eve } = await openWithHostile(context, server.url);
   await eve.sendControlMessage({ type: 'explode' });
   await expectRejectionLogged(eve, 'system', 'malformed');
@@ -115,7 +120,10 @@ test('invalid events in a trace batch are dropped individually, and the cluster 
   await expect.poll(() => appliedOf(correct)).toBeGreaterThan(0);
 });
 
-test('a frame with the maximum logical clock value does not stop nodes from sending @full', async ({ context, server }) => {
+test('a frame with the maximum logical clock value does not stop nodes from sending @full', async ({
+  context,
+  server,
+}) => {
   const { correct, tabs, eve } = await openWithHostile(context, server.url);
   await startRaft(tabs);
   const { run } = await correct.status();

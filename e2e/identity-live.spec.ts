@@ -1,6 +1,15 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { waitForAgreement, waitForJoin, hostTab, waitForFullMesh, nth, openRoom, openTab, startRaft } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  openTab,
+  startRaft,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForJoin,
+} from './support/tabs.js';
 
 test('two tabs with the same name and a duplicated tab are three distinct voters @full', async ({
   context,
@@ -26,10 +35,7 @@ test('two tabs with the same name and a duplicated tab are three distinct voters
   await waitForAgreement(tabs);
 });
 
-test('opening a room rewrites the URL so that it restores the same node', async ({
-  context,
-  server,
-}) => {
+test('opening a room rewrites the URL so that it restores the same node', async ({ context, server }) => {
   const first = hostTab(await openRoom(context, server.url, ['ada']));
   const [id, code] = [await first.id(), await first.code()];
   const address = new URL(first.page.url());
@@ -41,10 +47,7 @@ test('opening a room rewrites the URL so that it restores the same node', async 
   expect((await back.room()).host).toBe(true);
 });
 
-test('the home page offers to rejoin under the names stored in this browser', async ({
-  context,
-  server,
-}) => {
+test('the home page offers to rejoin under the names stored in this browser', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
   const [first, second] = [hostTab(tabs), nth(tabs, 1)];
   const [code, id] = [await first.code(), await second.id()];
@@ -80,7 +83,10 @@ test('Back goes from a room to the home page, and Forward rejoins as the same no
   await waitForFullMesh([first, await waitForJoin(page)]);
 });
 
-test('an unknown room code is shown in the error, and Back returns to the home page @full', async ({ page, server }) => {
+test('an unknown room code is shown in the error, and Back returns to the home page @full', async ({
+  page,
+  server,
+}) => {
   await page.goto(server.url);
   await page.getByLabel('Code or link').fill('maple-otter-43');
   await page.locator('#join-name').fill('jun');
@@ -90,7 +96,10 @@ test('an unknown room code is shown in the error, and Back returns to the home p
   await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
 });
 
-test('a tab that clicks Leave is shown as left, and a closed tab as crashed @full', async ({ context, server }) => {
+test('a tab that clicks Leave is shown as left, and a closed tab as crashed @full', async ({
+  context,
+  server,
+}) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const [first, leaving, closing] = [hostTab(tabs), nth(tabs, 1), nth(tabs, 2)];
   const [left, closed] = [await leaving.id(), await closing.id()];

@@ -1,9 +1,9 @@
 import { expect, type Page } from '@playwright/test';
 import { startFirefox } from './support/firefox.js';
 import { test } from './support/live.js';
-import { interceptSignaling } from './support/lying-server.js';
-import { ManInTheMiddle } from './support/middle.js';
-import { waitForJoin, hostTab, waitForFullMesh, openRoom, openTab, type Tab } from './support/tabs.js';
+import { interceptSignaling } from './support/malicious-server.js';
+import { ManInTheMiddle } from './support/man-in-the-middle.js';
+import { hostTab, openRoom, openTab, type Tab, waitForFullMesh, waitForJoin } from './support/tabs.js';
 
 test('a man-in-the-middle attack by the server is detected and reported, and the two tabs connect through a third @full', async ({
   context,

@@ -1,7 +1,12 @@
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
 import type { IdentityHarness } from './pages/identity/harness.js';
 import { freezePage, launchWithBackground } from './support/background.js';
-import { createHarnessCaller, type HarnessServer, insecureHostnameArg, serveHarness } from './support/harness.js';
+import {
+  createHarnessCaller,
+  type HarnessServer,
+  insecureHostnameArg,
+  serveHarness,
+} from './support/harness.js';
 import { BrowserProfile } from './support/profile.js';
 
 type Origin = 'a secure origin' | 'plain http';
@@ -75,9 +80,7 @@ for (const origin of origins) {
       expect(elsewhere.me).toMatchObject({ name: 'tiger', origin: 'new' });
     });
 
-    test(`a new tab with the name of a closed tab becomes the same node${slow}`, async ({
-      profile,
-    }) => {
+    test(`a new tab with the name of a closed tab becomes the same node${slow}`, async ({ profile }) => {
       const context = await profile.context();
       const first = await open(context, origin, 'tiger');
       const second = await open(context, origin, 'tiger');
@@ -186,7 +189,7 @@ test('on plain HTTP, a frozen tab loses its identity to a new tab and cannot wri
     expect(successor.waited).toBeGreaterThan(0);
     await thaw();
     expect(await createHarnessCaller<IdentityHarness>(former)('write')).toBe('superseded');
-    await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('superseded')).toBe(true);
+    await expect.poll(() => createHarnessCaller<IdentityHarness>(former)('takenOver')).toBe(true);
     expect(await createHarnessCaller<IdentityHarness>(page)('write')).toBe('null');
   } finally {
     await browser.close();

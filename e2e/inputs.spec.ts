@@ -1,9 +1,9 @@
 import { expect } from '@playwright/test';
-import { type InputRecording, replayInputs } from '@quorate/shared/host';
 import { findProtocol } from '@quorate/shared/registry';
+import { type InputRecording, replayInputs } from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { test } from './support/live.js';
-import { waitForAgreement, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
+import { openRoom, startRaft, type Tab, tabsExcept, waitForAgreement } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];
 

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
+import { openPanel } from './support/cluster-view.js';
 import { test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { hostTab, openRoom, tolerantTimeouts, startRun } from './support/tabs.js';
+import { hostTab, openRoom, startRun, tolerantTimeouts } from './support/tabs.js';
 
 test('Multi-Paxos: a leader with a slow clock serves a stale read, which triggers a poll and is explained on screen @full', async ({
   context,

@@ -1,16 +1,16 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import {
-  waitForAgreement,
   hostTab,
-  waitForLeader,
-  waitForFullMesh,
   openRoom,
   openTab,
-  tolerantTimeouts,
   startRaft,
   type Tab,
   tabsExcept,
+  tolerantTimeouts,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForLeader,
 } from './support/tabs.js';
 
 /** Options that compact the log so often that a new node needs a snapshot to catch up. */
@@ -32,7 +32,9 @@ test('a sixth tab joins as a voter and catches up from a snapshot, and the leade
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'tomas', 'lea']);
   await startRaft(tabs, compacting);
   for (let i = 0; i < 60; i += 1) {
-    expect(await hostTab(tabs).submit({ op: 'put', path: `/kept/${i}`, value: i })).toMatchObject({ ok: true });
+    expect(await hostTab(tabs).submit({ op: 'put', path: `/kept/${i}`, value: i })).toMatchObject({
+      ok: true,
+    });
   }
 
   const code = await hostTab(tabs).code();

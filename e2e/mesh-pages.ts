@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import type { MeshLogEntry, MeshHarness } from './pages/mesh/harness.js';
+import type { MeshHarness, MeshLogEntry } from './pages/mesh/harness.js';
 
-export type { MeshLogEntry, MeshHarness } from './pages/mesh/harness.js';
+export type { MeshHarness, MeshLogEntry } from './pages/mesh/harness.js';
 
 /** A browser tab that runs the mesh test harness. */
 export class MeshTab {
@@ -40,8 +40,12 @@ export class MeshTab {
     return this.page.evaluate(() => Reflect.get(Reflect.get(globalThis, 'harness'), 'log'));
   }
 
-  async entries<What extends MeshLogEntry['what']>(what: What): Promise<readonly Extract<MeshLogEntry, { what: What }>[]> {
-    return (await this.log()).filter((entry): entry is Extract<MeshLogEntry, { what: What }> => entry.what === what);
+  async entries<What extends MeshLogEntry['what']>(
+    what: What,
+  ): Promise<readonly Extract<MeshLogEntry, { what: What }>[]> {
+    return (await this.log()).filter(
+      (entry): entry is Extract<MeshLogEntry, { what: What }> => entry.what === what,
+    );
   }
 
   /** Returns the sorted IDs of the peers that this tab has a direct link to. */

@@ -42,9 +42,7 @@ test('five tabs that request links to each other form a full mesh and measure ro
   }
 });
 
-test('a link opens when either side requests it and closes when it is released', async ({
-  context,
-}) => {
+test('a link opens when either side requests it and closes when it is released', async ({ context }) => {
   const tabs = await Promise.all(['a', 'b', 'c'].map((id) => MeshTab.open(context, server.url, id)));
   const [a, b, c] = tabs;
   if (a === undefined || b === undefined || c === undefined) throw new Error('three tabs');
@@ -118,9 +116,7 @@ test('peers immediately report a closed tab as crashed', async ({ context }) => 
   }
 });
 
-test('a tab that sends goodbye is reported as left, and can request its links again', async ({
-  context,
-}) => {
+test('a tab that sends goodbye is reported as left, and can request its links again', async ({ context }) => {
   const [a, b] = await openPair(context);
   await b.call('goodbye');
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'left' }]);
@@ -128,7 +124,9 @@ test('a tab that sends goodbye is reported as left, and can request its links ag
   await expectLinks(a, ['b']);
 });
 
-test('a reloaded tab is reported as crashed and reconnects as soon as it requests links', async ({ context }) => {
+test('a reloaded tab is reported as crashed and reconnects as soon as it requests links', async ({
+  context,
+}) => {
   const ids = ['a', 'b', 'c'];
   const tabs = await openMesh(context, ids);
   // Reload once as the initiator of a link and once as the responder.

@@ -1,10 +1,24 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { launchInNamespace, type LaunchOptions } from './support/browser-in.js';
+import {
+  broadcast,
+  broadcastOnBothSides,
+  expectDelivered,
+  type MessagesBySide,
+  mergeSides,
+} from './support/broadcasts.js';
+import { type LaunchOptions, launchInNamespace } from './support/browser-in.js';
 import { test } from './support/live.js';
 import { canCreateNetworkNamespaces, NetworkNamespaces } from './support/namespaces.js';
 import type { RunningServer } from './support/server.js';
-import { broadcast, expectDelivered, type MessagesBySide, broadcastOnBothSides, mergeSides } from './support/sides.js';
-import { waitForAgreement, waitForLeader, waitForFullMesh, nth, openTab, tolerantTimeouts, type Tab } from './support/tabs.js';
+import {
+  nth,
+  openTab,
+  type Tab,
+  tolerantTimeouts,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForLeader,
+} from './support/tabs.js';
 
 type Room = {
   /** The two tabs on the machine that stays connected. The host is first. */
@@ -24,7 +38,9 @@ async function onTwoMachines(
   use: (room: Room) => Promise<void>,
 ): Promise<void> {
   const namespaces = await NetworkNamespaces.create(2);
-  const browsers = await Promise.all([0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)));
+  const browsers = await Promise.all(
+    [0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)),
+  );
   try {
     const [left, right] = browsers.map(({ context }) => context);
     if (left === undefined || right === undefined) throw new Error('Expected two browsers.');

@@ -1,7 +1,7 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import type { ChosenValue } from '../client/src/api/types.js';
+import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
 import { hostTab, nth, openRoom, type Tab } from './support/tabs.js';
 
 let context: BrowserContext;

@@ -1,8 +1,16 @@
 import { expect } from '@playwright/test';
-import { countConnections, closeOneConnection, recordConnections } from './support/connections.js';
+import { closeOneConnection, countConnections, recordConnections } from './support/connections.js';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { waitForAgreement, hostTab, waitForFullMesh, nth, openRoom, openTab, startRaft } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  openTab,
+  startRaft,
+  waitForAgreement,
+  waitForFullMesh,
+} from './support/tabs.js';
 
 test('with the server killed, a lost link is restored by signaling through other tabs, and commits continue @full', async ({
   context,

@@ -2,17 +2,17 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  waitForAgreement,
   hostTab,
-  waitForLeader,
-  waitForFullMesh,
   nth,
   openRoom,
   openTab,
-  tolerantTimeouts,
   startRaft,
   startRun,
   tabsExcept,
+  tolerantTimeouts,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForLeader,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
@@ -114,10 +114,7 @@ test('a single tab elects itself and commits @full', async ({ context, server })
   expect((await leader.status()).voters).toEqual([await leader.id()]);
 });
 
-test('a new run starts with an empty store and an empty history @full', async ({
-  context,
-  server,
-}) => {
+test('a new run starts with an empty store and an empty history @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada']);
   const ada = await startRaft(tabs);
   await ada.submit({ op: 'put', path: '/a', value: 1 });

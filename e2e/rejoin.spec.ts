@@ -25,7 +25,9 @@ test('a node that was crashed at Stop takes part in the next run, although its p
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   const crashed = nth(tabs, ids.indexOf(nth(ids.toSorted(), 0)));
   await crashed.page.evaluate(() => window.quorate.crash());
-  await page.waitForFunction(() => window.quorate.room().tabs.some(({ nodeState }) => nodeState === 'crashed'));
+  await page.waitForFunction(() =>
+    window.quorate.room().tabs.some(({ nodeState }) => nodeState === 'crashed'),
+  );
   isSlow = true;
   await page.getByRole('button', { name: 'Room', exact: true }).click();
   await page.getByRole('button', { name: 'Stop', exact: true }).click();

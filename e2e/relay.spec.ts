@@ -1,10 +1,10 @@
 import { expect } from '@playwright/test';
 import { disableWebRtc } from './support/connections.js';
 import { test } from './support/live.js';
-import { interceptRelay, type RelayPacket } from './support/lying-server.js';
+import { interceptRelay, type RelayPacket } from './support/malicious-server.js';
 import { blockWebSocket } from './support/no-websocket.js';
 import { startServer } from './support/server.js';
-import { waitForAgreement, waitForJoin, waitForLinks, openTab, startRaft } from './support/tabs.js';
+import { openTab, startRaft, waitForAgreement, waitForJoin, waitForLinks } from './support/tabs.js';
 
 test('browsers without WebRTC work as full nodes through the relay, with or without WebCrypto', async ({
   profile,
@@ -23,10 +23,7 @@ test('browsers without WebRTC work as full nodes through the relay, with or with
   await expect(ada.page.locator('.links .relayed')).toHaveCount(3);
 });
 
-test('the relay works over long polling when WebSocket is blocked @full', async ({
-  context,
-  server,
-}) => {
+test('the relay works over long polling when WebSocket is blocked @full', async ({ context, server }) => {
   await context.addInitScript(disableWebRtc);
   await context.addInitScript(blockWebSocket);
   const ada = await openTab(context, `${server.url}/?host=1&name=ada`);
@@ -85,7 +82,10 @@ test('a relayed link survives a server restart and stopped signaling, and closes
   }
 });
 
-type Tampering = (packet: RelayPacket, others: { readonly held: RelayPacket[]; readonly third: string }) => readonly RelayPacket[];
+type Tampering = (
+  packet: RelayPacket,
+  others: { readonly held: RelayPacket[]; readonly third: string },
+) => readonly RelayPacket[];
 
 const flipped = (bytes: Buffer): Buffer =>
   Buffer.from(bytes.map((byte, at) => (at === 20 ? byte ^ 1 : byte)));
@@ -94,7 +94,12 @@ const flipped = (bytes: Buffer): Buffer =>
  * Each case gives the server's action on every fifth packet, the problem that the tab records and the text
  * that it shows.
  */
-const tamperings: readonly (readonly [action: string, tamper: Tampering, problem: string | null, alertText: string])[] = [
+const tamperings: readonly (readonly [
+  action: string,
+  tamper: Tampering,
+  problem: string | null,
+  alertText: string,
+])[] = [
   ['drops', () => [], null, ''],
   ['changes', ({ from, bytes }) => [{ from, bytes: flipped(bytes) }], 'changed', 'has changed what'],
   ['replays', (packet) => [packet, packet], 'late', 'has repeated what'],

@@ -2,18 +2,18 @@ import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  waitForAgreement,
-  waitForJoin,
   hostTab,
-  waitForLeader,
-  waitForFullMesh,
   nth,
   openRoom,
   openTab,
-  tolerantTimeouts,
   startRaft,
   startRun,
   type Tab,
+  tolerantTimeouts,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForJoin,
+  waitForLeader,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];

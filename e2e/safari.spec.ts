@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { repositoryRoot } from './support/root.js';
 import { startWebKit } from './support/safari.js';
-import { waitForAgreement, hostTab, openRoom, tolerantTimeouts } from './support/tabs.js';
+import { hostTab, openRoom, tolerantTimeouts, waitForAgreement } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 

@@ -1,7 +1,15 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
+import { openPanel } from './support/cluster-view.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { hostTab, waitForLeader, nth, openRoom, tolerantTimeouts, type Tab, tabsExcept } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  type Tab,
+  tabsExcept,
+  tolerantTimeouts,
+  waitForLeader,
+} from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
@@ -67,7 +75,8 @@ async function expectFindingEverywhere(among: readonly Tab[], finding: RegExp): 
 
 const makeByzantine = (byzantineNodes: readonly string[], strategy: 'colluding' | 'equivocating') =>
   hostTab(tabs).page.evaluate(
-    (given) => window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
+    (given) =>
+      window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
     byzantineNodes.map((node) => ({ node, strategy })),
   );
 

@@ -1,7 +1,7 @@
 import { launchInNamespace } from './support/browser-in.js';
 import { test } from './support/live.js';
 import { canCreateNetworkNamespaces, NetworkNamespaces } from './support/namespaces.js';
-import { waitForFullMesh, openTab } from './support/tabs.js';
+import { openTab, waitForFullMesh } from './support/tabs.js';
 
 // Network namespaces need root.
 if (canCreateNetworkNamespaces()) {
@@ -11,7 +11,9 @@ if (canCreateNetworkNamespaces()) {
   }) => {
     const namespaces = await NetworkNamespaces.create(2);
     await namespaces.filterMulticast();
-    const browsers = await Promise.all([0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)));
+    const browsers = await Promise.all(
+      [0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)),
+    );
     try {
       const [teacher, student] = browsers.map(({ context }) => context);
       if (teacher === undefined || student === undefined) throw new Error('Expected two browsers.');

@@ -1,7 +1,7 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page, test } from '@playwright/test';
 import { openCase, type ViewerRole, viewerRoles } from './support/cases.js';
-import { useSimulatedRoom } from './support/solo.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
 
@@ -74,14 +74,17 @@ async function problemsInCase(page: Page, name: string, isThorough: boolean): Pr
     const heading = page.locator('.wall h1');
     if (role !== 'projector' || (await heading.count()) === 0) continue;
     const px = await heading.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
-    if (px < viewerRoles.projector.sizes[0].height * minHeadlineFraction) problems.add(`${name}: the headline is only ${px} px`);
+    if (px < viewerRoles.projector.sizes[0].height * minHeadlineFraction)
+      problems.add(`${name}: the headline is only ${px} px`);
     const words = (await page.locator('.headline-words').innerText()).split(/\s+/);
     if (words.length > maxHeadlineWords) problems.add(`${name}: ${words.length} words: ${words.join(' ')}`);
   }
   return [...problems];
 }
 
-test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({ page }) => {
+test('the case with two leaders is accessible and legible on a phone, a laptop and the projector', async ({
+  page,
+}) => {
   expect(await problemsInCase(page, 'two-lead', false)).toEqual([]);
 });
 

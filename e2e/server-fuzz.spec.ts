@@ -4,7 +4,16 @@ import { type APIRequestContext, expect } from '@playwright/test';
 import { test as base } from './support/live.js';
 import { ServerFuzzer } from './support/server-fuzzer/fuzzer.js';
 import { FuzzTargetServer } from './support/server-fuzzer/target.js';
-import { waitForAgreement, waitForJoin, hostTab, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  openTab,
+  startRaft,
+  type Tab,
+  waitForAgreement,
+  waitForJoin,
+} from './support/tabs.js';
 
 const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
 const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);

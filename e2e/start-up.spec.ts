@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
+import { injectApiFailure } from './support/api-failures.js';
 import { insecureHostnameArg } from './support/harness.js';
 import { reducedMotionOptions, test } from './support/live.js';
-import { injectApiFailure } from './support/refusals.js';
-import { waitForJoin, openTab, type Tab } from './support/tabs.js';
+import { openTab, type Tab, waitForJoin } from './support/tabs.js';
 
 const getDirectory = { call: 'StorageManager.prototype.getDirectory', mode: 'always' } as const;
 

@@ -1,6 +1,15 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { reducedMotionOptions, test } from './support/live.js';
-import { waitForAgreement, hostTab, waitForLeader, nth, openRoom, startRaft, type Tab, tabsExcept } from './support/tabs.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  startRaft,
+  type Tab,
+  tabsExcept,
+  waitForAgreement,
+  waitForLeader,
+} from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];

@@ -1,9 +1,9 @@
 import { expect, type Page, test } from '@playwright/test';
 import { byzantineStrategies } from '@quorate/shared/faults';
-import { byzantineEn } from '../client/src/strings/lies.en.js';
-import { byzantineKo } from '../client/src/strings/lies.ko.js';
-import { useSimulatedRoom } from './support/solo.js';
-import { openNodeInspector } from './support/stage.js';
+import { byzantineEn } from '../client/src/strings/byzantine.en.js';
+import { byzantineKo } from '../client/src/strings/byzantine.ko.js';
+import { openNodeInspector } from './support/cluster-view.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
 
 const open = useSimulatedRoom();
 // These tests take as long as all other single-page tests together.
@@ -14,7 +14,9 @@ async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(over).toBeLessThanOrEqual(0);
 }
 
-test('the cluster view shows the leader, a crash, and the recovery after faults are cleared', async ({ page }) => {
+test('the cluster view shows the leader, a crash, and the recovery after faults are cleared', async ({
+  page,
+}) => {
   await open(page, 'slow=10');
   const table = page.getByRole('table', { name: 'Cluster as a table' });
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
@@ -53,7 +55,9 @@ test("the gossip overlay shows its links, the selected node's passive view and a
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
 });
 
-test('a cut is listed with the number of affected messages and can be removed from the list', async ({ page }) => {
+test('a cut is listed with the number of affected messages and can be removed from the list', async ({
+  page,
+}) => {
   await open(page, 'slow=5');
   await openNodeInspector(page, 'Ada');
   await page.getByRole('button', { name: 'Cut off', exact: true }).click();
@@ -74,7 +78,9 @@ test('the command box submits a command and explains a syntax error', async ({ p
   await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
 });
 
-test('keyboard shortcuts pause the run and change the selected node, the language and the theme', async ({ page }) => {
+test('keyboard shortcuts pause the run and change the selected node, the language and the theme', async ({
+  page,
+}) => {
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
@@ -349,7 +355,9 @@ test('the buttons for delay and link faults toggle their fault', async ({ page }
   await expect(page.locator('.fault-mark')).toHaveCount(1);
 });
 
-test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({ page }) => {
+test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'page=lobby&tabs=4');
   await page.evaluate(async () => {
@@ -379,7 +387,9 @@ for (const [width, height, tag] of [
   [390, 844, ''],
   [1440, 900, ' @full'],
 ] as const) {
-  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({ page }) => {
+  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await open(page, 'slow=5#mine');
     // Wait for the first log entry, which makes the log above the list grow.
@@ -418,7 +428,9 @@ test('a side panel does not shift the layout, stays open after a reload, and clo
   await expect(rules).toBeHidden();
 });
 
-test('following a log entry by its index shows the command that this tab submitted @full', async ({ page }) => {
+test('following a log entry by its index shows the command that this tab submitted @full', async ({
+  page,
+}) => {
   await open(page, 'slow=5&commands=0');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');

@@ -13,7 +13,7 @@ import { root, ToolError } from '../process.mjs';
 export async function bundleRooms(mutant) {
   const edited = mutant === null ? null : path.join(root, 'client', 'src', `${mutant.file}.ts`);
   return bundleForNode(
-    'solo/swarm/run-room.ts',
+    'simulated-room/swarm/run-room.ts',
     path.join('rooms', mutant?.name ?? 'unbroken'),
     (code, id) => (mutant !== null && id === edited ? applyMutant(code, mutant) : null),
   );
@@ -54,6 +54,8 @@ export async function bundleForNode(entry, name, transform = () => null) {
 export function applyMutant(code, { name, find, replace }) {
   const parts = code.split(find);
   if (parts.length !== 2)
-    throw new ToolError(`${name}: its find text occurs ${parts.length - 1} times in the source, but must occur once`);
+    throw new ToolError(
+      `${name}: its find text occurs ${parts.length - 1} times in the source, but must occur once`,
+    );
   return parts.join(replace);
 }

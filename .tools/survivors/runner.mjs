@@ -152,7 +152,8 @@ class FolderRunner {
       true,
     );
     const { hitCount = 0 } = switches;
-    if (hitLimit !== undefined && hitCount > hitLimit) return { status: 'timeout', reason: 'hit limit exceeded' };
+    if (hitLimit !== undefined && hitCount > hitLimit)
+      return { status: 'timeout', reason: 'hit limit exceeded' };
     const failed = results.find(({ status }) => status === 1);
     return failed ? killed(failed, results.length) : { status: 'survived', nrOfTests: results.length };
   }

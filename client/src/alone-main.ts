@@ -1,18 +1,25 @@
+import { ChallengeApp } from './live/challenge-app.js';
+import { Playground } from './live/playground.js';
 import {
-  initialPlaygroundState,
-  parseQuizRoute,
-  formatQuizQuery,
-  parsePlaygroundRoute,
   detectRemovedFeature,
+  formatQuizQuery,
+  initialPlaygroundState,
   parsePlaygroundHash,
-} from './live/alone-address.js';
-import { ChallengeApp } from './live/exercise-app.js';
-import { Playground } from './live/free-play.js';
-import { foreignVersionIn, withVersionParam } from './live/made-by.js';
-import { createReplayProgressBar } from './live/on-the-way.js';
-import { createNamedRoom } from './live/solo-app.js';
+  parsePlaygroundRoute,
+  parseQuizRoute,
+} from './live/playground-url.js';
+import { createReplayProgressBar } from './live/replay-progress.js';
+import { createNamedRoom } from './live/simulated-app.js';
+import { foreignVersionIn, withVersionParam } from './live/url-version.js';
 import { restoreLanguage, runStrings, strings } from './strings/index.js';
-import { type App, mountApp, mountQuiz, mountRecordingViewer, type QuizState, onFileDropped } from './views/index.js';
+import {
+  type App,
+  mountApp,
+  mountQuiz,
+  mountRecordingViewer,
+  onFileDropped,
+  type QuizState,
+} from './views/index.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It runs the playground, challenges
@@ -72,7 +79,7 @@ function startQuiz(first: QuizState, element: Element): void {
   mountQuiz(
     {
       first,
-      play: async ({ protocol, seed }) => (await import('./be-node/index.js')).generateQuiz(protocol, seed),
+      play: async ({ protocol, seed }) => (await import('./quiz/index.js')).generateQuiz(protocol, seed),
       updateUrl: (run) => history.replaceState(null, '', withVersionParam(formatQuizQuery(run))),
     },
     element,

@@ -1,6 +1,6 @@
-import { SimulatedApp } from './live/solo-app.js';
-import { uiFixtures } from './live/solo-cases.js';
-import { simulatedRoomCode, type SimulatedRoom } from './solo/virtual-class.js';
+import { SimulatedApp } from './live/simulated-app.js';
+import { uiFixtures } from './live/ui-fixtures.js';
+import { type SimulatedRoom, simulatedRoomCode } from './simulated-room/simulated-room.js';
 import { mountApp } from './views/index.js';
 
 /*
@@ -10,7 +10,7 @@ import { mountApp } from './views/index.js';
  * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room.
  * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
  *   commands per second.
- * - `case=two-lead` runs a fixture from live/solo-cases.ts and pauses. With `late=1`, this tab joins
+ * - `case=two-lead` runs a fixture from live/ui-fixtures.ts and pauses. With `late=1`, this tab joins
  *   afterwards.
  *
  * Scripts can control any tab, for example with `solo.sim.tab(3).quorate` or `solo.sim.tab(3).close()`.

@@ -1,7 +1,7 @@
 import process from 'node:process';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { openSimulatedRoom, serveSimulatedRoom } from '../support/solo.js';
+import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { createProfile, describeMachine } from './browser.js';
 import { type SampleSummary, summarise } from './statistics.js';
 
@@ -39,7 +39,11 @@ async function runWorkload(page: Page): Promise<number> {
  * Seeks on the timeline or toggles the theme `times` times. Returns the milliseconds from each input to the
  * end of the next frame.
  */
-async function measureLatencies(page: Page, what: 'moment' | 'theme', times: number): Promise<readonly number[]> {
+async function measureLatencies(
+  page: Page,
+  what: 'moment' | 'theme',
+  times: number,
+): Promise<readonly number[]> {
   return page.evaluate(
     async ([pressed, count]) => {
       const slider = document.querySelector<HTMLInputElement>('.moments input');

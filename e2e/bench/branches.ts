@@ -102,7 +102,8 @@ async function main(args: readonly string[]): Promise<void> {
   });
   if (values.help) return void process.stdout.write(`${usage}\n`);
   const [minutes, slow] = [Number(values.minutes), Number(values.slow)];
-  if (!(minutes > 0 && slow >= 1)) throw new Error('--minutes must be greater than 0, and --slow must be at least 1.');
+  if (!(minutes > 0 && slow >= 1))
+    throw new Error('--minutes must be greater than 0, and --slow must be at least 1.');
   const profile = await createProfile();
   try {
     const context = await profile.context();

@@ -26,7 +26,10 @@ const args = [
  * which keep storage in memory in another process, and the temporary directory may be in memory too.
  */
 export function createProfile(): Promise<BrowserProfile> {
-  return BrowserProfile.create({ headless: true, ...browserOptions() }, path.join(repositoryRoot, 'e2e', 'dist'));
+  return BrowserProfile.create(
+    { headless: true, ...browserOptions() },
+    path.join(repositoryRoot, 'e2e', 'dist'),
+  );
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../client/src/api/types.js';
-import { waitForLeader, waitForFullMesh, openTab, type Tab } from '../support/tabs.js';
+import { openTab, type Tab, waitForFullMesh, waitForLeader } from '../support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea', 'noor', 'sofia', 'amir', 'yuki'];
 

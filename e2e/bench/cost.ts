@@ -8,7 +8,7 @@ import { sleep, waitUntil } from './detector/room.js';
 import type { CostOptions } from './options.js';
 import { frameBytes, withRawMesh } from './quorum.js';
 import { coreTimes } from './telemetry.js';
-import { type CpuTime, startCpuMeter, type PageThreads, findPageThreads } from './threads.js';
+import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
 
 /** The CPU cost of one room state. */
 export type CpuCostResult = {
@@ -101,7 +101,14 @@ async function startRaft(page: Page, tabs: number): Promise<void> {
 async function measureBare(browser: Browser, tabs: number): Promise<CpuCostResult> {
   return withRawMesh(browser, tabs, async (call, peers, pages) => {
     const rounds = bareExchanges;
-    const job = { peers, kind: frameKinds.echo, rounds, inFlight: 1, frameBytes, answers: majority(tabs) - 1 };
+    const job = {
+      peers,
+      kind: frameKinds.echo,
+      rounds,
+      inFlight: 1,
+      frameBytes,
+      answers: majority(tabs) - 1,
+    };
     await call('rounds', job);
     const threads = await findPageThreads(pages);
     const costs = await costOf(threads, () => call('rounds', job), rounds / commandsPerSecond);

@@ -3,7 +3,7 @@ import type { RenderingHarness } from '../pages/drawing/harness.js';
 import { createHarnessCaller, serveHarness } from '../support/harness.js';
 import type { MachineInfo } from './browser.js';
 import type { DrawingOptions } from './options.js';
-import { alignColumns, formatMs, formatMachine } from './report-parts.js';
+import { alignColumns, formatMachine, formatMs } from './report-parts.js';
 import { summarise } from './statistics.js';
 
 /** The rendering cost of the cluster view. */

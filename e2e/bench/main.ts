@@ -21,8 +21,8 @@ import { compareWithOtherSystems } from './peers/peers.js';
 import { formatComparisonJson, formatComparisonReport } from './peers/report.js';
 import { measureProtocols } from './protocols.js';
 import { formatProtocolsJson, formatProtocolsReport } from './protocols-report.js';
-import { measureBaseline, type BaselineResult } from './quorum.js';
-import { type RaftResult, formatRaftJson, type OriginResult, formatRaftReport } from './report.js';
+import { type BaselineResult, measureBaseline } from './quorum.js';
+import { formatRaftJson, formatRaftReport, type OriginResult, type RaftResult } from './report.js';
 import type { StorageOrigin } from './report-parts.js';
 import { median, summarise } from './statistics.js';
 import { measureTelemetry } from './telemetry.js';
@@ -38,7 +38,9 @@ async function main(args: readonly string[]): Promise<void> {
   if (options === null) return void process.stdout.write(`${usage}\n`);
   if (options.what === 'peers') {
     const figures = await compareWithOtherSystems(options, log);
-    return void process.stdout.write(`${options.json ? formatComparisonJson(figures) : formatComparisonReport(figures)}\n`);
+    return void process.stdout.write(
+      `${options.json ? formatComparisonJson(figures) : formatComparisonReport(figures)}\n`,
+    );
   }
   const profile = await createProfile();
   const server = await startServer();

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { ClusterResult, ProtocolResult } from './protocols.js';
-import { checkTargets, type ProtocolVariant, formatProtocolsReport } from './protocols-report.js';
+import { checkTargets, formatProtocolsReport, type ProtocolVariant } from './protocols-report.js';
 import { summarise } from './statistics.js';
 
 const machine = {
@@ -14,7 +14,12 @@ const machine = {
   date: '2026-01-01',
 };
 
-function runOf(kind: ProtocolVariant, origin: ProtocolResult['origin'], commitMs: number, perSecond: number): ProtocolResult {
+function runOf(
+  kind: ProtocolVariant,
+  origin: ProtocolResult['origin'],
+  commitMs: number,
+  perSecond: number,
+): ProtocolResult {
   return {
     kind,
     origin,

@@ -2,12 +2,12 @@ import type { MachineInfo } from './browser.js';
 import type { ClusterResult, ProtocolResult } from './protocols.js';
 import {
   alignColumns,
-  type ReportRow,
-  formatMs,
-  originNames,
-  formatRate,
   formatMachine,
+  formatMs,
+  formatRate,
   formatReportRows,
+  originNames,
+  type ReportRow,
 } from './report-parts.js';
 
 /**
@@ -72,7 +72,10 @@ export function checkTargets(clusters: readonly ClusterResult[]): readonly Repor
     );
 }
 
-function checkRunTargets({ kind, leader, perSecond: reached }: ProtocolResult, quorumMs: number): readonly ReportRow[] {
+function checkRunTargets(
+  { kind, leader, perSecond: reached }: ProtocolResult,
+  quorumMs: number,
+): readonly ReportRow[] {
   if (kind !== 'pbft' && kind !== 'tentative') return [];
   const limit = pbftTargets.commitRatio[kind];
   const ratio = leader.p50 / quorumMs;

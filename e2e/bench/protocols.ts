@@ -7,11 +7,16 @@ import { tolerantTimeouts } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import type { BenchSize, ProtocolsOptions } from './options.js';
-import { formatClusterTable, type ProtocolVariant, protocolVariants, type QuorumKind } from './protocols-report.js';
+import {
+  formatClusterTable,
+  type ProtocolVariant,
+  protocolVariants,
+  type QuorumKind,
+} from './protocols-report.js';
 import { measureQuorums } from './quorum.js';
 import type { StorageOrigin } from './report-parts.js';
 import { type SampleSummary, summarise } from './statistics.js';
-import { collectConnections, type TrafficCount, measureTraffic } from './traffic.js';
+import { collectConnections, measureTraffic, type TrafficCount } from './traffic.js';
 
 export type ProtocolResult = {
   readonly kind: ProtocolVariant;
@@ -44,7 +49,10 @@ type Logger = (text: string) => void;
 const longViewTimeout = { viewTimeoutMs: 10_000 } as const;
 
 const startOptions: {
-  readonly [kind in ProtocolVariant]: { readonly protocol: Exclude<ProtocolVariant, 'tentative'>; readonly options: Json };
+  readonly [kind in ProtocolVariant]: {
+    readonly protocol: Exclude<ProtocolVariant, 'tentative'>;
+    readonly options: Json;
+  };
 } = {
   raft: { protocol: 'raft', options: tolerantTimeouts },
   'multi-paxos': { protocol: 'multi-paxos', options: tolerantTimeouts },

@@ -2,7 +2,12 @@ import type { BrowserContext } from '@playwright/test';
 import { majority } from '@quorate/shared/core';
 import type { QuorumHarness } from '../pages/quorum/harness.js';
 import { frameKinds } from '../pages/quorum/protocol.js';
-import { type HarnessCaller, createHarnessCaller, type ScriptablePage, serveHarness } from '../support/harness.js';
+import {
+  createHarnessCaller,
+  type HarnessCaller,
+  type ScriptablePage,
+  serveHarness,
+} from '../support/harness.js';
 import { waitUntil } from './detector/room.js';
 import type { BenchSize } from './options.js';
 
@@ -23,7 +28,11 @@ const valueBytes = 64;
 const framesInFlight = 4;
 
 /** Measures raw link latency and a bare replication loop between `tabs` dedicated pages. */
-export function measureBaseline(context: BrowserContext, tabs: number, size: BenchSize): Promise<BaselineResult> {
+export function measureBaseline(
+  context: BrowserContext,
+  tabs: number,
+  size: BenchSize,
+): Promise<BaselineResult> {
   return withRawMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
 }
 
@@ -50,7 +59,11 @@ type RawPage = ScriptablePage & { goto(url: string): Promise<unknown>; close(): 
 export async function withRawMesh<Page extends RawPage, Result>(
   browser: { newPage(): Promise<Page> },
   tabs: number,
-  measure: (first: HarnessCaller<QuorumHarness>, peers: readonly string[], pages: readonly Page[]) => Promise<Result>,
+  measure: (
+    first: HarnessCaller<QuorumHarness>,
+    peers: readonly string[],
+    pages: readonly Page[],
+  ) => Promise<Result>,
 ): Promise<Result> {
   const server = await serveHarness('quorum');
   const pages: Page[] = [];
@@ -106,7 +119,9 @@ export function measureDurableBaseline(
 ): Promise<DurableBaselineResult> {
   return withRawMesh(context, tabs, async (call, peers, pages) => {
     await pages[0]?.bringToFront();
-    await Promise.all(pages.map((page) => createHarnessCaller<QuorumHarness>(page)('flushes', warmUp, frameBytes)));
+    await Promise.all(
+      pages.map((page) => createHarnessCaller<QuorumHarness>(page)('flushes', warmUp, frameBytes)),
+    );
     const job = { peers, kind: frameKinds.store, answers: majority(tabs) };
     const single = { ...job, inFlight: 1, frameBytes };
     const load = { ...job, inFlight: framesInFlight, frameBytes: valuesPerFrame * valueBytes };

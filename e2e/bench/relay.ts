@@ -5,7 +5,14 @@ import { chromium } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 import { asPlaywrightPage } from '../support/background.js';
 import { startServer } from '../support/server.js';
-import { waitForJoin, waitForLeader, waitForLinks, tolerantTimeouts, startRaft, type Tab } from '../support/tabs.js';
+import {
+  startRaft,
+  type Tab,
+  tolerantTimeouts,
+  waitForJoin,
+  waitForLeader,
+  waitForLinks,
+} from '../support/tabs.js';
 import { browserOptions, createProfile, describeMachine } from './browser.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import { benchSizes } from './options.js';
@@ -88,7 +95,7 @@ async function measure(url: string, path: Path): Promise<RelayResult> {
 
 function formatTable(measured: Readonly<Record<Path, readonly RelayResult[]>>): string[] {
   const line = (name: string, key: keyof RelayResult, digits: number): string => {
-    const [direct = 0, relayed = 0] = [measured.direct, measured.relayRate].map((all) =>
+    const [direct = 0, relayed = 0] = [measured.direct, measured.relayed].map((all) =>
       median(all.map((each) => each[key])),
     );
     const cells = [direct.toFixed(digits), relayed.toFixed(digits), (relayed / direct).toFixed(2)];
@@ -110,7 +117,7 @@ async function main(args: readonly string[]): Promise<void> {
   const machine = await describeMachine(await profile.context()).finally(() => profile.close());
   const server = await startServer();
   try {
-    const measured: Record<Path, RelayResult[]> = { direct: [], relayRate: [] };
+    const measured: Record<Path, RelayResult[]> = { direct: [], relayed: [] };
     for (let round = 0; round < rounds; round += 1)
       for (const path of ['direct', 'relayed'] as const) measured[path].push(await measure(server.url, path));
     const { date, browser, cores, loadBefore } = machine;

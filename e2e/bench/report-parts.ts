@@ -46,6 +46,14 @@ export const formatPercent = (share: number): string => `${Math.round(100 * shar
 export const formatRate = (count: number): string => `${Math.round(count).toLocaleString('en-US')}/s`;
 
 /** Describes the benchmark machine in one line. */
-export function formatMachine({ browser, cores, cpu, memoryGiB, system, node, loadBefore }: MachineInfo): string {
+export function formatMachine({
+  browser,
+  cores,
+  cpu,
+  memoryGiB,
+  system,
+  node,
+  loadBefore,
+}: MachineInfo): string {
   return `${browser} on ${cores} cores (${cpu}), ${memoryGiB} GiB, ${system}, Node ${node}; load before ${loadBefore.toFixed(2)}`;
 }

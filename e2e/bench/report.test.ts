@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type RaftResult, buildReportRows, type OriginResult, formatRaftReport } from './report.js';
+import { buildReportRows, formatRaftReport, type OriginResult, type RaftResult } from './report.js';
 import { summarise } from './statistics.js';
 
 const machine = {
@@ -13,11 +13,7 @@ const machine = {
   date: '2026-01-01',
 };
 
-function originOf(
-  origin: OriginResult['origin'],
-  commitMs: number,
-  commitsPerSecond: number,
-): OriginResult {
+function originOf(origin: OriginResult['origin'], commitMs: number, commitsPerSecond: number): OriginResult {
   return {
     origin,
     meshMs: [2_000],
@@ -64,7 +60,9 @@ test('checks throughput against an absolute target, which is met at exactly that
 
 test('checks the median failover time and also shows the worst', () => {
   expect(met(figures(), 'failover')).toEqual([true, false]);
-  expect(buildReportRows(figures()).find(({ name }) => name.includes('closed'))?.details).toBe('worst 800 ms of 3');
+  expect(buildReportRows(figures()).find(({ name }) => name.includes('closed'))?.details).toBe(
+    'worst 800 ms of 3',
+  );
 });
 
 test('gives no verdict for rows without a target', () => {
@@ -77,6 +75,8 @@ test('describes the machine, and mentions leader changes only if there were any'
   expect(stable).toContain('Chromium 1 on 2 cores (a processor)');
   expect(stable).not.toContain('Leaders changed');
   const opfs = originOf('opfs', 3, 9_000);
-  const withElections = formatRaftReport(figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }));
+  const withElections = formatRaftReport(
+    figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }),
+  );
   expect(withElections).toContain('Leaders changed 2 times');
 });

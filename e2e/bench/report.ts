@@ -1,13 +1,13 @@
 import type { MachineInfo } from './browser.js';
 import type { RaftOptions } from './options.js';
 import {
-  type ReportRow,
-  formatMs,
-  type StorageOrigin,
-  originNames,
-  formatRate,
   formatMachine,
+  formatMs,
+  formatRate,
   formatReportRows,
+  originNames,
+  type ReportRow,
+  type StorageOrigin,
 } from './report-parts.js';
 import type { SampleSummary } from './statistics.js';
 

@@ -14,7 +14,8 @@ export type SampleSummary = {
  */
 export function quantile(samples: readonly number[], fraction: number): number {
   if (samples.length === 0) throw new RangeError('Cannot compute a quantile: there are no samples.');
-  if (!(fraction >= 0 && fraction <= 1)) throw new RangeError(`The fraction must be from 0 to 1, but is ${fraction}.`);
+  if (!(fraction >= 0 && fraction <= 1))
+    throw new RangeError(`The fraction must be from 0 to 1, but is ${fraction}.`);
   const sorted = samples.toSorted((a, b) => a - b);
   const at = fraction * (sorted.length - 1);
   const below = sorted[Math.floor(at)] ?? 0;

@@ -1,5 +1,5 @@
 import type { MachineInfo } from './browser.js';
-import { alignColumns, formatMs, formatPercent, formatMachine } from './report-parts.js';
+import { alignColumns, formatMachine, formatMs, formatPercent } from './report-parts.js';
 import type { TelemetryResult } from './telemetry.js';
 
 /**

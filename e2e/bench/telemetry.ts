@@ -1,11 +1,11 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
-import { openTab, tolerantTimeouts, type Tab } from '../support/tabs.js';
+import { openTab, type Tab, tolerantTimeouts } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, warmUp } from './commits.js';
 import type { BenchSize, TelemetryOptions } from './options.js';
 import { type SampleSummary, summarise } from './statistics.js';
-import { collectConnections, type TrafficCount, readTraffic } from './traffic.js';
+import { collectConnections, readTraffic, type TrafficCount } from './traffic.js';
 
 /** The commit latency and load measured in one room state. */
 export type TelemetryStateResult = {
@@ -134,7 +134,9 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
   const after = await readCounters();
   await session.detach();
   const tookAllMs = after.atMs - before.atMs;
-  const rate = (of: (sent: { readonly bulk: TrafficCount; readonly other: TrafficCount }) => number): number => {
+  const rate = (
+    of: (sent: { readonly bulk: TrafficCount; readonly other: TrafficCount }) => number,
+  ): number => {
     const sum = (all: typeof before.sent): number => all.reduce((total, sent) => total + of(sent), 0);
     return (1_000 * (sum(after.sent) - sum(before.sent))) / cluster.tabs.length / tookAllMs;
   };

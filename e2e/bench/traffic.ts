@@ -52,7 +52,9 @@ export async function measureTraffic<Result>(
  * Returns the traffic that a tab has sent on its open links according to `getStats()`, for the bulk channel
  * and for the other channels.
  */
-export function readTraffic({ page }: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
+export function readTraffic({
+  page,
+}: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
   return page.evaluate(async () => {
     const sum = { bulk: { bytes: 0, messages: 0 }, other: { bytes: 0, messages: 0 } };
     for (const connection of window.benchConnections ?? []) {

@@ -4,9 +4,16 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page } from '@playwright/test';
 import { launchInNamespace } from '../support/browser-in.js';
-import { expectCheckResult, expectDeviceList, readQrLink, openPage, countPrintedPages, networkCheckTimeout } from '../support/check.js';
 import { test as live } from '../support/live.js';
 import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
+import {
+  countPrintedPages,
+  expectCheckResult,
+  expectDeviceList,
+  networkCheckTimeout,
+  openPage,
+  readQrLink,
+} from '../support/network-check.js';
 import { startServer } from '../support/server.js';
 import { startCoturn } from './coturn.js';
 import { machineOf } from './machines.js';
@@ -83,7 +90,10 @@ if (canCreateNetworkNamespaces()) {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
     await expectCheckResult(phone, 'Ready, by way of the server', 'only through the server');
-    await expectDeviceList(host, twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'));
+    await expectDeviceList(
+      host,
+      twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'),
+    );
     await expectCheckResult(host, 'Both devices are ready', 'leave the server running');
     await expect(sheet(host)).toContainText('The usual causes are client isolation');
     await expect(sheet(host)).toContainText(

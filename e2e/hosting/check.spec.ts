@@ -1,9 +1,16 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
-import { expectCheckResult, expectDeviceList, readQrLink, openPage, countPrintedPages, networkCheckTimeout } from '../support/check.js';
 import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
+import {
+  countPrintedPages,
+  expectCheckResult,
+  expectDeviceList,
+  networkCheckTimeout,
+  openPage,
+  readQrLink,
+} from '../support/network-check.js';
 import { blockWebSocket } from '../support/no-websocket.js';
 import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';

@@ -8,7 +8,7 @@ import { test as base } from '../support/live.js';
 import { NetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
 import type { Tab } from '../support/tabs.js';
-import { launchChromiumOn, launchFirefoxOn, type NetworkMachine, machineOf, openRoomOn } from './machines.js';
+import { launchChromiumOn, launchFirefoxOn, machineOf, type NetworkMachine, openRoomOn } from './machines.js';
 
 /**
  * Two simulated machines on the same Wi-Fi as the server: the teacher's runs Chromium and the other runs
@@ -56,7 +56,10 @@ export const test = base.extend<{ classroom: Classroom }>({
   classroom: async ({ launchOptions, server }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-class-'));
     const namespaces = await NetworkNamespaces.create(2);
-    const cleanups: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
+    const cleanups: (() => Promise<void>)[] = [
+      () => rm(folder, { recursive: true }),
+      () => namespaces.close(),
+    ];
     const home = (name: string) => ({ folder: path.join(folder, name), host: '', authority: null });
     try {
       const [teacher, student] = await Promise.all([machineOf(namespaces, 0), machineOf(namespaces, 1)]);

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { devices, expect } from '@playwright/test';
 import type { Page as FirefoxPage } from 'puppeteer-core';
-import { readQrLink, openPage, networkCheckTimeout } from '../support/check.js';
 import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
+import { networkCheckTimeout, openPage, readQrLink } from '../support/network-check.js';
 import { startWebKit } from '../support/safari.js';
 import { startHttpsServer } from '../support/server.js';
-import { waitForJoin, openTab, tolerantTimeouts } from '../support/tabs.js';
+import { openTab, tolerantTimeouts, waitForJoin } from '../support/tabs.js';
 
 declare global {
   interface Window {

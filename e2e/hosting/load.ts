@@ -2,7 +2,7 @@ import { expect } from '@playwright/test';
 import { checkLinearizability } from '@quorate/shared/check';
 import type { BasicCommand } from '@quorate/shared/store';
 import { HistoryRecorder } from '../support/recorder.js';
-import { waitForAgreement, type Tab } from '../support/tabs.js';
+import { type Tab, waitForAgreement } from '../support/tabs.js';
 
 /**
  * Raft timeouts, in milliseconds of cluster time, that avoid elections when two browsers and their server

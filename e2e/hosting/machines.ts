@@ -12,7 +12,7 @@ import { asPlaywrightPage } from '../support/background.js';
 import type { LaunchOptions } from '../support/browser-in.js';
 import { reducedMotionOptions } from '../support/live.js';
 import type { NetworkNamespaces } from '../support/namespaces.js';
-import { waitForJoin, openTab, type Tab } from '../support/tabs.js';
+import { openTab, type Tab, waitForJoin } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
@@ -45,7 +45,12 @@ export type BrowserEnvironment = {
  * Creates a certificate database at `trust` and writes a script that starts `command` on the machine. Returns
  * the script's path.
  */
-async function writeLauncher(machine: NetworkMachine, { folder, host, authority }: BrowserEnvironment, trust: string, command: string) {
+async function writeLauncher(
+  machine: NetworkMachine,
+  { folder, host, authority }: BrowserEnvironment,
+  trust: string,
+  command: string,
+) {
   await mkdir(trust, { recursive: true });
   await run('certutil', ['-N', '--empty-password', '-d', `sql:${trust}`]);
   if (authority !== null)
@@ -82,7 +87,11 @@ function keepConnections(): void {
   };
 }
 
-export async function launchChromiumOn(machine: NetworkMachine, home: BrowserEnvironment, options: LaunchOptions): Promise<Laptop> {
+export async function launchChromiumOn(
+  machine: NetworkMachine,
+  home: BrowserEnvironment,
+  options: LaunchOptions,
+): Promise<Laptop> {
   const command = process.env['QUORATE_CHROMIUM'] ?? chromium.executablePath();
   const executablePath = await writeLauncher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
   const browser = await chromium.launch({ ...options, executablePath });

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
 import type { LinkPath } from '../../client/src/api/types.js';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
-import { hostTab, waitForLeader, waitForLinks, nth, startRaft, type Tab } from '../support/tabs.js';
+import { hostTab, nth, startRaft, type Tab, waitForLeader, waitForLinks } from '../support/tabs.js';
 import { type Classroom, test } from './classroom.js';
 import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 
@@ -117,7 +117,9 @@ if (canCreateNetworkNamespaces()) {
       await classroom.switchWifi();
       const switchedAtMs = performance.now();
       await load.waitForCommands(3);
-      console.log(`all tabs received responses again after ${Math.round(performance.now() - switchedAtMs)} ms`);
+      console.log(
+        `all tabs received responses again after ${Math.round(performance.now() - switchedAtMs)} ms`,
+      );
       await load.waitForCommands(20);
       await expectPath(tabs, path);
       await load.end();

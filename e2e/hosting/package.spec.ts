@@ -65,7 +65,9 @@ test('the npm package is self-contained and starts with npx in an empty folder w
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
   try {
     await mkdir(cleanNpmOptions(folder).cwd);
-    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: repositoryRoot });
+    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], {
+      cwd: repositoryRoot,
+    });
     const tarball = `../${packed.stdout.trim()}`;
     await withNpx(folder, [...offlinePrefix, 'npx', tarball, '--port', '0'], (printed) => {
       expect(printed).toContain('Quorate is running.');

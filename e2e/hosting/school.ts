@@ -6,7 +6,13 @@ import { test as base } from '../support/live.js';
 import { NetworkNamespaces } from '../support/namespaces.js';
 import { startServer } from '../support/server.js';
 import { type Coturn, startCoturn, turnHost } from './coturn.js';
-import { launchChromiumOn, launchFirefoxOn, type Laptop, type NetworkMachine, machineOf } from './machines.js';
+import {
+  type Laptop,
+  launchChromiumOn,
+  launchFirefoxOn,
+  machineOf,
+  type NetworkMachine,
+} from './machines.js';
 
 /** The transport between a tab and its TURN server, as named in WebRTC statistics. */
 export type TurnTransport = 'udp' | 'tcp' | 'tls';
@@ -34,7 +40,10 @@ export type SchoolNetwork = {
    * Starts two laptops that can reach only the signaling server and, by one transport, coturn. Even tabs of
    * the same browser cannot connect directly.
    */
-  startBrowsers(coturn: Coturn, transport: TurnTransport): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
+  startBrowsers(
+    coturn: Coturn,
+    transport: TurnTransport,
+  ): Promise<readonly [chromium: Laptop, firefox: Laptop]>;
 };
 
 /**
@@ -53,7 +62,10 @@ export const test = base.extend<{ school: SchoolNetwork }>({
   school: async ({ launchOptions }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
     const namespaces = await NetworkNamespaces.create(3);
-    const cleanups: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
+    const cleanups: (() => Promise<void>)[] = [
+      () => rm(folder, { recursive: true }),
+      () => namespaces.close(),
+    ];
     try {
       const [turnMachine, first, second] = await Promise.all([
         machineOf(namespaces, 0),

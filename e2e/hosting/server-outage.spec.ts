@@ -4,7 +4,15 @@ import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
 import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
-import { waitForAgreement, waitForJoin, hasPreloaded, waitForLinks, waitForFullMesh, openTab, startRaft } from '../support/tabs.js';
+import {
+  hasPreloaded,
+  openTab,
+  startRaft,
+  waitForAgreement,
+  waitForFullMesh,
+  waitForJoin,
+  waitForLinks,
+} from '../support/tabs.js';
 
 test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
   context,

@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { createSignalingServer } from '@quorate/signaling-server';
 import { canCreateNetworkNamespaces } from '../support/namespaces.js';
 import { repositoryRoot } from '../support/root.js';
-import { hostTab, waitForLinks, startRaft, type Tab } from '../support/tabs.js';
+import { hostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
 import { turnHost } from './coturn.js';
 import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 import { openRoomOn } from './machines.js';

@@ -2,11 +2,11 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { expectCheckResult, readQrLink, openPage } from '../support/check.js';
 import { test as live } from '../support/live.js';
+import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
 import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { waitForJoin, hasPreloaded, waitForFullMesh, openTab, startRaft } from '../support/tabs.js';
+import { hasPreloaded, openTab, startRaft, waitForFullMesh, waitForJoin } from '../support/tabs.js';
 
 /** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
 async function copyWithOtherHashes(folder: string): Promise<void> {

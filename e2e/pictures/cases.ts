@@ -2,7 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserContext } from '@playwright/test';
 import { openCase, type ViewerRole, viewerRoles } from '../support/cases.js';
-import { openSimulatedRoom, type SimulatedRoomServer } from '../support/solo.js';
+import { openSimulatedRoom, type SimulatedRoomServer } from '../support/simulated-room.js';
 
 /**
  * Each variant, with the key that switches to the next. After four screenshots the page is back in its

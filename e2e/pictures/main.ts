@@ -6,7 +6,7 @@ import { chromium, type Page } from '@playwright/test';
 import UPNG from 'upng-js';
 import { browserOptions } from '../bench/browser.js';
 import { repositoryRoot } from '../support/root.js';
-import { openSimulatedRoom, serveSimulatedRoom } from '../support/solo.js';
+import { openSimulatedRoom, serveSimulatedRoom } from '../support/simulated-room.js';
 import { screenshotCases } from './cases.js';
 
 const help = `npm run pictures [-- --cases [NAME …]]

@@ -3,7 +3,7 @@ import { fuzzBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
-import { readSentFrames, type HostileTab } from './hostile.js';
+import { type HostileTab, readSentFrames } from './hostile.js';
 import type { Tab } from './tabs.js';
 
 const framesPerBatch = 400;

@@ -1,9 +1,9 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { maxCounter } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
-import { isMarker } from '../../client/src/mesh/paths/marks.js';
-import { controlPlaneVersion } from '../../client/src/room/news/messages.js';
-import { waitForJoin, type Tab } from './tabs.js';
+import { isMarker } from '../../client/src/mesh/paths/markers.js';
+import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
+import { type Tab, waitForJoin } from './tabs.js';
 
 declare global {
   interface Window {

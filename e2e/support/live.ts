@@ -17,7 +17,10 @@ export const reducedMotionOptions = { reducedMotion: 'reduce' } as const;
  *   loopback.
  * - `pageErrors`: uncaught page errors, which fail the test unless it takes them.
  */
-export const test = base.extend<{ profile: BrowserProfile; pageErrors: PageErrors }, { server: RunningServer }>({
+export const test = base.extend<
+  { profile: BrowserProfile; pageErrors: PageErrors },
+  { server: RunningServer }
+>({
   server: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
     async ({}, use) => {

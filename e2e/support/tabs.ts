@@ -167,7 +167,9 @@ export async function startRun(tabs: readonly Tab[], protocol: string, options: 
 
 /** Page script that returns whether all of these messages have been delivered. */
 export function hasDelivered(words: readonly string[]): boolean {
-  const received = window.quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
+  const received = window.quorate
+    .trace()
+    .flatMap((event) => (event.type === 'delivery' ? event.preview : []));
   return words.every((word) => received.some((preview) => preview.includes(word)));
 }
 

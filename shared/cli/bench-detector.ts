@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 import { detector, parseDetectorOptions } from '../src/detector/index.js';
 import {
-  type MeasurementConditions,
   type DetectorUnderTest,
-  type TabFailure,
   fixedTimeoutDetector,
+  type MeasurementConditions,
   measureDetection,
   measureFalseSuspicions,
+  type TabFailure,
 } from '../src/sim/index.js';
 import { parseBenchArguments } from './bench-detector-options.js';
-import { type DetectorBenchRow, formatDetectorTable, type DetectionTimes } from './bench-detector-table.js';
+import { type DetectionTimes, type DetectorBenchRow, formatDetectorTable } from './bench-detector-table.js';
 
 const { seeds, hours, json } = parseBenchArguments(process.argv.slice(2));
 
@@ -40,12 +40,22 @@ const crowdSeeds = 3;
 const crowdHours = 0.02;
 
 function fixed(timeoutMs: number): DetectorUnderTest {
-  return { process: fixedTimeoutDetector, options: { heartbeatMs, timeoutMs: Math.max(1, Math.round(timeoutMs)) } };
+  return {
+    process: fixedTimeoutDetector,
+    options: { heartbeatMs, timeoutMs: Math.max(1, Math.round(timeoutMs)) },
+  };
 }
 
 /** Collects the detection times of all nodes over all seeds. */
-function measureFailures(contender: DetectorUnderTest, condition: MeasurementConditions, ending: TabFailure, count = seeds): DetectionTimes {
-  const noticed = Array.from({ length: count }, (_, i) => measureDetection(contender, condition, ending, i + 1));
+function measureFailures(
+  contender: DetectorUnderTest,
+  condition: MeasurementConditions,
+  ending: TabFailure,
+  count = seeds,
+): DetectionTimes {
+  const noticed = Array.from({ length: count }, (_, i) =>
+    measureDetection(contender, condition, ending, i + 1),
+  );
   return {
     suspectedMs: noticed.flatMap(({ suspectedMs }) => suspectedMs),
     trustedMs: noticed.flatMap(({ trustedMs }) => trustedMs),
@@ -81,7 +91,11 @@ function quiet(
   };
 }
 
-function figures(condition: MeasurementConditions, contender: DetectorUnderTest, count = seeds): Omit<DetectorBenchRow, Named> {
+function figures(
+  condition: MeasurementConditions,
+  contender: DetectorUnderTest,
+  count = seeds,
+): Omit<DetectorBenchRow, Named> {
   return {
     closed: measureFailures(contender, condition, 'closed', count),
     killed: measureFailures(contender, condition, 'killed', count),
@@ -91,7 +105,9 @@ function figures(condition: MeasurementConditions, contender: DetectorUnderTest,
 }
 
 /** Measures only the traffic, because the run is too short to estimate false suspicions. */
-function measureLargeClusterTraffic(contender: DetectorUnderTest): Pick<DetectorBenchRow, 'falsePerHour' | 'framesPerSecond'> {
+function measureLargeClusterTraffic(
+  contender: DetectorUnderTest,
+): Pick<DetectorBenchRow, 'falsePerHour' | 'framesPerSecond'> {
   const { framesPerSecond } = measureFalseSuspicions(contender, largeCluster, crowdHours, 1);
   return { falsePerHour: null, framesPerSecond };
 }

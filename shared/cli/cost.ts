@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { Command } from 'commander';
-import { measureCost, measureCostUnderLoad, expectedMessageCounts } from '../src/sim/index.js';
+import { expectedMessageCounts, measureCost, measureCostUnderLoad } from '../src/sim/index.js';
 
 const sizes = [3, 4, 5, 7];
 const minPbftNodes = 4;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runnableProtocols } from '../src/facts.js';
+import { runnableProtocols } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
 
 const folders = runnableProtocols().map(
@@ -25,12 +25,15 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
     expect(listed).toEqual(Object.fromEntries(known));
   });
 
-  test.each(rows.filter(({ range }) => range !== ''))('rejects values of $name outside the documented range $range', ({ name, range }) => {
-    const [min, max] = range.split(' to ').map(Number);
-    const message = `${name} must be a whole number from ${range}.`;
-    for (const beyond of [Number(min) - 1, Number(max) + 1])
-      expect(() => parseOptions({ [name]: beyond })).toThrow(message);
-  });
+  test.each(rows.filter(({ range }) => range !== ''))(
+    'rejects values of $name outside the documented range $range',
+    ({ name, range }) => {
+      const [min, max] = range.split(' to ').map(Number);
+      const message = `${name} must be a whole number from ${range}.`;
+      for (const beyond of [Number(min) - 1, Number(max) + 1])
+        expect(() => parseOptions({ [name]: beyond })).toThrow(message);
+    },
+  );
 });
 
 type Row = { readonly name: string; readonly byDefault: string; readonly range: string };

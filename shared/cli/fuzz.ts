@@ -18,7 +18,11 @@ const { target, count, seed } = program.parse().opts<Given>();
 
 for (const name of target === undefined ? fuzzTargets : [target]) {
   const startedMs = performance.now();
-  const { inputs, accepted, refused, faults, maxRetained, heapGrownBytes, haltedNodes } = fuzzTarget(name, seed, count);
+  const { inputs, accepted, refused, faults, maxRetained, heapGrownBytes, haltedNodes } = fuzzTarget(
+    name,
+    seed,
+    count,
+  );
   const seconds = ((performance.now() - startedMs) / 1000).toFixed(1);
   const grownKb = Math.round(heapGrownBytes / 1024);
   console.log(

@@ -2,10 +2,10 @@
 import { parseArgs } from 'node:util';
 import {
   type BenchmarkCell,
-  benchNetworkConditions,
-  runBenchmarkCell,
-  benchSchedule,
   type BenchmarkRow,
+  benchNetworkConditions,
+  benchSchedule,
+  runBenchmarkCell,
   toBenchmarkRows,
 } from '../src/broadcast/gossip/bench/index.js';
 
@@ -138,7 +138,14 @@ function main(args: readonly string[]): number {
   const startedMs = performance.now();
   const rows = options.nodes.flatMap((nodes) => measureSize(nodes, options));
   const misses = missesOf(rows);
-  if (options.json) console.log(JSON.stringify({ conditions: benchNetworkConditions, plan: benchSchedule, targets, rows, misses }, null, 2));
+  if (options.json)
+    console.log(
+      JSON.stringify(
+        { conditions: benchNetworkConditions, plan: benchSchedule, targets, rows, misses },
+        null,
+        2,
+      ),
+    );
   else console.log(tableOf(rows));
   console.error(`in ${((performance.now() - startedMs) / 1_000).toFixed(0)} s`);
   for (const miss of misses) console.error(`MISSED: ${miss}`);

@@ -49,10 +49,17 @@ export function createMutantsProgram(): Command {
         'protocol fails.',
     )
     .addOption(
-      new Option('--protocol <name>', 'the protocol to mutate').choices(protocolsWithMutants()).default('raft'),
+      new Option('--protocol <name>', 'the protocol to mutate')
+        .choices(protocolsWithMutants())
+        .default('raft'),
     )
     .option('--only <names>', 'comma-separated list of mutants to run')
-    .option('--workers <n>', 'number of mutants to run concurrently', integerOption(1, 256), availableParallelism())
+    .option(
+      '--workers <n>',
+      'number of mutants to run concurrently',
+      integerOption(1, 256),
+      availableParallelism(),
+    )
     .option('--no-baseline', 'skip the run of the original protocol, which takes most of the time')
     .option('--json', 'print one JSON line per mutant, and one for the original protocol', false);
 }

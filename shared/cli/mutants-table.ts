@@ -1,4 +1,4 @@
-import type { MutantResult, Mutant } from '../mutants/index.js';
+import type { Mutant, MutantResult } from '../mutants/index.js';
 
 const columns = ['mutant', 'what it breaks', 'found by', 'seed / bound', 'nodes', 'seconds'] as const;
 
@@ -23,7 +23,10 @@ function rowOf({ name, breaks, maxSeeds, nodes }: Mutant, { rule, seed, seconds 
 }
 
 /** Returns a message if the mutant was not detected as expected, and otherwise null. */
-export function describeUnexpectedResult({ maxSeeds, foundBy }: Mutant, finding: MutantResult): string | null {
+export function describeUnexpectedResult(
+  { maxSeeds, foundBy }: Mutant,
+  finding: MutantResult,
+): string | null {
   const { name, verdict, rule, seed, why } = finding;
   switch (verdict) {
     case 'found':

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { type MutantResult, runMutantOnThread, type Mutant, stepsPerSeed } from '../mutants/index.js';
+import { type Mutant, type MutantResult, runMutantOnThread, stepsPerSeed } from '../mutants/index.js';
 import { faultKinds, maxFaultyMs } from '../src/sim/index.js';
 import { parseMutantsArguments } from './mutants-options.js';
 import { describeUnexpectedResult, formatMutantsTable } from './mutants-table.js';
@@ -15,7 +15,8 @@ async function main(): Promise<number> {
   const { mutants, protocol, workers, json } = options;
   const findings: MutantResult[] = [];
   const problems: string[] = [];
-  const huntNext = (at: number): Promise<MutantResult> => runMutantOnThread({ protocol, mutant: mutantAt(at) });
+  const huntNext = (at: number): Promise<MutantResult> =>
+    runMutantOnThread({ protocol, mutant: mutantAt(at) });
   const runners = Array.from({ length: workers }, () => huntNext);
   for await (const finding of runSeedsInOrder([...mutants.keys()], runners)) {
     const problem = describeUnexpectedResult(mutantAt(findings.length), finding);
@@ -53,7 +54,10 @@ async function runOriginal(nodes: number, count: number): Promise<boolean> {
   const startedMs = performance.now();
   const summary = new SeedSummary();
   const task = { protocol, nodes, steps: stepsPerSeed, until: maxFaultyMs, faults: new Set(faultKinds) };
-  const threads = new SeedWorkerPool({ ...task, byzantineNodes: 'drawn', actions: null, checkpoints: false }, workers);
+  const threads = new SeedWorkerPool(
+    { ...task, byzantineNodes: 'drawn', actions: null, checkpoints: false },
+    workers,
+  );
   try {
     const seeds = Array.from({ length: count }, (_, i) => i + 1);
     for await (const report of runSeedsInOrder(seeds, threads.runners)) {

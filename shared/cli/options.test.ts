@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { faultKinds } from '../src/sim/index.js';
-import { createSimProgram, parseSimArguments, formatReproCommand } from './options.js';
+import { createSimProgram, formatReproCommand, parseSimArguments } from './options.js';
 
 function words(command: string): string[] {
   return command.replace('npm run sim -- ', '').split(' ');
@@ -46,7 +46,10 @@ describe("the simulator's command line", () => {
     [['--seed', '7', '--from', '3'], "cannot be used with option '--from <seed>'"],
     [['--transcript'], '--transcript applies to a single run and requires --seed.'],
     [['--actions', 'crashes-1'], '--actions applies to a single run and requires --seed.'],
-    [['--seed', '7', '--actions', 'crashes'], '"crashes" is not an action. Expected a fault kind and a number'],
+    [
+      ['--seed', '7', '--actions', 'crashes'],
+      '"crashes" is not an action. Expected a fault kind and a number',
+    ],
     [['--from', '4294967295', '--seeds', '2'], 'the largest seed is 4294967295'],
   ])('rejects %j with an explanation', (argv, message) => {
     const program = createSimProgram()

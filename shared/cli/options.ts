@@ -1,6 +1,12 @@
 import { availableParallelism } from 'node:os';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { type FaultKind, faultKinds, maxFaultyMs, maxSeed, simulatedProtocolNames } from '../src/sim/index.js';
+import {
+  type FaultKind,
+  faultKinds,
+  maxFaultyMs,
+  maxSeed,
+  simulatedProtocolNames,
+} from '../src/sim/index.js';
 import { integerOption } from './numbers.js';
 
 /**
@@ -53,7 +59,15 @@ const minSeedsForWorkers = 50;
 export function parseSimArguments(argv: readonly string[], program = createSimProgram()): SimCliOptions {
   program.parse(argv, { from: 'user' });
   const given = program.opts<Given>();
-  const { seed, from, seeds: count, actions = null, liars: byzantineNodes, images: checkpoints, ...rest } = given;
+  const {
+    seed,
+    from,
+    seeds: count,
+    actions = null,
+    liars: byzantineNodes,
+    images: checkpoints,
+    ...rest
+  } = given;
   if (seed === undefined) {
     for (const name of ['transcript', 'actions'] as const) {
       if (given[name]) program.error(`error: --${name} applies to a single run and requires --seed.`);
@@ -78,7 +92,10 @@ export function formatReproCommand(
     byzantineNodes,
     actions,
     checkpoints,
-  }: Pick<SimCliOptions, 'protocol' | 'nodes' | 'steps' | 'until' | 'faults' | 'byzantineNodes' | 'actions' | 'checkpoints'>,
+  }: Pick<
+    SimCliOptions,
+    'protocol' | 'nodes' | 'steps' | 'until' | 'faults' | 'byzantineNodes' | 'actions' | 'checkpoints'
+  >,
   seed: number,
 ): string {
   const words = ['npm run sim --', `--protocol ${protocol} --nodes ${nodes} --seed ${seed} --steps ${steps}`];
@@ -105,14 +122,28 @@ export function createSimProgram(): Command {
         'Exits with 1 if an invariant is violated or a history cannot be checked. It then prints the command that ' +
         'reproduces the run, and the smallest fault schedule that violates the same invariant.',
     )
-    .addOption(new Option('--protocol <name>', 'the protocol to simulate').choices(simulatedProtocolNames()).default('raft'))
-    .option('--nodes <n>', 'number of nodes; in many seeds, not all of them are voters', integerOption(1, 16), 5)
+    .addOption(
+      new Option('--protocol <name>', 'the protocol to simulate')
+        .choices(simulatedProtocolNames())
+        .default('raft'),
+    )
+    .option(
+      '--nodes <n>',
+      'number of nodes; in many seeds, not all of them are voters',
+      integerOption(1, 16),
+      5,
+    )
     .option('--seeds <n>', 'number of seeds', integerOption(1, 10_000_000), 200)
     .option('--from <seed>', 'the first seed', seedNumber, 1)
     .addOption(
       new Option('--seed <seed>', 'run only this seed').argParser(seedNumber).conflicts(['seeds', 'from']),
     )
-    .option('--steps <n>', 'number of process steps before fault injection ends', integerOption(100, 10_000_000), 4000)
+    .option(
+      '--steps <n>',
+      'number of process steps before fault injection ends',
+      integerOption(100, 10_000_000),
+      4000,
+    )
     .option(
       '--until <ms>',
       'virtual time at which fault injection ends at the latest',
@@ -179,7 +210,9 @@ function parseActions(text: string): ReadonlySet<string> {
   for (const id of ids) {
     if (faultKinds.some((kind) => id.startsWith(`${kind}-`) && /^[1-9]\d*$/.test(id.slice(kind.length + 1))))
       continue;
-    throw new InvalidArgumentError(`"${id}" is not an action. Expected a fault kind and a number, such as crashes-3.`);
+    throw new InvalidArgumentError(
+      `"${id}" is not an action. Expected a fault kind and a number, such as crashes-3.`,
+    );
   }
   return new Set(ids);
 }

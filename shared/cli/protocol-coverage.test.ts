@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { fuzzTargets } from '../fuzz/index.js';
 import { protocolsWithMutants } from '../mutants/lists.js';
 import { protocolNames } from '../src/core/index.js';
-import { runnableProtocols } from '../src/facts.js';
+import { runnableProtocols } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
 import { planSwarm } from './swarm-plan.js';
 

@@ -7,8 +7,8 @@ import {
   describeDifference,
   formatScript,
   parseScript,
-  runScenario,
   rewriteScript,
+  runScenario,
   ScenarioError,
   type ScriptStep,
 } from '../src/scenario/index.js';

@@ -2,16 +2,16 @@
 import { findProtocol } from '../src/registry.js';
 import {
   formatFaultAction,
+  formatSeedQuery,
   type SeedOptions,
   type SeedReport,
   type SeedTask,
   type ShrinkResult,
   seedOptions,
-  formatSeedQuery,
   shrink,
   TranscriptLog,
 } from '../src/sim/index.js';
-import { parseSimArguments, formatReproCommand } from './options.js';
+import { formatReproCommand, parseSimArguments } from './options.js';
 import { runSeedsInOrder } from './seed-pool.js';
 import { SeedSummary } from './summary.js';
 import { createInlineRunner, SeedWorkerPool } from './workers.js';
@@ -75,7 +75,9 @@ function printReport(report: SeedReport): void {
  */
 function printReplayUrl(task: SeedTask, report: SeedReport): void {
   if (task.checkpoints || findProtocol(task.protocol) === null) return;
-  console.error(`to view it: npm start, then open http://localhost:3000/alone/?${formatSeedQuery(task, report)}`);
+  console.error(
+    `to view it: npm start, then open http://localhost:3000/alone/?${formatSeedQuery(task, report)}`,
+  );
 }
 
 function printJson({ schedule, ...report }: SeedReport, shrunk: ShrinkResult | null): void {

@@ -23,7 +23,16 @@ export class SeedSummary {
     return this.#count('violated') + this.#count('undecided') === 0;
   }
 
-  add({ verdict, rule, violatedInvariants, steps, acknowledged, virtualMs, changes, checkpoints }: SeedReport): void {
+  add({
+    verdict,
+    rule,
+    violatedInvariants,
+    steps,
+    acknowledged,
+    virtualMs,
+    changes,
+    checkpoints,
+  }: SeedReport): void {
     this.#verdicts.set(verdict, this.#count(verdict) + 1);
     if (verdict === 'beyond-clock-bound' && rule !== null) this.#stale += 1;
     if (verdict === 'too-many-byzantine' && rule !== null) this.#countViolations(violatedInvariants);
@@ -65,7 +74,9 @@ export class SeedSummary {
   }
 
   #formatViolations(): string {
-    const counts = [...this.#violationCounts].sort(([, a], [, b]) => b - a).map(([rule, count]) => `${rule} ${count}`);
+    const counts = [...this.#violationCounts]
+      .sort(([, a], [, b]) => b - a)
+      .map(([rule, count]) => `${rule} ${count}`);
     return counts.length === 0 ? '' : ` (${counts.join(', ')})`;
   }
 

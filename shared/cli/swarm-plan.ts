@@ -1,5 +1,5 @@
 import type { ProtocolName } from '../src/core/index.js';
-import { runnableProtocols } from '../src/facts.js';
+import { runnableProtocols } from '../src/manifest.js';
 
 /** One invocation of the simulator. */
 export type SwarmRun = { readonly protocol: ProtocolName; readonly nodes: number; readonly seeds: number };

@@ -6,7 +6,9 @@ import { planSwarm } from './swarm-plan.js';
 
 const fraction = Number(process.argv[2] ?? 1);
 if (!(fraction > 0 && fraction <= 1)) {
-  console.error('error: the argument is the fraction of seeds to run, and must be greater than 0 and at most 1.');
+  console.error(
+    'error: the argument is the fraction of seeds to run, and must be greater than 0 and at most 1.',
+  );
   process.exit(1);
 }
 

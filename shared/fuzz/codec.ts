@@ -51,8 +51,7 @@ export function fuzzCodec(seed: number, count: number): FuzzResult {
       if (!isValidationError(error)) faults.add(`input ${input}: ${error}`);
     }
   }
-  if (({} as { polluted?: unknown }).polluted !== undefined)
-    faults.add('Object.prototype was polluted');
+  if (({} as { polluted?: unknown }).polluted !== undefined) faults.add('Object.prototype was polluted');
   const heapGrownBytes = heap.measure(faults);
   return {
     target: 'codec',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maxHeapGrowthBytes, HeapGrowthMeter } from './heap.js';
+import { HeapGrowthMeter, maxHeapGrowthBytes } from './heap.js';
 import { FuzzFailures } from './outcome.js';
 
 test('reports large retained growth since the midpoint, and ignores garbage', () => {

@@ -31,7 +31,8 @@ export class HeapGrowthMeter {
   /** Returns the heap growth since the midpoint in bytes, and records a failure if it exceeds the limit. */
   measure(faults: FuzzFailures): number {
     const grownBytes = bytesInUse() - this.#middleBytes;
-    if (grownBytes > maxHeapGrowthBytes) faults.add(`the heap grew by ${grownBytes} bytes in the second half`);
+    if (grownBytes > maxHeapGrowthBytes)
+      faults.add(`the heap grew by ${grownBytes} bytes in the second half`);
     return grownBytes;
   }
 }

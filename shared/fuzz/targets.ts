@@ -1,13 +1,14 @@
-import { findManifest, runnableProtocols } from '../src/facts.js';
+import { findManifest, runnableProtocols } from '../src/manifest.js';
 import { fuzzCodec } from './codec.js';
-import { type FloodKind, FloodedCluster } from './group.js';
+import { FloodedCluster, type FloodKind } from './flooded-cluster.js';
 import type { FuzzResult } from './outcome.js';
 
 type Target = readonly [name: string, target: readonly [protocol: string, flood: FloodKind]];
 
 /** A protocol that tolerates Byzantine nodes has one target; any other has one for malformed and one for forged messages. */
 function targetsOf(protocol: string): readonly Target[] {
-  if (findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined) return [[protocol, [protocol, 'lies-borne']]];
+  if (findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined)
+    return [[protocol, [protocol, 'lies-borne']]];
   return [
     [protocol, [protocol, 'bytes']],
     [`${protocol}-lies`, [protocol, 'lies']],

@@ -39,7 +39,7 @@ export const detectorMutants: MutantList = {
       edits: [
         {
           file: 'detector/members',
-          find: "if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;",
+          find: 'if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;',
           replace:
             "if (update.incarnation !== known.incarnation && update.status === 'alive') return update.incarnation > known.incarnation;",
         },
@@ -54,7 +54,7 @@ export const detectorMutants: MutantList = {
       edits: [
         {
           file: 'detector/members',
-          find: "return update.incarnation > known.incarnation;",
+          find: 'return update.incarnation > known.incarnation;',
           replace: "return known.status !== 'confirmed' && update.incarnation > known.incarnation;",
         },
       ],
@@ -81,7 +81,7 @@ export const detectorMutants: MutantList = {
       breaks: 'Only a node itself raises its incarnation number (SWIM 4.2).',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: "applyUpdate(step, { node, status: 'suspect', incarnation }, true)",
           replace: "applyUpdate(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
         },
@@ -95,7 +95,7 @@ export const detectorMutants: MutantList = {
       breaks: 'A node is probed indirectly before it is suspected (SWIM 3.1).',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'return isRefused || now >= probe.startedAt + state.options.indirectTimeoutMs;',
           replace: 'return true;',
         },
@@ -109,7 +109,7 @@ export const detectorMutants: MutantList = {
       breaks: 'An indirect probe ends early only if all helpers report failure.',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));',
           replace: 'const isRefused = probe.asked.length === 0 || probe.refused.length > 0;',
         },
@@ -121,7 +121,9 @@ export const detectorMutants: MutantList = {
     {
       name: 'count-slept-time',
       breaks: 'Time for which a node was paused does not count as its peers’ silence.',
-      edits: [{ file: 'detector/awake', find: 'if (now <= latest) return now;', replace: 'return now;' }],
+      edits: [
+        { file: 'detector/awake-time', find: 'if (now <= latest) return now;', replace: 'return now;' },
+      ],
       nodes: 3,
       maxSeeds: 30,
       foundBy: ['silence-before-suspicion'],
@@ -132,7 +134,7 @@ export const detectorMutants: MutantList = {
       edits: [
         {
           file: 'detector/state',
-          find: "suspectDeviations: deviationsForPhi(options.suspectPhiTenths)",
+          find: 'suspectDeviations: deviationsForPhi(options.suspectPhiTenths)',
           replace: 'suspectDeviations: deviationsForPhi(options.probePhiTenths)',
         },
       ],
@@ -145,7 +147,7 @@ export const detectorMutants: MutantList = {
       breaks: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'const isOver = step.now >= confirmAt(state, member);',
           replace: 'const isOver = true;',
         },
@@ -180,7 +182,11 @@ export const detectorMutants: MutantList = {
       name: 'omit-suspicion-from-messages',
       breaks: 'Every message to a suspected node carries the suspicion until the node refutes it.',
       edits: [
-        { file: 'detector/step', find: "accuses: suspectedIncarnation(state.members[to]),", replace: 'accuses: null,' },
+        {
+          file: 'detector/step',
+          find: 'accuses: suspectedIncarnation(state.members[to]),',
+          replace: 'accuses: null,',
+        },
       ],
       nodes: 3,
       maxSeeds: 20,

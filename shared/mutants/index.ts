@@ -1,5 +1,5 @@
-export type { MutantResult } from './hunt.js';
-export { stepsPerSeed } from './hunt.js';
-export { runMutantOnThread } from './hunts.js';
 export { findMutants, protocolsWithMutants } from './lists.js';
 export type { Mutant, MutantList } from './mutant.js';
+export type { MutantResult } from './run-mutant.js';
+export { stepsPerSeed } from './run-mutant.js';
+export { runMutantOnThread } from './run-on-thread.js';

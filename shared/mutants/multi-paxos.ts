@@ -17,7 +17,7 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: "if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);",
+        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, mostAdvanced);',
         replace: '',
       },
     ],
@@ -28,7 +28,9 @@ const preparing: readonly Mutant[] = [
   {
     name: 'no-op-over-what-was-accepted',
     breaks: 'A no-op fills a slot only if no promise reports an accepted value for it.',
-    edits: [{ file: proposer, find: "return highestProposals.get(slot)?.value ?? null;", replace: 'return null;' }],
+    edits: [
+      { file: proposer, find: 'return highestProposals.get(slot)?.value ?? null;', replace: 'return null;' },
+    ],
     nodes: 3,
     maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
@@ -39,7 +41,7 @@ const preparing: readonly Mutant[] = [
     edits: [
       {
         file: proposer,
-        find: "if (ballot > (highestProposals.get(slot)?.ballot ?? 0))",
+        find: 'if (ballot > (highestProposals.get(slot)?.ballot ?? 0))',
         replace: 'if (ballot < (highestProposals.get(slot)?.ballot ?? Infinity))',
       },
     ],
@@ -191,7 +193,7 @@ const accepting: readonly Mutant[] = [
     edits: [
       {
         file: leader,
-        find: "if (ballot !== role.ballot) return; recordResponse(step, role, from, 0);",
+        find: 'if (ballot !== role.ballot) return; recordResponse(step, role, from, 0);',
         replace: 'recordResponse(step, role, from, 0);',
       },
     ],
@@ -201,7 +203,8 @@ const accepting: readonly Mutant[] = [
   },
   {
     name: 'learn-from-another-ballot',
-    breaks: 'A follower learns its accepted value as chosen only if the value is from the announcing leader’s ballot.',
+    breaks:
+      'A follower learns its accepted value as chosen only if the value is from the announcing leader’s ballot.',
     edits: [
       {
         file: learner,
@@ -267,14 +270,17 @@ const reads: readonly Mutant[] = [
     name: 'read-before-recovered-slots-are-chosen',
     breaks:
       'No read is answered while a slot with a value found in phase 1 is still open, because that value may be chosen.',
-    edits: [{ file: leader, find: "return lastIndex(state.log) >= lastRecoveredSlot;", replace: 'return true;' }],
+    edits: [
+      { file: leader, find: 'return lastIndex(state.log) >= lastRecoveredSlot;', replace: 'return true;' },
+    ],
     nodes: 3,
     maxSeeds: 3000,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'read-without-a-round',
-    breaks: 'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
+    breaks:
+      'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
     edits: [{ file: leader, find: '|| confirmed < role.readRound) return;', replace: ') return;' }],
     nodes: 5,
     maxSeeds: 2000,
@@ -291,7 +297,7 @@ const reads: readonly Mutant[] = [
   {
     name: 'grant-two-leases',
     breaks: 'A node that has granted a lease supports no other leader until the lease expires.',
-    edits: [{ file: lease, find: "isBlockedByGrant(candidate, grant, now)", replace: 'false' }],
+    edits: [{ file: lease, find: 'isBlockedByGrant(candidate, grant, now)', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
     foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
@@ -300,7 +306,7 @@ const reads: readonly Mutant[] = [
     name: 'lost-link-ends-the-lease',
     breaks: 'A lease does not end when the link to its holder closes.',
     edits: [
-      { file: lease, find: "if (!state.options.leaseReads && state.grant", replace: 'if (state.grant' },
+      { file: lease, find: 'if (!state.options.leaseReads && state.grant', replace: 'if (state.grant' },
     ],
     nodes: 3,
     maxSeeds: 3000,

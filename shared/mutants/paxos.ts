@@ -57,8 +57,7 @@ const acceptors: readonly Mutant[] = [
   },
   {
     name: 'promise-reports-first-accepted',
-    breaks:
-      'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
+    breaks: 'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
       {
         file: acceptor,
@@ -104,7 +103,7 @@ const acceptors: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: "acceptor.promised = stored.acceptor.promised;",
+        find: 'acceptor.promised = stored.acceptor.promised;',
         replace: 'acceptor.promised = stored.acceptor.accepted?.ballot ?? 0;',
       },
     ],
@@ -118,7 +117,7 @@ const acceptors: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: "acceptor.accepted = stored.acceptor.accepted;",
+        find: 'acceptor.accepted = stored.acceptor.accepted;',
         replace: 'acceptor.accepted = null;',
       },
     ],
@@ -206,7 +205,7 @@ const proposers: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/recovery`,
-        find: "proposer.lastBallot = stored.proposer;",
+        find: 'proposer.lastBallot = stored.proposer;',
         replace: 'proposer.lastBallot = 0;',
       },
     ],
@@ -266,7 +265,7 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: "other.ballot === ballot && valueId",
+        find: 'other.ballot === ballot && valueId',
         replace: 'valueId',
       },
     ],
@@ -280,7 +279,7 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: "if (step.state.learner.chosen === null) sendAccepted(step, from);",
+        find: 'if (step.state.learner.chosen === null) sendAccepted(step, from);',
         replace:
           "if (step.state.acceptor.accepted !== null) send(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
       },
@@ -305,7 +304,7 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: "if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);",
+        find: 'if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);',
         replace: '',
       },
     ],
@@ -319,7 +318,7 @@ const learners: readonly Mutant[] = [
     edits: [
       {
         file: learner,
-        find: "state.proposer.value = null; endBallot(step); replyToAll(step, value);",
+        find: 'state.proposer.value = null; endBallot(step); replyToAll(step, value);',
         replace:
           'replyToAll(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
       },
@@ -345,4 +344,7 @@ const learners: readonly Mutant[] = [
 ];
 
 /** The mutants of single-decree Paxos, each of which breaks one rule from "Paxos Made Simple". */
-export const paxosMutants: MutantList = { protocol: 'paxos', mutants: [...acceptors, ...proposers, ...learners] };
+export const paxosMutants: MutantList = {
+  protocol: 'paxos',
+  mutants: [...acceptors, ...proposers, ...learners],
+};

@@ -118,10 +118,16 @@ const mutants: readonly Mutant[] = [
   {
     name: 'keep-what-the-leader-lacks',
     breaks: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
-    edits: [{ file: follower, find: "truncateAndPersist(step, history, index + 1);", replace: '' }],
+    edits: [{ file: follower, find: 'truncateAndPersist(step, history, index + 1);', replace: '' }],
     nodes: 5,
     maxSeeds: 2000,
-    foundBy: ['prefix-consistency', 'agreement', 'epoch-needs-quorum', 'commit-needs-quorum', 'node-assertion'],
+    foundBy: [
+      'prefix-consistency',
+      'agreement',
+      'epoch-needs-quorum',
+      'commit-needs-quorum',
+      'node-assertion',
+    ],
   },
   {
     name: 'truncate-one-too-few',
@@ -158,7 +164,7 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: broadcast,
-        find: "kthLargest(state.voters.map(ackedBy), majority(state.voters.length))",
+        find: 'kthLargest(state.voters.map(ackedBy), majority(state.voters.length))',
         replace: 'kthLargest(state.voters.map(ackedBy), majority(state.voters.length) - 1)',
       },
     ],
@@ -264,7 +270,8 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'vote-for-the-highest-id',
-    breaks: 'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
+    breaks:
+      'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
     edits: [
       { file: election, find: 'compareHistories(history, own) <= 0', replace: 'true' },
       { file: election, find: 'compareHistories(vote, own) >= 0 &&', replace: '' },
@@ -277,7 +284,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'keep-following-silent-leader',
     breaks: 'A follower that receives nothing from its leader starts a new election.',
-    edits: [{ file: follower, find: "now - lastMessageAt > ticks * tickMs", replace: 'false' }],
+    edits: [{ file: follower, find: 'now - lastMessageAt > ticks * tickMs', replace: 'false' }],
     nodes: 3,
     maxSeeds: 2000,
     foundBy: ['progress'],
@@ -308,15 +315,14 @@ const mutants: readonly Mutant[] = [
     name: 'campaign-over-one-way-links',
     breaks:
       'A server becomes a candidate only if a majority also receives its messages, because links can fail in one direction (phase 0).',
-    edits: [{ file: election, find: ".filter(([, { acked }]) => acked)", replace: '' }],
+    edits: [{ file: election, find: '.filter(([, { acked }]) => acked)', replace: '' }],
     nodes: 5,
     maxSeeds: 200,
     foundBy: ['progress'],
   },
   {
     name: 'count-an-observer',
-    breaks:
-      'An observer does not count towards the quorum of voters that confirms a read.',
+    breaks: 'An observer does not count towards the quorum of voters that confirms a read.',
     edits: [
       {
         file: observers,
@@ -352,7 +358,8 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'begin-with-a-local-read',
-    breaks: 'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
+    breaks:
+      'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
     edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
     nodes: 3,
     maxSeeds: 600,
@@ -360,7 +367,8 @@ const mutants: readonly Mutant[] = [
   },
   {
     name: 'sync-with-the-nearest',
-    breaks: 'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
+    breaks:
+      'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
     edits: [{ file: localReads, find: "tryDecodeOperation(operation)?.op !== 'sync'", replace: 'true' }],
     nodes: 3,
     maxSeeds: 200,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findManifest, runnableProtocols } from './facts.js';
+import { findManifest, runnableProtocols } from './manifest.js';
 import { findProtocol } from './registry.js';
 
 describe('the protocol registry', () => {

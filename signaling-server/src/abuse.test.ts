@@ -1,6 +1,14 @@
 import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { expect, it } from 'vitest';
-import { eventually, fetchIceServers, readMetric, testNodeId, openRoom, pauseReading, startServer } from './testing/tabs.js';
+import {
+  eventually,
+  fetchIceServers,
+  openRoom,
+  pauseReading,
+  readMetric,
+  startServer,
+  testNodeId,
+} from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 
@@ -13,10 +21,13 @@ it('closes a connection that opens a second socket, and releases its queued byte
   expect(await readMetric(server, 'quorate_waiting_bytes')).toBe(0);
 });
 
-it.each(['j=0', '%6a=0', 'j'])('rejects the JSONP handshake ?%s, which any origin could read', async (query) => {
-  const server = await startServer();
-  expect((await fetch(`${server.url}${polling}&${query}`)).status).toBe(403);
-});
+it.each(['j=0', '%6a=0', 'j'])(
+  'rejects the JSONP handshake ?%s, which any origin could read',
+  async (query) => {
+    const server = await startServer();
+    expect((await fetch(`${server.url}${polling}&${query}`)).status).toBe(403);
+  },
+);
 
 it('accepts a forwarded IPv6 address whose zone id contains colons', async () => {
   const server = await startServer({ trustedProxies: ['loopback'] });
@@ -33,7 +44,9 @@ it('delivers signals to a slow member while another member floods it', async () 
       eve?.socket.emit('relay', testNodeId('ben'), Buffer.alloc(signalingLimits.maxRelayPacketBytes));
     await eve?.request('ping', {});
   }
-  expect(await ann?.request('signal', { to: testNodeId('ben'), generation: 1, data: 1 })).toEqual({ ok: true });
+  expect(await ann?.request('signal', { to: testNodeId('ben'), generation: 1, data: 1 })).toEqual({
+    ok: true,
+  });
 });
 
 it('issues different TURN usernames for the same node id in different rooms', async () => {

@@ -2,8 +2,13 @@ import { get } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { json } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isLocalRequest, listLanUrls, type ListenAddress } from './addresses.js';
-import { type NetworkInterfaceMap, type NetworkSnapshot, NetworkMonitor, sourceAddressFor } from './network.js';
+import { isLocalRequest, type ListenAddress, listLanUrls } from './addresses.js';
+import {
+  type NetworkInterfaceMap,
+  NetworkMonitor,
+  type NetworkSnapshot,
+  sourceAddressFor,
+} from './network.js';
 import { eventually, openRoom, startServer } from './testing/tabs.js';
 
 const listenAddress: ListenAddress = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
@@ -38,7 +43,10 @@ describe('listLanUrls', () => {
     ['a VPN with an unknown name', { NordLynx: nic('10.8.0.2', noMac), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
     ['Cisco’s VPN', { 'Ethernet 3': nic('10.8.0.2', '00:05:9a:3c:7a:00'), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
   ])('ranks the Wi-Fi address above %s, and lists both', (_, interfaces, routed) => {
-    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
+    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([
+      `http://${wifi}:3000`,
+      expect.any(String),
+    ]);
   });
 
   it('prefers the machine’s own hotspot to a container bridge', () => {
@@ -55,14 +63,21 @@ describe('listLanUrls', () => {
     };
     const routed = ['192.0.0.2', '2001:db8::7'];
     expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([]);
-    expect(listLanUrls({ ...listenAddress, host: '::' }, interfaces, routed)).toEqual(['http://[2001:db8::7]:3000']);
+    expect(listLanUrls({ ...listenAddress, host: '::' }, interfaces, routed)).toEqual([
+      'http://[2001:db8::7]:3000',
+    ]);
   });
 
   it('uses the address of --host, or the names in the certificate', () => {
     const interfaces = { wlan0: nic(wifi) };
     expect(listLanUrls({ ...listenAddress, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
     expect(listLanUrls({ ...listenAddress, host: '127.0.0.1' }, interfaces)).toEqual([]);
-    const certified: ListenAddress = { ...listenAddress, scheme: 'https', port: 443, names: ['localhost', 'school.example'] };
+    const certified: ListenAddress = {
+      ...listenAddress,
+      scheme: 'https',
+      port: 443,
+      names: ['localhost', 'school.example'],
+    };
     expect(listLanUrls(certified, interfaces)).toEqual(['https://school.example']);
   });
 });

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Logger } from 'pino';
-import { type NetworkInterfaceMap, type NetworkSnapshot, NetworkMonitor } from './network.js';
+import { type NetworkInterfaceMap, NetworkMonitor, type NetworkSnapshot } from './network.js';
 
 type Candidate = NetworkInterfaceInfo & { readonly name: string };
 
@@ -92,7 +92,11 @@ export function reachableHost(pageHost: string | undefined, [first]: readonly st
  * Returns the URLs at which other machines can reach the server, best first. `routed` holds the source
  * addresses of the default routes.
  */
-export function listLanUrls(listen: ListenAddress, interfaces: NetworkInterfaceMap, routed: readonly string[] = []): string[] {
+export function listLanUrls(
+  listen: ListenAddress,
+  interfaces: NetworkInterfaceMap,
+  routed: readonly string[] = [],
+): string[] {
   const { host } = listen;
   if (loopback.test(host)) return [];
   const names = listen.names.filter((name) => !loopback.test(name));

@@ -9,7 +9,7 @@ import {
 import * as v from 'valibot';
 import { expect, test } from 'vitest';
 import { sendRawWebSocketData } from './testing/raw-websocket.js';
-import { eventually, openRoom, openTab, flushServerEvents, startServer } from './testing/tabs.js';
+import { eventually, flushServerEvents, openRoom, openTab, startServer } from './testing/tabs.js';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const timeout = full ? 600_000 : 30_000;

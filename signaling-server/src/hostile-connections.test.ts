@@ -4,7 +4,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { expect, it, onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { SignalingServer } from './server.js';
-import { eventually, readMetric, testNodeId, openTab, startServer } from './testing/tabs.js';
+import { eventually, openTab, readMetric, startServer, testNodeId } from './testing/tabs.js';
 
 const hello = `40{"version":${signalingVersion}}`;
 const polling = '/socket.io/?EIO=4&transport=polling';

@@ -6,13 +6,13 @@ import {
   signalingLimits,
 } from '@quorate/shared/wire';
 import { Server, type Socket } from 'socket.io';
-import type { RefusalLog } from './bounds/refusals.js';
+import type { RefusalLog } from './bounds/refusal-log.js';
 import { BoundedWebSocketServer, restrictPackets } from './bounds/transport.js';
-import type { InterServerEvents } from './campus/servers.js';
-import { checkOrigin, checkProtocolVersion } from './gate.js';
+import { checkOrigin, checkProtocolVersion } from './handshake-checks.js';
 import type { ServerLimits } from './limits.js';
 import type { CallerInfo } from './proxy.js';
 import { malformedPacketReason, oversizedPacketReason } from './refuse.js';
+import type { InterServerEvents } from './server-cluster/redis-cluster.js';
 
 export type SocketServer = Server<ClientToServerEvents, ServerToClientEvents, InterServerEvents>;
 
@@ -73,7 +73,8 @@ export function createSocketServer(
     if (hasSocket.has(socket.conn)) return void socket.conn.close(true);
     hasSocket.add(socket.conn);
     const refusal =
-      checkProtocolVersion(socket.handshake.auth) ?? checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);
+      checkProtocolVersion(socket.handshake.auth) ??
+      checkConnectionLimit(io.engine.clientsCount, limits.maxConnections);
     if (!refusal) return next();
     refusals.record(identifyCaller(socket.request).address, { code: refusal.code, message: refusal.message });
     next(Object.assign(new Error(refusal.message), { data: refusal }));
@@ -81,7 +82,8 @@ export function createSocketServer(
   // With long polling, the 413 status is the only sign of an oversized packet.
   http.on('request', (request, response) => {
     response.once('finish', () => {
-      if (response.statusCode === 413) refusals.record(identifyCaller(request).address, oversizedPacketReason);
+      if (response.statusCode === 413)
+        refusals.record(identifyCaller(request).address, oversizedPacketReason);
     });
   });
   return io;

@@ -12,7 +12,7 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createCommand } from './options.js';
-import { waitForConnection, createSocket, eventually, fetchIceServers, startServer } from './testing/tabs.js';
+import { createSocket, eventually, fetchIceServers, startServer, waitForConnection } from './testing/tabs.js';
 
 const workspace = fileURLToPath(new URL('..', import.meta.url));
 const main = path.join(workspace, 'dist/src/main.js');
@@ -158,26 +158,23 @@ it('logs refusal codes by default, without addresses, names, room codes or node 
     expect(printed.stderr).not.toContain(secret);
 });
 
-it.each(['websocket', 'polling'])(
-  'logs an oversized packet by default over %s',
-  async (transport) => {
-    const { url, printed } = await start();
-    const socket: Socket = io(url, {
-      transports: [transport],
-      forceNew: true,
-      reconnection: false,
-      auth: { version: signalingVersion },
-    });
-    onTestFinished(() => {
-      socket.disconnect();
-    });
-    await new Promise<void>((resolve) => socket.once('connect', resolve));
-    const ended = new Promise((resolve) => socket.once('disconnect', resolve));
-    socket.emit('signal', 'x'.repeat(70 * 1024));
-    await ended;
-    await eventually(() => expect(printed.stderr).toContain('"code":"oversized"'));
-  },
-);
+it.each(['websocket', 'polling'])('logs an oversized packet by default over %s', async (transport) => {
+  const { url, printed } = await start();
+  const socket: Socket = io(url, {
+    transports: [transport],
+    forceNew: true,
+    reconnection: false,
+    auth: { version: signalingVersion },
+  });
+  onTestFinished(() => {
+    socket.disconnect();
+  });
+  await new Promise<void>((resolve) => socket.once('connect', resolve));
+  const ended = new Promise((resolve) => socket.once('disconnect', resolve));
+  socket.emit('signal', 'x'.repeat(70 * 1024));
+  await ended;
+  await eventually(() => expect(printed.stderr).toContain('"code":"oversized"'));
+});
 
 it.each([
   [['--port', 'x'], 'A port is a whole number from 0 to 65535.'],
@@ -225,7 +222,9 @@ it('reads the --turn secret from the environment, and fails if it is missing', a
   expect(printed.stderr).toMatch(/^[^\n]+ QUORATE_TURN_SECRET[^\n]+\n$/);
   vi.stubEnv('QUORATE_TURN_SECRET', 's'.repeat(32));
   const { url } = await start('--turn', 'turn:10.0.0.2');
-  expect(await fetchIceServers(url)).toMatchObject([{ urls: ['turn:10.0.0.2'], username: expect.any(String) }]);
+  expect(await fetchIceServers(url)).toMatchObject([
+    { urls: ['turn:10.0.0.2'], username: expect.any(String) },
+  ]);
 });
 
 it('--help lists every option', async () => {

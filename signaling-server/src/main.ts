@@ -7,8 +7,8 @@ import { pino } from 'pino';
 import pretty from 'pino-pretty';
 import { formatBanner } from './banner.js';
 import { type Certificate, readCertificate } from './https/certificate.js';
-import { loadOrCreateCertificate } from './https/kept-certificate.js';
-import { turnSecretEnvName, createTurnConfig } from './ice/turn.js';
+import { loadOrCreateCertificate } from './https/stored-certificate.js';
+import { createTurnConfig, turnSecretEnvName } from './ice/turn.js';
 import { detectLaunchCommand } from './invocation.js';
 import { type CliOptions, createCommand } from './options.js';
 import { createSignalingServer } from './server.js';
@@ -23,7 +23,8 @@ function describeStartupError(error: unknown, { port, host, stun }: CliOptions):
     return `UDP port ${stun} cannot be used. Omit --stun to use a free port.`;
   if (code === 'EADDRINUSE')
     return `Port ${port} is taken. Try: ${launchCommand} --port ${port < 65_535 ? port + 1 : 3000}`;
-  if (code === 'EACCES') return `Port ${port} requires elevated privileges. Try: ${launchCommand} --port 3000`;
+  if (code === 'EACCES')
+    return `Port ${port} requires elevated privileges. Try: ${launchCommand} --port 3000`;
   if (code === 'EADDRNOTAVAIL' || code === 'ENOTFOUND' || code === 'EAI_AGAIN') {
     return `This machine has no address ${host}. Try: ${launchCommand} --host 0.0.0.0`;
   }

@@ -1,11 +1,11 @@
 import process from 'node:process';
 import type { SendBacklog } from './bounds/backlog.js';
-import type { RefusalLog } from './bounds/refusals.js';
-import type { ServerCluster } from './campus/notes.js';
+import type { RefusalLog } from './bounds/refusal-log.js';
 import type { SocketServer } from './io.js';
-import type { RoomService } from './lobby.js';
-import type { MessageRouter } from './post.js';
+import type { MessageRouter } from './message-router.js';
+import type { RoomService } from './room-service.js';
 import type { RoomRegistry } from './rooms/rooms.js';
+import type { ServerCluster } from './server-cluster/cluster-messages.js';
 
 type MetricSources = {
   readonly io: SocketServer;
@@ -35,14 +35,30 @@ function formatMetric(name: string, help: string, value: number | ReadonlyMap<st
  * Returns the server's metrics in the Prometheus text format. They contain only counts and nothing that
  * identifies a user.
  */
-export function formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }: MetricSources): string {
+export function formatMetrics({
+  io,
+  rooms,
+  cluster,
+  roomService,
+  router,
+  backlog,
+  refusals,
+}: MetricSources): string {
   const { relay } = router;
   const { user, system } = process.cpuUsage();
   return [
-    ...formatMetric('quorate_rooms', 'Rooms in the server cluster, including recently emptied rooms.', rooms.size),
+    ...formatMetric(
+      'quorate_rooms',
+      'Rooms in the server cluster, including recently emptied rooms.',
+      rooms.size,
+    ),
     ...formatMetric('quorate_members', 'Room members connected to this server.', rooms.localClaims().length),
     ...formatMetric('quorate_connections', 'Connections to this server.', io.engine.clientsCount),
-    ...formatMetric('quorate_servers', 'Reachable servers in the cluster, including this one.', cluster.serverCount),
+    ...formatMetric(
+      'quorate_servers',
+      'Reachable servers in the cluster, including this one.',
+      cluster.serverCount,
+    ),
     ...formatMetric('quorate_redis_down', '1 while Redis is unreachable.', Number(cluster.isDisconnected)),
     ...formatMetric('quorate_signals_relayed_total', 'Signals forwarded.', router.signalsRelayed),
     ...formatMetric('quorate_refusals_total', 'Refused requests, by reason.', refusals.counts),
@@ -56,6 +72,10 @@ export function formatMetrics({ io, rooms, cluster, roomService, router, backlog
     ...formatMetric('quorate_relay_dropped_total', 'Relay packets dropped, by reason.', relay.dropped),
     ...formatMetric('quorate_waiting_bytes', 'Bytes queued for sending to clients.', backlog.bytes),
     ...formatMetric('process_cpu_seconds_total', 'User and system CPU time.', (user + system) / 1e6),
-    ...formatMetric('process_resident_memory_bytes', 'Resident memory size in bytes.', process.memoryUsage.rss()),
+    ...formatMetric(
+      'process_resident_memory_bytes',
+      'Resident memory size in bytes.',
+      process.memoryUsage.rss(),
+    ),
   ].join('\n');
 }

@@ -7,8 +7,8 @@ import {
 } from '@quorate/shared/wire';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import * as v from 'valibot';
-import { parseOrigin } from './gate.js';
-import { turnSecretEnvName, parseTurnUrls } from './ice/turn.js';
+import { parseOrigin } from './handshake-checks.js';
+import { parseTurnUrls, turnSecretEnvName } from './ice/turn.js';
 import { defaultServerLimits } from './limits.js';
 import { createCallerResolver } from './proxy.js';
 
@@ -62,7 +62,9 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new InvalidArgumentError('The value looks like JSON but cannot be parsed. In a shell, put it in single quotes.');
+    throw new InvalidArgumentError(
+      'The value looks like JSON but cannot be parsed. In a shell, put it in single quotes.',
+    );
   }
 }
 
@@ -72,7 +74,8 @@ function validate<Schema extends v.GenericSchema>(
   whole: string,
 ): v.InferOutput<Schema> {
   const result = v.safeParse(schema, value, { abortEarly: true });
-  if (!result.success) throw new InvalidArgumentError(`Invalid value: ${describeIssues(result.issues, whole)}.`);
+  if (!result.success)
+    throw new InvalidArgumentError(`Invalid value: ${describeIssues(result.issues, whole)}.`);
   return result.output;
 }
 
@@ -111,7 +114,9 @@ function parseProxy(text: string, previous: readonly string[]): readonly string[
   try {
     createCallerResolver([text]);
   } catch {
-    throw new InvalidArgumentError('Expected an address (10.0.0.5), a network (10.0.0.0/8), loopback or uniquelocal.');
+    throw new InvalidArgumentError(
+      'Expected an address (10.0.0.5), a network (10.0.0.0/8), loopback or uniquelocal.',
+    );
   }
   return [...previous, text];
 }
@@ -155,10 +160,10 @@ function addHttpsOptions(command: Command): Command {
         .default(false),
     )
     .addOption(
-      new Option('--cert <file>', 'serve HTTPS with this certificate chain (PEM, server certificate first)').default(
-        undefined,
-        'none: plain HTTP',
-      ),
+      new Option(
+        '--cert <file>',
+        'serve HTTPS with this certificate chain (PEM, server certificate first)',
+      ).default(undefined, 'none: plain HTTP'),
     )
     .addOption(new Option('--key <file>', 'private key for --cert (PEM)'));
 }
@@ -205,9 +210,10 @@ export function createCommand(staticDefault: string): Command {
         .default(3000),
     )
     .addOption(
-      new Option('--host <address>', 'address to listen on; 127.0.0.1 accepts local connections only').default(
-        '0.0.0.0',
-      ),
+      new Option(
+        '--host <address>',
+        'address to listen on; 127.0.0.1 accepts local connections only',
+      ).default('0.0.0.0'),
     )
     .addOption(
       new Option('--members <number>', 'maximum number of tabs in a room, including watchers')

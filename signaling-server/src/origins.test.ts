@@ -2,8 +2,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { checkOrigin } from './gate.js';
-import { waitForConnection, createSocket, startServer } from './testing/tabs.js';
+import { checkOrigin } from './handshake-checks.js';
+import { createSocket, startServer, waitForConnection } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
 /** Any folder with an index.html serves as a client here. */

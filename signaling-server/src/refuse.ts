@@ -12,7 +12,10 @@ export function createRefusal(code: RefusalCode, message: string, retryAfterMs?:
   };
 }
 
-export const notInRoomRefusal = createRefusal('not-in-room', 'You are not in a room. Open or join one first.');
+export const notInRoomRefusal = createRefusal(
+  'not-in-room',
+  'You are not in a room. Open or join one first.',
+);
 
 export function createRateLimitRefusal(retryAfterMs: number): Refused {
   const seconds = Math.max(1, Math.ceil(retryAfterMs / 1000));

@@ -5,13 +5,13 @@ import { gzipSync } from 'node:zlib';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {
-  waitForConnection,
   createSocket,
   eventually,
-  testNodeId,
   openRoom,
   openTab,
   startServer,
+  testNodeId,
+  waitForConnection,
 } from './testing/tabs.js';
 
 async function builtClient(): Promise<string> {
@@ -42,7 +42,9 @@ it('reports rooms, members, signals and refusals in the Prometheus text format',
   await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: {} });
   await ann?.request('leave', 'nonsense');
   await ann?.request('nonsense');
-  await expect(waitForConnection(createSocket(server.url, undefined, 'https://evil.example'))).rejects.toThrow();
+  await expect(
+    waitForConnection(createSocket(server.url, undefined, 'https://evil.example')),
+  ).rejects.toThrow();
   const response = await fetch(`${server.url}/metrics`);
   expect(response.headers.get('content-type')).toMatch(/^text\/plain/);
   const text = await response.text();

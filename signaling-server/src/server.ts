@@ -3,17 +3,13 @@ import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
-import { LanAddressMonitor, localUrl, type ListenAddress, reachableHost } from './addresses.js';
+import { LanAddressMonitor, type ListenAddress, localUrl, reachableHost } from './addresses.js';
 import { SendBacklog } from './bounds/backlog.js';
 import { throttledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
-import { RefusalLog } from './bounds/refusals.js';
+import { RefusalLog } from './bounds/refusal-log.js';
 import { RelayLimiter } from './bounds/relay.js';
-import { singleServerCluster, type ServerCluster } from './campus/notes.js';
-import { connectRedis } from './campus/redis.js';
-import { RedisServerCluster } from './campus/servers.js';
-import { MessageDispatcher } from './connection.js';
-import { checkOrigin } from './gate.js';
+import { checkOrigin } from './handshake-checks.js';
 import { createHttpHandler } from './http.js';
 import { type Certificate, certificateDnsNames } from './https/certificate.js';
 import { IceServerProvider } from './ice/ice.js';
@@ -21,12 +17,16 @@ import { createStunServer, type StunServer } from './ice/stun.js';
 import type { TurnConfig } from './ice/turn.js';
 import { createSocketServer, type SocketServer } from './io.js';
 import { defaultServerLimits, type ServerLimits } from './limits.js';
-import { RoomService } from './lobby.js';
+import { MessageDispatcher } from './message-dispatcher.js';
+import { MessageRouter } from './message-router.js';
 import { formatMetrics } from './metrics.js';
 import { type NetworkSnapshot, readNetwork } from './network.js';
-import { MessageRouter } from './post.js';
 import { createCallerResolver } from './proxy.js';
+import { RoomService } from './room-service.js';
 import { RoomRegistry } from './rooms/rooms.js';
+import { type ServerCluster, singleServerCluster } from './server-cluster/cluster-messages.js';
+import { connectRedis } from './server-cluster/redis.js';
+import { RedisServerCluster } from './server-cluster/redis-cluster.js';
 
 export type SignalingServerOptions = {
   /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */
@@ -180,14 +180,21 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
     staticDir,
     relay,
     lanAddresses: (request) => (identifyCaller(request).isProxied ? [] : addresses.visibleTo(request)),
-    checkPageOrigin: (request) => checkOrigin(request.headers.origin, identifyCaller(request).host, origins)?.message,
+    checkPageOrigin: (request) =>
+      checkOrigin(request.headers.origin, identifyCaller(request).host, origins)?.message,
     readiness: () => (isStopping ? 'stopping' : cluster.isDisconnected ? 'no Redis' : 'ready'),
     metrics: () => formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }),
     onError: throttledErrorLog(log, 'could not answer an HTTP request'),
   });
   const http = certificate ? createHttpsServer(certificate, requestHandler) : createServer(requestHandler);
   http.timeout = idleMs;
-  const io = createSocketServer(http, { limits, origins, refusals, identifyCaller, isLoadBalanced: redis !== undefined });
+  const io = createSocketServer(http, {
+    limits,
+    origins,
+    refusals,
+    identifyCaller,
+    isLoadBalanced: redis !== undefined,
+  });
   limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
     // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
@@ -209,7 +216,9 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));
   const backlog = new SendBacklog(limits);
   const dispatcher = new MessageDispatcher(roomService, router, limits, backlog, refusals, log);
-  io.on('connection', (socket) => ice.startRefreshing(dispatcher.accept(socket, identifyCaller(socket.request))));
+  io.on('connection', (socket) =>
+    ice.startRefreshing(dispatcher.accept(socket, identifyCaller(socket.request))),
+  );
 
   await cluster.sync();
   await addresses.start();

@@ -14,7 +14,8 @@ export function isReachable({ link }: TabInfo): boolean {
 
 /** Returns the path (direct, TURN or relayed) between two linked tabs, as reported by either of them. */
 export function pathBetween(a: TabInfo | undefined, b: TabInfo | undefined): LinkPath {
-  const route = a?.indirectLinks?.find(({ to }) => to === b?.id) ?? b?.indirectLinks?.find(({ to }) => to === a?.id);
+  const route =
+    a?.indirectLinks?.find(({ to }) => to === b?.id) ?? b?.indirectLinks?.find(({ to }) => to === a?.id);
   // A tab that has gone cannot update its record, so ignore the paths that it last reported.
   return a?.presence === 'here' && b?.presence === 'here' ? (route?.by ?? 'direct') : 'direct';
 }

@@ -1,11 +1,11 @@
 import type { SafetyReport as Judged, OperationLine } from '@quorate/shared/check';
 import type { BroadcastId, Observation } from '@quorate/shared/core';
-import type { ByzantineFaultInput, FaultEntry, FaultInput, ByzantineStrategy } from '@quorate/shared/faults';
-import type { InputRecording, Milestone } from '@quorate/shared/host';
+import type { ByzantineFaultInput, ByzantineStrategy, FaultEntry, FaultInput } from '@quorate/shared/faults';
+import type { InputRecording, Milestone } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Evidence } from './evidence.js';
-import type { PollInfo, PollsApi } from './questions.js';
+import type { PollInfo, PollsApi } from './polls.js';
 
 /**
  * Types for `window.quorate`, the API that scripts, tests and the UI use to inspect and control a room. See
@@ -13,7 +13,7 @@ import type { PollInfo, PollsApi } from './questions.js';
  */
 
 export type * from './evidence.js';
-export type * from './questions.js';
+export type * from './polls.js';
 /** The one-time notification that a watch delivers to its callback. */
 export type WatchEvent = {
   readonly path: string;
@@ -34,7 +34,7 @@ export type WatchOptions = {
   readonly sessionMs?: number;
 };
 
-export type { BroadcastId, Command, CommandResult, InputRecording, Json, ByzantineStrategy };
+export type { BroadcastId, ByzantineStrategy, Command, CommandResult, InputRecording, Json };
 
 export const errorCodes = [
   'not-host',
@@ -228,7 +228,11 @@ export type ByzantineNodeInfo = {
  * Preset values that anyone can submit with one click. `topic` describes them, and `allowFreeText` lets users
  * type other values too.
  */
-export type PresetValues = { readonly topic: string; readonly values: readonly string[]; readonly allowFreeText: boolean };
+export type PresetValues = {
+  readonly topic: string;
+  readonly values: readonly string[];
+  readonly allowFreeText: boolean;
+};
 
 export type RoomInfo = {
   readonly code: string;

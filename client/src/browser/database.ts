@@ -1,5 +1,5 @@
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb';
-import { retryOnce } from './ask.js';
+import { retryOnce } from './request.js';
 
 /** An IndexedDB database that is opened on first use. */
 export class Database<Schema extends DBSchema> {

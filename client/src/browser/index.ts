@@ -1,2 +1,2 @@
-export { retryOnce, BrowserError, withTimeout } from './ask.js';
 export { Database } from './database.js';
+export { BrowserError, retryOnce, withTimeout } from './request.js';

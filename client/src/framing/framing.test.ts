@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  MAX_FRAME_BYTES,
   FRAMING_VERSION,
   FrameReader,
+  MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
   type WireLane,
@@ -126,7 +126,11 @@ describe('framing', () => {
       Uint8Array.of(1, PROTOCOL | FIRST, 0, 1, 0, 0, 0, 1, 7),
       'malformed',
     ],
-    ['a continuation without a first segment', Uint8Array.of(FRAMING_VERSION, PROTOCOL | LAST, 0, 1, 7), 'out-of-sequence'],
+    [
+      'a continuation without a first segment',
+      Uint8Array.of(FRAMING_VERSION, PROTOCOL | LAST, 0, 1, 7),
+      'out-of-sequence',
+    ],
     [
       'a lane of the other channel',
       Uint8Array.of(FRAMING_VERSION, 3 | FIRST | LAST, 0, 1, 7),

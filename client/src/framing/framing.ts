@@ -184,7 +184,10 @@ export class FrameReader {
     }
     if (payload.length >= frameLength) {
       this.#reading.set(lane, SKIPPING);
-      return new MeshViolation('malformed', 'the first segment of an incomplete frame already reaches the declared frame length');
+      return new MeshViolation(
+        'malformed',
+        'the first segment of an incomplete frame already reaches the declared frame length',
+      );
     }
     const bytes = new Uint8Array(frameLength);
     bytes.set(payload);
@@ -203,7 +206,10 @@ export class FrameReader {
     }
     this.#reading.set(lane, last ? BETWEEN : SKIPPING);
     if (reading.kind === 'between') {
-      return new MeshViolation('out-of-sequence', `a continuation segment on lane ${lane} has no first segment`);
+      return new MeshViolation(
+        'out-of-sequence',
+        `a continuation segment on lane ${lane} has no first segment`,
+      );
     }
     const filled = reading.filled + payload.length;
     if (last ? filled !== reading.bytes.length : filled >= reading.bytes.length) {
@@ -238,7 +244,10 @@ function checkMessage(message: unknown): Uint8Array | MeshViolation {
     );
   }
   if (message.length <= SEGMENT_HEAD_BYTES) {
-    return new MeshViolation('malformed', `a message of ${message.length} bytes is too short to contain a segment`);
+    return new MeshViolation(
+      'malformed',
+      `a message of ${message.length} bytes is too short to contain a segment`,
+    );
   }
   if (message[0] !== FRAMING_VERSION) {
     return new MeshViolation(

@@ -1,7 +1,7 @@
 export {
   channelOf,
-  MAX_FRAME_BYTES,
   FrameReader,
+  MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
   type WireLane,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseFullMeshLimit, parseRoute, formatRoomQuery } from './address.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
 
 describe('page routes', () => {

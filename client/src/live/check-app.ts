@@ -1,10 +1,16 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { normaliseRoomCode } from '@quorate/shared/wire';
-import { type CheckResults, HostNetworkCheck, PhoneNetworkCheck, type CheckAddresses, resolveCheckAddresses } from '../check/index.js';
-import { loadPreference, savePreference } from '../choices.js';
 import { SignalingClient } from '../mesh/index.js';
+import {
+  type CheckAddresses,
+  type CheckResults,
+  HostNetworkCheck,
+  PhoneNetworkCheck,
+  resolveCheckAddresses,
+} from '../network-check/index.js';
 import { createObserverIdentity } from '../node/index.js';
-import { type NetworkCheckPage, keepScreenAwake, canKeepScreenOn } from '../views/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
+import { canKeepScreenOn, keepScreenAwake, type NetworkCheckPage } from '../views/index.js';
 import { describeBrowser } from './browser-name.js';
 import { ServerLocator } from './server/page-server.js';
 import { createMembershipProver } from './signatures.js';

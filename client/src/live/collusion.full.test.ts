@@ -1,6 +1,6 @@
 import { nextInt, pick, seedRandom } from '@quorate/shared/core';
 import { test } from 'vitest';
-import { runCollusionScenario, type CollusionScenario } from './testing/collusion.js';
+import { type CollusionScenario, runCollusionScenario } from './testing/collusion.js';
 
 function sampleScenario(seed: number): CollusionScenario {
   const random = seedRandom(seed, 'collusion');

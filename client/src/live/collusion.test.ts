@@ -1,6 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { tabAt } from '../solo/testing/lesson.js';
-import { runCollusionScenario, isAgreementViolated, startPbftRoom, type CollusionScenario, submitPut } from './testing/collusion.js';
+import { tabAt } from '../simulated-room/testing/room-helpers.js';
+import {
+  type CollusionScenario,
+  isAgreementViolated,
+  runCollusionScenario,
+  startPbftRoom,
+  submitPut,
+} from './testing/collusion.js';
 
 const plain: CollusionScenario = {
   seed: 1,

@@ -1,7 +1,7 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { ChallengeAttempt, createChallengeSetup, challenges, formatAnswerLine } from '../exercises/index.js';
-import { referenceSolutions } from '../exercises/testing/tries.js';
+import { ChallengeAttempt, challenges, createChallengeSetup, formatAnswerLine } from '../challenges/index.js';
+import { referenceSolutions } from '../challenges/testing/solutions.js';
 import { ChallengeGrader } from './grader.js';
 
 afterEach(() => vi.restoreAllMocks());
@@ -24,7 +24,7 @@ const gradesOf = ({ table }: ChallengeGrader) =>
 
 test('marks an answer line whose replay throws, and grades the other lines', async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  vi.spyOn(ChallengeAttempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
+  vi.spyOn(ChallengeAttempt.prototype, 'makeMove').mockRejectedValueOnce(new Error('broken'));
   const grader = new ChallengeGrader();
   const changed = formatAnswerLine({ challenge, moves: [1], name: 'Tom', why: 'so' });
   await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
@@ -34,7 +34,7 @@ test('marks an answer line whose replay throws, and grades the other lines', asy
 
 test('grades short answer lines first, and cancels a long replay when new text is pasted', async () => {
   const grader = new ChallengeGrader();
-  const press = vi.spyOn(ChallengeAttempt.prototype, 'press');
+  const press = vi.spyOn(ChallengeAttempt.prototype, 'makeMove');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
   const first = await new Promise((resolve) =>
     effect(() => {

@@ -1,8 +1,14 @@
 import { type Signal, signal } from '@preact/signals';
-import { type ChallengeAnswer, ChallengeAttempt, createChallengeSetup, challenges, parseAnswerLines } from '../exercises/index.js';
-import type { AnswerTable, AnswerGrade } from '../views/index.js';
-import { formatChallengeQuery } from './alone-address.js';
+import {
+  type ChallengeAnswer,
+  ChallengeAttempt,
+  challenges,
+  createChallengeSetup,
+  parseAnswerLines,
+} from '../challenges/index.js';
+import type { AnswerGrade, AnswerTable } from '../views/index.js';
 import { yieldToEventLoop } from './next-turn.js';
+import { formatChallengeQuery } from './playground-url.js';
 
 type Parsed = ReturnType<typeof parseAnswerLines>;
 

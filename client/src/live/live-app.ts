@@ -2,41 +2,47 @@ import { computed, effect, type Signal, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../api/error.js';
 import { withTimeout } from '../browser/index.js';
-import { isNetworkCheckRoom } from '../check/index.js';
-import { browserPorts, createPageMesh, transientErrorCodes, SignalingClient, SignalingError } from '../mesh/index.js';
 import {
-  type IdentityClaim,
+  browserPorts,
+  createPageMesh,
+  SignalingClient,
+  SignalingError,
+  transientErrorCodes,
+} from '../mesh/index.js';
+import { isNetworkCheckRoom } from '../network-check/index.js';
+import {
   claimIdentity,
   createIdentity,
   createObserverIdentity,
-  type UnclaimedIdentity,
   forgetIdentity,
+  type IdentityClaim,
   listStoredIdentities,
+  type NodeFailure,
   NodeHandle,
   type NodeListener,
-  type NodeFailure,
+  type UnclaimedIdentity,
 } from '../node/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 import {
   checkName,
   createDocument,
-  signFirstVersion,
   hostKeyOf,
   Quorate,
   Room,
   type RoomVersion,
+  signFirstVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
-import type { App, StoredIdentity, AppNotice, AppError } from '../views/index.js';
-import { parseFullMeshLimit, parseRoute, formatRoomQuery } from './address.js';
+import type { App, AppError, AppNotice, StoredIdentity } from '../views/index.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
-import { asQuorateError, parseRoomCode, validateHostKey } from './checks.js';
 import { browserPage } from './page.js';
 import { RoomSignals } from './room-signals.js';
-import { type StoredRoom, emptyStoredRoom, RoomStorage } from './room-storage.js';
+import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/page-server.js';
 import { createLinkIdentity, createMembershipProver, createSigner } from './signatures.js';
-import { isWorkerMissing, cacheWorkerScripts, startWorker } from './start-worker.js';
+import { cacheWorkerScripts, isWorkerMissing, startWorker } from './start-worker.js';
+import { asQuorateError, parseRoomCode, validateHostKey } from './validation.js';
 
 /**
  * This page's identity in its room. A watching page has a temporary node id for its links and no persistent
@@ -244,7 +250,9 @@ export class LiveApp extends RoomSignals implements App {
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
       // The clean-up can fail for the same reason as the join.
-      await this.#releaseClaim().catch((left: unknown) => console.warn('Could not clean up after a failed join:', left));
+      await this.#releaseClaim().catch((left: unknown) =>
+        console.warn('Could not clean up after a failed join:', left),
+      );
       throw error;
     } finally {
       clearTimeout(slowTimer);
@@ -348,7 +356,12 @@ export class LiveApp extends RoomSignals implements App {
     }
   }
 
-  async #enterRoom(member: LocalMember, kept: StoredRoom, hasJoinedServer: boolean, linkKey: string | null = null): Promise<void> {
+  async #enterRoom(
+    member: LocalMember,
+    kept: StoredRoom,
+    hasJoinedServer: boolean,
+    linkKey: string | null = null,
+  ): Promise<void> {
     const { nodeId: self, identity, code, name, claim } = member;
     const watching = claim === null;
     const keptKey = kept.version === null || !kept.byLink ? null : hostKeyOf(kept.version.document.host);

@@ -1,16 +1,16 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { leadersOf, partitionFaults } from '../story/index.js';
+import { leadersOf, partitionFaults } from '../narration/index.js';
 import { splitSentence } from '../strings/index.js';
-import { pauseForScenarioPolls } from '../views/ask/stops.js';
+import { startByzantineScenario } from '../views/cluster/byzantine-scenarios.js';
+import { describeEquivocation } from '../views/cluster/describe-equivocation.js';
+import { chooseHeadline } from '../views/cluster/HeadlineBar.js';
+import { crashMidBroadcast } from '../views/cluster/mid-send-crashes.js';
 import { clusterMembersOf } from '../views/members.js';
+import { pauseForScenarioPolls } from '../views/polls/scenario-pauses.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
-import { chooseHeadline } from '../views/stage/Headline.js';
-import { crashMidBroadcast } from '../views/stage/half-way.js';
-import { describeEquivocation } from '../views/stage/say-two-stories.js';
-import { startByzantineScenario } from '../views/stage/secret-liars.js';
-import { SimulatedApp } from './solo-app.js';
+import { SimulatedApp } from './simulated-app.js';
 import { advanceUntilFound, stubBrowser } from './testing/virtual-browser.js';
 
 beforeEach(() => stubBrowser());
@@ -31,7 +31,8 @@ async function start(protocol: string, tabs: number) {
   const screen = new Screen(app, signal(reducers));
   await app.sim.waitFor(app.quorate.start({ protocol }));
   await advanceUntilFound('all nodes run', () => narrationOf(screen).members.size === tabs);
-  if (screen.kind === 'log') await advanceUntilFound('a leader is elected', () => leadersOf(narrationOf(screen)).length === 1);
+  if (screen.kind === 'log')
+    await advanceUntilFound('a leader is elected', () => leadersOf(narrationOf(screen)).length === 1);
   const [leader = ''] = leadersOf(narrationOf(screen));
   return { app, screen, leader, others: app.sim.tabs.filter(({ id }) => id !== leader) };
 }
@@ -48,7 +49,10 @@ test('the headline for an agreement violation names the commands and stays after
   const colluders = [leader, others.at(-1)?.id ?? ''];
   for (const { id, quorate } of app.sim.tabs)
     if (colluders.includes(id)) await app.sim.waitFor(quorate.byzantine.add(id, 'colluding'));
-  const marked = () => clusterMembersOf(screen).flatMap(({ id, byzantineStrategies }) => (byzantineStrategies === null ? [] : [id]));
+  const marked = () =>
+    clusterMembersOf(screen).flatMap(({ id, byzantineStrategies }) =>
+      byzantineStrategies === null ? [] : [id],
+    );
   expect(marked()).toEqual([]);
   screen.sendMessage('pizza');
   await advanceUntilFound('both are proven Byzantine', () => headline(screen).includes('(2 of 4;'));
@@ -73,7 +77,9 @@ test('the narration does not identify an equivocating primary while agreement ho
   expect(text).toMatch(/^Somebody told/);
   expect(why).not.toMatch(/leader|primary/);
   await advanceUntilFound('it is proven', () => screen.safety.value?.excluded.includes(leader));
-  expect(clusterMembersOf(screen).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual([]);
+  expect(clusterMembersOf(screen).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
+    [],
+  );
 });
 
 test('a PBFT commit is explained by its quorum and its fault assumption', async () => {
@@ -105,7 +111,9 @@ test('a command whose entry was overwritten is reported as committed by a retry'
   const ids = others.map(({ id }) => id);
   await sim.waitFor(quorate.faults.set(partitionFaults([leader], ids, [])));
   screen.act(() => old.quorate.broadcast('bulgogi'));
-  await advanceUntilFound('a new leader is elected', () => ids.includes(leadersOf(narrationOf(screen))[0] ?? ''));
+  await advanceUntilFound('a new leader is elected', () =>
+    ids.includes(leadersOf(narrationOf(screen))[0] ?? ''),
+  );
   await sim.waitFor(quorate.pace.set(1 / 20));
   await sim.waitFor(quorate.faults.clear());
   await advanceUntilFound('the entry is overwritten', () => headline(screen).includes('struck'));

@@ -1,5 +1,5 @@
-import { loadPreference, savePreference } from '../choices.js';
-import { normaliseStudentName } from '../exercises/index.js';
+import { normaliseStudentName } from '../challenges/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
 
 /** The local storage key for the student's name in challenges. */
 const nameKey = 'quorate.alone.name';

@@ -1,9 +1,15 @@
 import { type Signal, signal } from '@preact/signals';
 import { quorateVersion } from '@quorate/shared/core';
 import { ScenarioError } from '@quorate/shared/scenario';
-import { maxRecordingBytes, looksLikeRecording, type RecordedRun, parseRecording, UnreadableRecordingError } from '../recordings/index.js';
+import {
+  looksLikeRecording,
+  maxRecordingBytes,
+  parseRecording,
+  type RecordedRun,
+  UnreadableRecordingError,
+} from '../recordings/index.js';
 import { runStrings } from '../strings/index.js';
-import { type RecordingLoader, RecordedScreen } from '../views/index.js';
+import { RecordedScreen, type RecordingLoader } from '../views/index.js';
 import { createRecordedApp } from './recorded-app.js';
 import { simulateScenario, simulateSeed } from './simulated-run.js';
 
@@ -39,7 +45,8 @@ export class LocalRecordingLoader implements RecordingLoader {
     });
     // A URL cannot refer to a local file, so store the contents in a new history entry. Back returns to the
     // previous view.
-    if (isOpen) history.pushState({ file: source.length <= maxStoredFileLength ? source : null }, '', '?recorded');
+    if (isOpen)
+      history.pushState({ file: source.length <= maxStoredFileLength ? source : null }, '', '?recorded');
     return isOpen;
   }
 

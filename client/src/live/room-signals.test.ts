@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createSimulatedRoom } from '../solo/virtual-class.js';
+import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { RoomSignals } from './room-signals.js';
 
 test('reflects the room’s state in signals and throttles status updates', async () => {

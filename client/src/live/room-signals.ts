@@ -1,7 +1,15 @@
 import { batch, type Signal, signal } from '@preact/signals';
 import { Throttle } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { ProjectorOverlay, Evidence, GroupInfo, ProjectorReplay, RoomInfo, TraceScope, Status } from '../api/types.js';
+import type {
+  Evidence,
+  GroupInfo,
+  ProjectorOverlay,
+  ProjectorReplay,
+  RoomInfo,
+  Status,
+  TraceScope,
+} from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
 import type { ActiveFault } from '../views/index.js';

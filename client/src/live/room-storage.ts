@@ -3,17 +3,17 @@ import type { DBSchema, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../browser/index.js';
 import {
+  ByzantineRecordsSchema,
   compareVersions,
   InvalidVersionError,
-  StoredAnswersSchema,
-  ByzantineRecordsSchema,
   noAnswers,
   noByzantineRecords,
+  type PersistedRoomState,
   type RoomVersion,
   readVersion,
   SignedDocumentSchema,
+  StoredAnswersSchema,
   TabRecordSchema,
-  type PersistedRoomState,
   verifyVersion,
 } from '../room/index.js';
 import { verifyWithCallback } from './signatures.js';

@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { type MembershipProof, membershipStatement } from '@quorate/shared/wire';
 import type { IdentityPort } from '../mesh/index.js';
-import { type UnclaimedIdentity, nodeIdOf, verify } from '../node/index.js';
+import { nodeIdOf, type UnclaimedIdentity, verify } from '../node/index.js';
 import type { Signer, Verify } from '../room/index.js';
 
 /**
@@ -42,7 +42,10 @@ export function createLinkIdentity(room: string, { publicKey, sign }: Signer): I
  * Returns a function that signs a connection id, to prove to the signaling server that this tab owns its node
  * id.
  */
-export function createMembershipProver({ publicKey, sign }: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
+export function createMembershipProver({
+  publicKey,
+  sign,
+}: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),
     signature: bytesToHex(await sign(membershipStatement(connection))),

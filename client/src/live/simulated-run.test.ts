@@ -1,4 +1,4 @@
-import { runSeed, seedOptions, formatSeedQuery } from '@quorate/shared/sim';
+import { formatSeedQuery, runSeed, seedOptions } from '@quorate/shared/sim';
 import { describe, expect, it } from 'vitest';
 import type { RecordedRun } from '../recordings/index.js';
 import { RecordedQuorate } from '../room/index.js';
@@ -62,14 +62,18 @@ run 1s`);
   });
 
   it('records a failed expectation with its text and reason', async () => {
-    const recorded = await simulateScenario('cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all');
+    const recorded = await simulateScenario(
+      'cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all',
+    );
     expect(recorded.broken?.rule).toBeNull();
     expect(recorded.broken?.sentence).toBe('expect /lunch = "pizza" at all');
     expect(recorded.broken?.why).toContain('but');
   });
 
   it('rejects a scenario with an unknown protocol', async () => {
-    await expect(simulateScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow('no protocol viewstamped');
+    await expect(simulateScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow(
+      'no protocol viewstamped',
+    );
   });
 
   it('reports the line number of a syntax error', async () => {

@@ -1,5 +1,5 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import {
   type ClusterSpec,
   formatStep,
@@ -9,16 +9,21 @@ import {
   type TimedEvent,
 } from '@quorate/shared/scenario';
 import {
+  describeInvariant,
   parseSeedQuery,
   runSeed,
   type SeedOptions,
   seedOptions,
-  describeInvariant,
   simulatedRun,
   VirtualDriver,
 } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { type RecordedFailure, isTraceEvent, type PresenceEvent, type RecordedRun } from '../recordings/index.js';
+import {
+  isTraceEvent,
+  type PresenceEvent,
+  type RecordedFailure,
+  type RecordedRun,
+} from '../recordings/index.js';
 
 /**
  * The result of simulating a seed in the browser. `hashDiffers` means that the run does not match the hash in
@@ -92,7 +97,9 @@ export function simulateSeed(params: URLSearchParams): SimulatedSeedResult {
       byzantineNodes: Object.keys(report.byzantineNodes),
       hiddenWords: [],
       broken:
-        rule === null ? null : { rule, sentence: describeInvariant(invariants, rule), why, atMs: violation?.atMs ?? null },
+        rule === null
+          ? null
+          : { rule, sentence: describeInvariant(invariants, rule), why, atMs: violation?.atMs ?? null },
       heard: recorder.sortedEvents(),
     },
   };
@@ -113,7 +120,12 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
   const failed = failure === null ? null : (steps[failure.step] ?? null);
   const broken: RecordedFailure | null =
     violation !== null
-      ? { rule: violation.rule, sentence: violation.sentence, why: describeViolation(violation), atMs: violation.atMs }
+      ? {
+          rule: violation.rule,
+          sentence: violation.sentence,
+          why: describeViolation(violation),
+          atMs: violation.atMs,
+        }
       : failure !== null && failed !== null
         ? { rule: null, sentence: formatStep(failed), why: failure.why, atMs: driver.nowMs }
         : null;

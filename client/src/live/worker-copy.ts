@@ -6,7 +6,10 @@ const chunkReference = /\.\/[\w-]+-[\w-]{8}\.js/g;
  * is not reliable enough: it can evict entries, and it stores nothing from a server whose certificate was
  * accepted manually.
  */
-export function copyScriptToBlobUrl(url: string, copies = new Map<string, Promise<string>>()): Promise<string> {
+export function copyScriptToBlobUrl(
+  url: string,
+  copies = new Map<string, Promise<string>>(),
+): Promise<string> {
   const copy = copies.get(url) ?? fetchWithParts(url, copies);
   copies.set(url, copy);
   return copy;
@@ -16,7 +19,8 @@ async function fetchWithParts(url: string, copies: Map<string, Promise<string>>)
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url} responded with status ${response.status}`);
   const text = await response.text();
-  const copyPart = async (name: string) => [name, await copyScriptToBlobUrl(new URL(name, url).href, copies)] as const;
+  const copyPart = async (name: string) =>
+    [name, await copyScriptToBlobUrl(new URL(name, url).href, copies)] as const;
   const parts = new Map(await Promise.all((text.match(chunkReference) ?? []).map(copyPart)));
   const linked = text.replace(chunkReference, (name) => parts.get(name) ?? name);
   return URL.createObjectURL(new Blob([linked], { type: 'text/javascript' }));

@@ -25,7 +25,11 @@ export type ConnectionAttempt = {
 };
 
 /** Wraps a connection's signal in a `MeshSignal` that the page `session` sends to the peer. */
-export function toMeshSignal(signal: ConnectionSignal, session: string, initiatorSession: string): MeshSignal {
+export function toMeshSignal(
+  signal: ConnectionSignal,
+  session: string,
+  initiatorSession: string,
+): MeshSignal {
   switch (signal.type) {
     case 'candidate':
       return { kind: 'candidate', session, initiatorSession, candidate: signal.candidate };

@@ -33,7 +33,10 @@ describe('parseFingerprint', () => {
     ['no value', sdp('a=fingerprint:sha-256 ')],
     ['trailing text after the value', sdp(`${line()} ${hex(other)}`)],
     ['an unparsable second line', sdp(line(), 'a=fingerprint:')],
-    ['a second line in different letter case', sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT'))],
+    [
+      'a second line in different letter case',
+      sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT')),
+    ],
   ])('returns null if the description has %s', (_, description) => {
     expect(parseFingerprint(description)).toBeNull();
   });

@@ -3,7 +3,7 @@ import { MeshViolation } from '../framing/index.js';
 import type { Fingerprints } from './fingerprint.js';
 import type { IdentityPort } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
-import { encodeStatement, type LinkStatement, type LinkParty, checkStatement } from './link-proof.js';
+import { checkStatement, encodeStatement, type LinkParty, type LinkStatement } from './link-proof.js';
 import type { ProofProblem } from './types.js';
 
 const NONCE_BYTES = 32;
@@ -124,7 +124,10 @@ export class Handshake {
     const { identity } = this.#options;
     const peerIdentity = this.#peerIdentity;
     if (this.#state.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
-      return new MeshViolation('out-of-sequence', 'received a proof before the identity exchange, or a second proof');
+      return new MeshViolation(
+        'out-of-sequence',
+        'received a proof before the identity exchange, or a second proof',
+      );
     this.#peerProof = proof;
     const { fingerprints } = this.#state;
     const expected: LinkStatement = {

@@ -61,5 +61,8 @@ export function decodeLinkMessage(frame: Uint8Array): LinkMessage | MeshViolatio
   const result = v.safeParse(schema, value[1], { abortEarly: true });
   if (result.success) return result.output;
   const [issue] = result.issues;
-  return new MeshViolation('malformed', `invalid link message: ${v.getDotPath(issue) ?? ''} ${issue.message}`);
+  return new MeshViolation(
+    'malformed',
+    `invalid link message: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
+  );
 }

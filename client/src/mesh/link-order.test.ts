@@ -21,7 +21,11 @@ const maxMainBuffered = 256 * 1024 + MAX_MESSAGE_BYTES;
 const ownFingerprint = new Uint8Array(32).fill(1);
 const peerFingerprint = new Uint8Array(32).fill(2);
 
-type SentMessage = { readonly channel: ChannelName; readonly bytes: number; readonly lanes: readonly string[] };
+type SentMessage = {
+  readonly channel: ChannelName;
+  readonly bytes: number;
+  readonly lanes: readonly string[];
+};
 
 /** Creates an established link whose channel buffers drain only when the test calls `drain`. */
 function setUp() {

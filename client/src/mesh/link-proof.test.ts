@@ -2,11 +2,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_STATEMENT_BYTES } from './link-messages.js';
 import {
-  encodeStatement,
-  type LinkStatement,
-  type LinkParty,
-  decodeStatement,
   checkStatement,
+  decodeStatement,
+  encodeStatement,
+  type LinkParty,
+  type LinkStatement,
 } from './link-proof.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
@@ -119,8 +119,6 @@ describe('checkStatement', () => {
 
   it('rejects a malformed statement or one with trailing bytes', () => {
     expect(checkStatement(expected, new Uint8Array())).toBe('proof-invalid');
-    expect(checkStatement(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe(
-      'proof-invalid',
-    );
+    expect(checkStatement(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe('proof-invalid');
   });
 });

@@ -1,9 +1,9 @@
 import {
   type ChannelName,
   channelOf,
-  MAX_FRAME_BYTES,
   FrameReader,
   type Lane,
+  MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MeshViolation,
   type MessageWriter,
@@ -14,7 +14,7 @@ import {
 import type { Connection, ConnectionEnd } from './connection.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import type { PeerContext } from './pair-context.js';
+import type { PeerContext } from './peer-context.js';
 import type { ConnectionSignal } from './signals.js';
 import type { DownReason, LinkProblem, ProofProblem, SendOutcome, Tampering } from './types.js';
 
@@ -190,7 +190,8 @@ export class Link {
     const now = this.#options.scheduler.now();
     if (wasSuspended) this.#lastReceivedAtMs = now;
     if (now - this.#lastReceivedAtMs > SILENT_AFTER_MS) this.#setSilent(true);
-    const isDue = now - this.#lastReceivedAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
+    const isDue =
+      now - this.#lastReceivedAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
     if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
       this.#pings = (this.#pings + 1) >>> 0;
       this.#ping = { token: this.#pings, sentAtMs: now };
@@ -327,7 +328,9 @@ export class Link {
         // The peer has authenticated this side and is updating its `hello` while its own proof is still being
         // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
-        this.handleViolation(new MeshViolation('out-of-sequence', `received ${message.type} before the proof`));
+        this.handleViolation(
+          new MeshViolation('out-of-sequence', `received ${message.type} before the proof`),
+        );
     }
   }
 

@@ -1,12 +1,12 @@
 import { type Lane, MeshViolation, MessageWriter } from '../framing/index.js';
 import type { ConnectionFactory } from './connection.js';
+import { isForwardingFrame } from './forwarding-messages.js';
 import type { IdentityPort } from './identity.js';
 import { combineListeners } from './mesh-listeners.js';
-import { PeerConnector } from './pair.js';
-import type { PeerContext } from './pair-context.js';
-import { isForwardingFrame } from './passing-messages.js';
-import { PeerRateLimiter } from './peer-budgets.js';
-import { SignalForwarder } from './signal-passing.js';
+import { PeerConnector } from './peer-connector.js';
+import type { PeerContext } from './peer-context.js';
+import { PeerRateLimiter } from './peer-rate-limiter.js';
+import { SignalForwarder } from './signal-forwarder.js';
 import { isSignalRefusal, type MeshSignal, parseSignal, signalRefusal } from './signals.js';
 import type {
   DownReason,
@@ -14,10 +14,10 @@ import type {
   LinkState,
   Mesh,
   MeshListener,
-  SinglePathMesh,
   Scheduler,
   SignalPort,
   SignalRoute,
+  SinglePathMesh,
 } from './types.js';
 
 const TICK_MS = 1_000;
@@ -38,7 +38,11 @@ const SESSION_BYTES = 12;
  */
 const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
 const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
-const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>(['offer', 'request-offer', 'probe']);
+const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>([
+  'offer',
+  'request-offer',
+  'probe',
+]);
 
 /** The source of page lifecycle events; `window` in a browser. */
 export type PageEvents = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
@@ -96,7 +100,8 @@ class PeerMesh implements SinglePathMesh {
         return this.#generation;
       },
       sendSignal: (to, generation, data: MeshSignal, viaPeers) => {
-        if (viaPeers && this.#neighbours().length > 0) this.#forwarder.send(to, generation, data, startsAttempt(data));
+        if (viaPeers && this.#neighbours().length > 0)
+          this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
       },
       writer: new MessageWriter(),

@@ -4,9 +4,15 @@ import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage, LINK_VERSION, type LinkMessage } from './link-messages.js';
 import type { LinkStatement } from './link-proof.js';
 import { proofProblems } from './types.js';
+import { ScriptedPeer } from './virtual-attackers.js';
 import { virtualIdentity, virtualKeyOf } from './virtual-identity.js';
-import { ScriptedPeer } from './virtual-liars.js';
-import { createLinkedPair, createScriptedPair, createMeshHarness, linkInfoOf, linkStateOf } from './virtual-pages.js';
+import {
+  createLinkedPair,
+  createMeshHarness,
+  createScriptedPair,
+  linkInfoOf,
+  linkStateOf,
+} from './virtual-pages.js';
 
 /** Creates a page and a scripted peer that have exchanged identities but not proofs. */
 function createAfterIdentities() {
@@ -39,7 +45,11 @@ describe('the link handshake', () => {
 
   it('does not bring the link up for a hello, frame, ping or wanted message without a proof', () => {
     const { clock, puppet, a } = createAfterIdentities();
-    puppet.sendLinkMessages({ type: 'hello', wanted: true }, { type: 'ping', token: 1 }, { type: 'wanted', wanted: true });
+    puppet.sendLinkMessages(
+      { type: 'hello', wanted: true },
+      { type: 'ping', token: 1 },
+      { type: 'wanted', wanted: true },
+    );
     puppet.send('bulk', Uint8Array.of(1));
     puppet.send('control', Uint8Array.of(1));
     clock.run();
@@ -120,7 +130,11 @@ describe('identity proof verification', () => {
       (puppet: ScriptedPeer, input: LinkStatement) => puppet.sendProof(input, virtualKeyOf('eve')),
       (puppet: ScriptedPeer) => puppet.sendProof(Uint8Array.of(1, 2, 3)),
       (puppet: ScriptedPeer) =>
-        puppet.sendLinkMessages({ type: 'proof', signature: new Uint8Array(64), statement: new Uint8Array(300) }),
+        puppet.sendLinkMessages({
+          type: 'proof',
+          signature: new Uint8Array(64),
+          statement: new Uint8Array(300),
+        }),
     ]) {
       const { clock, puppet, a, statement } = createAfterIdentities();
       sendBadProof(puppet, statement);

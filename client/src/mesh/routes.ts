@@ -67,7 +67,8 @@ export class RoutingTable {
 
   #touch(target: string, nowMs: number): RouteEntry {
     let entry = this.#entries.get(target);
-    if (entry === undefined || nowMs - entry.usedAtMs >= ROUTE_TTL_MS) entry = { neighbours: [], usedAtMs: nowMs };
+    if (entry === undefined || nowMs - entry.usedAtMs >= ROUTE_TTL_MS)
+      entry = { neighbours: [], usedAtMs: nowMs };
     entry.usedAtMs = nowMs;
     this.#entries.delete(target);
     this.#entries.set(target, entry);

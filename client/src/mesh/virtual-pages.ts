@@ -2,8 +2,8 @@ import type { Lane, ViolationCode } from '../framing/index.js';
 import type { IdentityPort } from './identity.js';
 import { createMesh } from './mesh.js';
 import type { DownReason, Mesh } from './types.js';
+import { ScriptedPeer } from './virtual-attackers.js';
 import { virtualIdentity } from './virtual-identity.js';
-import { ScriptedPeer } from './virtual-liars.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
 /** A simulated page: its mesh and a record of the events that the mesh emitted. */

@@ -1,11 +1,11 @@
 export {
-  type IdentityClaim,
   claimIdentity,
   createIdentity,
   createObserverIdentity,
+  type IdentityClaim,
   type UnclaimedIdentity,
 } from './identity/claim.js';
-export { forgetIdentity, listStoredIdentities } from './identity/kept.js';
+export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
 export { nodeIdOf, verify } from './keys/index.js';
 export {
   type InputsOutcome,
@@ -14,6 +14,6 @@ export {
   type RequestOutcome,
   type WorkerEvents,
   type WorkerPort,
-} from './lab.js';
+} from './node-handle.js';
 export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

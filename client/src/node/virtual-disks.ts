@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { DiskError } from '@quorate/shared/host';
-import { createMemoryDisk, type MemoryDiskOptions, type DurableAreas } from '@quorate/shared/sim';
+import { DiskError } from '@quorate/shared/runtime';
+import { createMemoryDisk, type DurableAreas, type MemoryDiskOptions } from '@quorate/shared/sim';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
 /** One opening of a disk. Only the newest opening may write. */

@@ -6,7 +6,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { decodeEvents, nodeIdOf } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './lab.js';
+import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './node-handle.js';
 import { VirtualDisks } from './virtual-disks.js';
 import { virtualKeys } from './virtual-ports.js';
 import { startVirtualWorker } from './virtual-worker.js';
@@ -235,7 +235,15 @@ test('emits nothing from a terminated worker and loses its pending writes', () =
     onMessage: ({ type }) => received.push(type),
     onError: (reason) => received.push(reason),
   });
-  const open = { type: 'open', self, room: 'r', incarnation: 1, seed: 1, keys, fence: { generation: 1 } } as const;
+  const open = {
+    type: 'open',
+    self,
+    room: 'r',
+    incarnation: 1,
+    seed: 1,
+    keys,
+    fence: { generation: 1 },
+  } as const;
   worker.post({ ...open, mustExist: false });
   time.advance(10);
   expect(received).toEqual(['opened']);

@@ -1,11 +1,11 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { encodeEvents } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
-import type { WorkerEvents, WorkerPort } from './lab.js';
+import type { WorkerEvents, WorkerPort } from './node-handle.js';
 import type { VirtualDisks } from './virtual-disks.js';
 import { virtualSignatures, virtualWorkerClock } from './virtual-ports.js';
-import { NodeWorker } from './worker/lab-worker.js';
 import type { FromWorkerMessage, ToWorkerMessage } from './worker/messages.js';
+import { NodeWorker } from './worker/node-worker.js';
 import * as registry from './worker/registry.js';
 
 /**

@@ -1,4 +1,4 @@
-import { evictOldest, type Index, type ClientNotification, type RunId } from '@quorate/shared/core';
+import { type ClientNotification, evictOldest, type Index, type RunId } from '@quorate/shared/core';
 
 /**
  * Maximum number of buffered events that arrived before their watch was registered. Beyond that, the oldest

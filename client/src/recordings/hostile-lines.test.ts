@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { simulateSeed } from '../live/simulated-run.js';
 import { RecordedQuorate } from '../room/index.js';
 import { finishedRunOf } from '../views/recorded/finished-run.js';
-import { parseRecording, serialiseRecording, UnreadableRecordingError } from './lines.js';
+import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
 import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
 

@@ -1,12 +1,12 @@
 export {
-  maxRecordingBytes,
   looksLikeRecording,
+  maxRecordingBytes,
   maxRecordingLines,
   type ParsedRecording,
   parseRecording,
-  serialiseRecording,
   type RecordingProblem,
+  serialiseRecording,
   UnreadableRecordingError,
-} from './lines.js';
-export { type RecordedFailure, isTraceEvent, type PresenceEvent, type RecordedRun } from './recorded-run.js';
+} from './json-lines.js';
+export { isTraceEvent, type PresenceEvent, type RecordedFailure, type RecordedRun } from './recorded-run.js';
 export { toShiViz } from './shiviz.js';

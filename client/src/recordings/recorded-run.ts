@@ -5,7 +5,11 @@ import type { TraceEvent } from '@quorate/shared/trace';
  * Records that a node went down or came back. An observer adds these events, because a node cannot report its
  * own crash.
  */
-export type PresenceEvent = { readonly type: 'gone' | 'back'; readonly node: NodeId; readonly wallMs: number };
+export type PresenceEvent = {
+  readonly type: 'gone' | 'back';
+  readonly node: NodeId;
+  readonly wallMs: number;
+};
 
 /**
  * A violated invariant or failed expectation in a recorded run. `atMs` is null if the failure concerns the

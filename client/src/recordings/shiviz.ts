@@ -24,7 +24,10 @@ function escapeLineBreaks(text: string): string {
 
 /** Returns a unique ShiViz host name for each node. */
 function hostNames({ names, heard: events }: RecordedRun): ReadonlyMap<NodeId, string> {
-  const displayNames = new Map([...events.map(({ node }) => [node, node] as const), ...Object.entries(names)]);
+  const displayNames = new Map([
+    ...events.map(({ node }) => [node, node] as const),
+    ...Object.entries(names),
+  ]);
   const hosts = new Map<NodeId, string>();
   const taken = new Set<string>();
   for (const [node, name] of displayNames) {

@@ -35,7 +35,11 @@ export function assignVectorClocks(events: RecordedRun['heard']): readonly Clock
    */
   const unsent = new Set(events.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
   const clocked: ClockedEvent[] = [];
-  for (let timeline = nextTimeline(timelines, unsent); timeline !== null; timeline = nextTimeline(timelines, unsent)) {
+  for (
+    let timeline = nextTimeline(timelines, unsent);
+    timeline !== null;
+    timeline = nextTimeline(timelines, unsent)
+  ) {
     const described = timeline.described[timeline.next];
     if (described === undefined) break;
     const { node, clock } = timeline;
@@ -72,8 +76,12 @@ function groupByNode(events: RecordedRun['heard']): readonly NodeTimeline[] {
  * Returns the timeline whose next event is the earliest that is not waiting for a send, or null when all
  * events are processed.
  */
-function nextTimeline(timelines: readonly NodeTimeline[], unsent: ReadonlySet<MessageId>): NodeTimeline | null {
-  let first: { readonly timeline: NodeTimeline; readonly waits: boolean; readonly atMs: number } | null = null;
+function nextTimeline(
+  timelines: readonly NodeTimeline[],
+  unsent: ReadonlySet<MessageId>,
+): NodeTimeline | null {
+  let first: { readonly timeline: NodeTimeline; readonly waits: boolean; readonly atMs: number } | null =
+    null;
   for (const timeline of timelines) {
     const event = timeline.described[timeline.next]?.event;
     if (event === undefined) continue;

@@ -5,29 +5,29 @@ import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import {
-  MAX_FRAME_BYTES,
   FrameReader,
+  MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MeshViolation,
   MessageWriter,
 } from '../framing/index.js';
+import { decodeForwarding, encodeForwarding } from '../mesh/forwarding-messages.js';
 import { decodeLinkMessage, encodeLinkMessage } from '../mesh/link-messages.js';
-import { decodeForwarding, encodeForwarding } from '../mesh/passing-messages.js';
 import { parseSignal } from '../mesh/signals.js';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { InvalidVersionError, readVersion, type SignedDocument, verifyVersion } from './document/signed.js';
 import {
-  decodeControlMessage,
-  encodeRefusal,
-  encodeControlMessage,
-  readRefusal,
   ControlMessageError,
   controlPlaneVersion,
-} from './news/messages.js';
-import { testRoomCode, openTestRoom, createSigner, verify } from './testing/cast.js';
-import { TraceStore } from './trace/kept-traces.js';
+  decodeControlMessage,
+  encodeControlMessage,
+  encodeRefusal,
+  readRefusal,
+} from './control-plane/messages.js';
+import { InvalidVersionError, readVersion, type SignedDocument, verifyVersion } from './document/signed.js';
+import { createSigner, openTestRoom, testRoomCode, verify } from './testing/fixtures.js';
 import { encodeFollow, readTraceMessage } from './trace/trace-messages.js';
 import { TraceReader } from './trace/trace-reader.js';
+import { TraceStore } from './trace/trace-store.js';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const count = full ? 50_000 : 1_500;
@@ -115,7 +115,15 @@ describe('malicious input from another tab', () => {
     });
     const relayed = [
       encodeForwarding({ kind: 'find', id: 'x1', from: id, to: 'b', hops: 1 }),
-      encodeForwarding({ kind: 'pass', id: 'x1', from: id, to: 'b', hops: 1, generation: 2, data: signals[0] }),
+      encodeForwarding({
+        kind: 'pass',
+        id: 'x1',
+        from: id,
+        to: 'b',
+        hops: 1,
+        generation: 2,
+        data: signals[0],
+      }),
       encodeForwarding({ kind: 'lost', from: id, to: 'b' }),
     ];
     feed(() => isAccepted(() => decodeForwarding(fuzzBytes(random, relayed, 1)), []));
@@ -126,7 +134,11 @@ describe('malicious input from another tab', () => {
     const valid = [
       encodeControlMessage({ type: 'hello', document: null, tabs: [] }),
       encodeControlMessage({ type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } }),
-      encodeControlMessage({ type: 'order', id: 2, sendToNode: { type: 'change', change: { kind: 'pace', pace: 1 } } }),
+      encodeControlMessage({
+        type: 'order',
+        id: 2,
+        sendToNode: { type: 'change', change: { kind: 'pace', pace: 1 } },
+      }),
       encodeControlMessage({ type: 'summary', events: [{ type: 'note' }], touched: { fault: 1 } }),
       encodeControlMessage({ type: 'digest', document: 1, tabs: 2 }),
       encodeControlMessage({ type: 'told', payload: zeros }),
@@ -189,9 +201,12 @@ describe('malicious input from another tab', () => {
     expect(accepted).toEqual([]);
     expect(verified).toBeGreaterThan(0);
     const value = mutateValue(random, decodeValue(signed.body), null);
-    expect(isAccepted(() => readVersion({ ...signed, body: encodeValue(value) }, testRoomCode), [InvalidVersionError])).toBeTypeOf(
-      'boolean',
-    );
+    expect(
+      isAccepted(
+        () => readVersion({ ...signed, body: encodeValue(value) }, testRoomCode),
+        [InvalidVersionError],
+      ),
+    ).toBeTypeOf('boolean');
   });
 });
 
@@ -237,7 +252,13 @@ describe('a malicious trace', () => {
     expect(bad.length).toBeGreaterThan(count / 10);
     expect(new Set(bad)).toEqual(new Set([id]));
     const before = told.length;
-    traces.add(id, { incarnation: 1, number: count + 1, wallMs: 1, essential: deflated(story), detail: null });
+    traces.add(id, {
+      incarnation: 1,
+      number: count + 1,
+      wallMs: 1,
+      essential: deflated(story),
+      detail: null,
+    });
     reader.readNew();
     expect(told.slice(before)).toEqual([event]);
   });

@@ -6,16 +6,20 @@ export { hostKeyOf, isHostKey } from './document/host-key.js';
 export {
   compareVersions,
   InvalidVersionError,
-  signFirstVersion,
   type RoomVersion,
   readVersion,
   SignedDocumentSchema,
   type Signer,
+  signFirstVersion,
   type Verify,
   verifyVersion,
 } from './document/signed.js';
-export { type StoredAnswers, StoredAnswersSchema, noAnswers } from './orders/kept-answers.js';
-export { type ByzantineRecords, ByzantineRecordsSchema, noByzantineRecords } from './orders/kept-lies.js';
+export {
+  type ByzantineRecords,
+  ByzantineRecordsSchema,
+  noByzantineRecords,
+} from './remote-commands/byzantine-records.js';
+export { noAnswers, type StoredAnswers, StoredAnswersSchema } from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
 export type { PagePort, PersistedRoomState } from './room-options.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';

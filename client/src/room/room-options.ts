@@ -2,8 +2,8 @@ import type { NodeId } from '@quorate/shared/core';
 import type { Mesh, Scheduler } from '../mesh/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { RoomVersion, Signer, Verify } from './document/signed.js';
-import type { StoredAnswers } from './orders/kept-answers.js';
-import type { ByzantineRecords } from './orders/kept-lies.js';
+import type { ByzantineRecords } from './remote-commands/byzantine-records.js';
+import type { StoredAnswers } from './remote-commands/stored-answers.js';
 import type { TabRecord } from './tabs/roster.js';
 import type { Done } from './tools/done.js';
 

@@ -3,28 +3,35 @@ import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
 import { type NodeHandle, nodeIdOf } from '../node/index.js';
+import { AntiEntropy } from './control-plane/anti-entropy.js';
+import { ControlPlane } from './control-plane/control-plane.js';
+import type { ControlMessage, Refusal } from './control-plane/messages.js';
+import { createOverlayPage } from './control-plane/page.js';
+import type { NodeAction } from './control-plane/remote-command.js';
+import { DataPlane, leftRoomReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
-import { roomSettingsOf, type RoomDocument, type RunEntry, runInView, runOfNode, activeRuns } from './document/document.js';
+import {
+  activeRuns,
+  type RoomDocument,
+  type RunEntry,
+  roomSettingsOf,
+  runInView,
+  runOfNode,
+} from './document/document.js';
 import { hostKeyOf } from './document/host-key.js';
-import { isRemoved, checkControlPermission, roleOf } from './document/rights.js';
+import { checkControlPermission, isRemoved, roleOf } from './document/permissions.js';
 import { SharedDocument } from './document/shared-document.js';
 import type { RoomVersion } from './document/signed.js';
-import { DataPlane, leftRoomReason } from './lab/lab-plane.js';
-import { AntiEntropy } from './news/anti-entropy.js';
-import type { Refusal, ControlMessage } from './news/messages.js';
-import type { NodeAction } from './news/order.js';
-import { createOverlayPage } from './news/page.js';
-import { ControlPlane } from './news/system-plane.js';
-import { PollAnswers } from './orders/answers.js';
-import { ByzantineController } from './orders/lies.js';
-import { RemoteCommands } from './orders/orders.js';
-import type { PagePort, RoomOptions, PersistedRoomState } from './room-options.js';
-import { SignalingPolicy, signalingConditions } from './tabs/introductions.js';
+import { ByzantineController } from './remote-commands/byzantine-controller.js';
+import { PollAnswers } from './remote-commands/poll-answers.js';
+import { RemoteCommands } from './remote-commands/remote-commands.js';
+import type { PagePort, PersistedRoomState, RoomOptions } from './room-options.js';
+import { logAuthFailures } from './tabs/auth-failures.js';
 import { RoomTopology } from './tabs/overlay-links.js';
 import { Presence } from './tabs/presence.js';
 import { RoomLinks } from './tabs/room-links.js';
 import type { TabRecord } from './tabs/roster.js';
-import { logAuthFailures } from './tabs/unproven.js';
+import { SignalingPolicy, signalingConditions } from './tabs/signaling-policy.js';
 import { type Done, logFailure } from './tools/done.js';
 import { TraceExchange } from './trace/trace-exchange.js';
 
@@ -133,7 +140,8 @@ export class Room {
       stored: version,
       dateMs: () => page.scheduler.dateMs(),
       onVersion: (next, mustBroadcast) => this.#adopt(next, mustBroadcast),
-      onRejected: (from, code, message) => this.#controlPlane.refuse(from, { plane: 'document', code, message }),
+      onRejected: (from, code, message) =>
+        this.#controlPlane.refuse(from, { plane: 'document', code, message }),
       onChange: () => {
         if (this.#document.hasHostMismatch) this.#presence.write({});
         this.#changed.emit();
@@ -354,7 +362,10 @@ export class Room {
   isUp(node: NodeId): boolean {
     const record = this.#presence.roster.get(node);
     return (
-      record !== undefined && record.nodeState !== 'crashed' && this.links.isPresent(node) && !this.#isRemoved(node)
+      record !== undefined &&
+      record.nodeState !== 'crashed' &&
+      this.links.isPresent(node) &&
+      !this.#isRemoved(node)
     );
   }
 
@@ -486,7 +497,8 @@ export class Room {
   /** Answers a removed tab's digest with the document, in case it missed its own removal. */
   #notifyRemoved(node: NodeId, { type }: ControlMessage): void {
     const document = this.#document.version?.signed ?? null;
-    if (type === 'digest') this.#controlPlane.send(node, { type: 'news', document, tabs: [], wantsReply: false });
+    if (type === 'digest')
+      this.#controlPlane.send(node, { type: 'news', document, tabs: [], wantsReply: false });
   }
 
   #onRefused(by: NodeId, { plane, code, message }: Refusal): void {
@@ -560,7 +572,11 @@ export class Room {
   }
 
   #updateSignaling(): void {
-    const { isStopped, isWithHost } = signalingConditions(this.document, this.#options.mesh.links(), this.links);
+    const { isStopped, isWithHost } = signalingConditions(
+      this.document,
+      this.#options.mesh.links(),
+      this.links,
+    );
     this.#signaling.updateConnection(isStopped, isWithHost);
   }
 

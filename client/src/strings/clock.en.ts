@@ -11,8 +11,7 @@ export const clockEn = {
   of: (name: string) => `${name}’s clock`,
   isAhead: (by: string) => `jumped ahead by ${by}`,
   isBehind: (by: string) => `frozen for ${by}`,
-  rate: (rate: number) =>
-    rate < 1 ? `runs ${Math.round(1 / rate)}× too slow` : `runs ${rate}× too fast`,
+  rate: (rate: number) => (rate < 1 ? `runs ${Math.round(1 / rate)}× too slow` : `runs ${rate}× too fast`),
 };
 
 /** English text for the lease panel and the stale read scenario. */

@@ -58,6 +58,5 @@ export const signalingEn = {
   stopped: 'Signaling is off, so new tabs can’t connect. The cluster keeps running.',
   stillRelays: 'The server is still relaying for tabs that can’t connect directly.',
   title: 'Disconnects every tab that does not need the server’s relay. The server still serves pages.',
-  waits:
-    'Pages still load, but a new or reloaded tab must wait until the host reconnects the server.',
+  waits: 'Pages still load, but a new or reloaded tab must wait until the host reconnects the server.',
 };

@@ -4,7 +4,11 @@ import { formatNumber } from './sentence.js';
 /** Korean text for room permissions, the host's identity and rejected changes to the room. */
 export const roomControlKo: typeof roomControlEn = {
   title: '권한',
-  words: { topic: '점심은 무엇으로 할까요?', values: ['김밥', '불고기', '피자', '국수'], allowFreeText: false },
+  words: {
+    topic: '점심은 무엇으로 할까요?',
+    values: ['김밥', '불고기', '피자', '국수'],
+    allowFreeText: false,
+  },
   own: {
     host: '이 방의 호스트입니다.',
     coHost: '공동 호스트입니다. 공동 호스트 지정과 방 종료를 빼고 모두 할 수 있습니다.',

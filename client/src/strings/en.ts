@@ -99,8 +99,7 @@ export const en = {
     openNew: 'Open a new room',
     endedAt: (time: string) =>
       `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
-    typed: (code: string) =>
-      `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,
+    typed: (code: string) => `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,
   },
 
   errors: errorsEn,
@@ -120,7 +119,8 @@ export const en = {
     serverOffline: 'The server is offline. The room keeps running, but new tabs can’t join with the code.',
     serverConnecting: 'Connecting to the server…',
     check: 'Check the network',
-    certificateWarning: 'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
+    certificateWarning:
+      'If a phone warns that the connection is not private, tap Advanced (Safari: Show Details) and continue.',
     changeAddress: 'Change address',
     changeAddressTitle: 'This computer is on several networks. Choose the one that the class uses.',
     noLan: 'This address works only on this computer.',
@@ -131,7 +131,11 @@ export const en = {
     meshLegend: ['filled: voter', 'outlined: non-voter', 'dotted: connecting', 'dashed: relayed'],
     tabs: (n: number) => counted(n, 'tab'),
     counts: (vote: number, watch: number, closed: number) =>
-      [counted(vote, 'voter'), counted(watch, 'non-voter'), ...(closed === 0 ? [] : [`${closed} offline`])].join(', '),
+      [
+        counted(vote, 'voter'),
+        counted(watch, 'non-voter'),
+        ...(closed === 0 ? [] : [`${closed} offline`]),
+      ].join(', '),
     votes: 'voter',
     watches: 'non-voter',
     willVote: (name: string) => `${name} is a voter`,
@@ -140,7 +144,9 @@ export const en = {
     crashTolerance: (k: number | null) =>
       k === null ? 'none yet' : `tolerates ${k === 0 ? 'no crashes' : counted(k, 'crash', 'crashes')}`,
     byzantineTolerance: (byzantineNodes: number, crashes: number) =>
-      byzantineNodes > 0 ? `tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}` : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
+      byzantineNodes > 0
+        ? `tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1) or ${counted(crashes, 'crash', 'crashes')}`
+        : `tolerates ${crashes === 0 ? 'no crashes and' : `${counted(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
     suggest: 'Suggest',
     rotateVoters: 'Rotate voters',
     joined: 'You have joined.',
@@ -150,7 +156,9 @@ export const en = {
     willStart: (host: string) => `Waiting for ${host} to start.`,
     votersNone: 'Choose the voters.',
     votersFew: (protocol: string, min: number) =>
-      min === 3 ? 'Two voters tolerate no crashes. Choose one, or at least three.' : `${protocol} needs at least ${min} voters, or one for a test.`,
+      min === 3
+        ? 'Two voters tolerate no crashes. Choose one, or at least three.'
+        : `${protocol} needs at least ${min} voters, or one for a test.`,
     votersMany: 'Choose at most nine voters.',
     running: (protocol: string) => `${protocol} is running.`,
     viewCluster: 'View cluster',

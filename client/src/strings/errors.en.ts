@@ -47,8 +47,7 @@ export const errorsEn = {
   'browser-refused':
     'This browser refuses to store data for this page. Allow site data (cookies) for this address, free some disk space, or try a window that is not private. Then reload. Watching works without storage.',
   'worker-failed': 'This tab’s node could not start. Reload the tab, or try another browser.',
-  'browser-silent':
-    'The browser is not responding. Close its other windows or restart it, then reload.',
+  'browser-silent': 'The browser is not responding. Close its other windows or restart it, then reload.',
   'load-failed':
     'Part of this page did not load, because the server was updated or unreachable. Reload this tab while the server is running.',
   internal: 'Something went wrong in this tab. Reload it.',

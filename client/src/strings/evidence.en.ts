@@ -9,7 +9,8 @@ import { formatNumber, plural } from './sentence.js';
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) =>
     `its PRE-PREPARE for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}`,
-  prepare: (view, sequence) => `its PREPARE for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}`,
+  prepare: (view, sequence) =>
+    `its PREPARE for sequence number ${formatNumber(sequence)} in view ${formatNumber(view)}`,
   checkpoint: (sequence) => `its checkpoint at sequence number ${formatNumber(sequence)}`,
   'new-view': (view) => `its NEW-VIEW for view ${formatNumber(view)}`,
   entry: (term, index) => `entry ${formatNumber(index)} of term ${formatNumber(term)}`,
@@ -36,8 +37,10 @@ export const evidenceEn = {
   title: 'Evidence',
   /** One-line summaries. `names` is null while the accused nodes must stay anonymous. */
   summaries: {
-    signed: (names: readonly string[] | null, count: number) => `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${plural(count, 'is', 'are')} Byzantine`,
-    unsigned: (names: readonly string[] | null, count: number) => `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : joinNames(names)} reportedly sent conflicting messages`,
+    signed: (names: readonly string[] | null, count: number) =>
+      `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${plural(count, 'is', 'are')} Byzantine`,
+    unsigned: (names: readonly string[] | null, count: number) =>
+      `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : joinNames(names)} reportedly sent conflicting messages`,
   },
   showWho: 'Show who',
   show: 'Show',

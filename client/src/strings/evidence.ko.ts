@@ -32,8 +32,10 @@ const fields: { readonly [field: string]: string } = {
 export const evidenceKo: typeof evidenceEn = {
   title: '증거',
   summaries: {
-    signed: (names, count) => `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
-    unsigned: (names, count) => `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
+    signed: (names, count) =>
+      `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
+    unsigned: (names, count) =>
+      `${josa(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
   },
   showWho: '누구인지 보기',
   show: '보기',

@@ -9,18 +9,20 @@ export const groupsEn = {
   one: 'One cluster',
   of: (size: number) => `Groups of ${size}`,
   needs: (size: number) => `A group needs ${size} tabs.`,
-  plan: (groups: number, rest: number) => `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
+  plan: (groups: number, rest: number) =>
+    `${counted(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
   each: (survives: string) => `each group ${survives}`,
   watch: 'Watch',
   byHand: 'To move a tab, choose another group in the list of tabs.',
   groupOf: (name: string) => `${name}’s group`,
   newGroup: 'new group',
   watches: 'watching',
-  start: (protocol: string, groups: number) =>
-    `Start ${protocol} in ${counted(groups, 'group')}`,
+  start: (protocol: string, groups: number) => `Start ${protocol} in ${counted(groups, 'group')}`,
   none: 'There are too few tabs for a group of this size.',
   few: (group: string, min: number) =>
-    min === 3 ? `${group} has two voters, which tolerate no crashes. Give it three, or one.` : `${group} has too few voters for this protocol. Give it ${min}, or one.`,
+    min === 3
+      ? `${group} has two voters, which tolerate no crashes. Give it three, or one.`
+      : `${group} has too few voters for this protocol. Give it ${min}, or one.`,
   many: (group: string) => `${group} has more than nine voters.`,
   running: (groups: number) => `${counted(groups, 'group is', 'groups are')} running.`,
   stop: 'Stop',
@@ -30,7 +32,9 @@ export const groupsEn = {
   leads: (name: string, epoch: string) => `leader ${name}, ${epoch}`,
   noLeader: (epoch: string) => (epoch === '' ? 'no leader yet' : `no leader, ${epoch}`),
   committed: (committed: number, last: number) =>
-    committed === last ? `${formatNumber(committed)} committed` : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
+    committed === last
+      ? `${formatNumber(committed)} committed`
+      : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
   delivered: (n: number) => `${formatNumber(n)} delivered`,
   faults: (n: number) => counted(n, 'fault'),
   offline: (n: number) => `${formatNumber(n)} offline`,

@@ -11,7 +11,9 @@ export const groupsKo: typeof groupsEn = {
   of: (size) => `${size}개씩`,
   needs: (size) => `한 그룹을 만들려면 탭이 ${size}개 필요합니다.`,
   plan: (groups, rest) =>
-    rest === 0 ? `그룹 ${formatNumber(groups)}개, 남는 탭 없음` : `그룹 ${formatNumber(groups)}개, 관람 ${formatNumber(rest)}`,
+    rest === 0
+      ? `그룹 ${formatNumber(groups)}개, 남는 탭 없음`
+      : `그룹 ${formatNumber(groups)}개, 관람 ${formatNumber(rest)}`,
   each: (survives) => `그룹마다 ${survives}`,
   watch: '관람',
   byHand: '다른 그룹으로 옮기려면 탭 목록에서 그룹을 고르세요.',
@@ -21,7 +23,9 @@ export const groupsKo: typeof groupsEn = {
   start: (protocol, groups) => `그룹 ${formatNumber(groups)}개로 ${protocol} 시작`,
   none: '이 크기의 그룹을 만들기에는 탭이 모자랍니다.',
   few: (group, min) =>
-    min === 3 ? `${josa(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.` : `${josa(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
+    min === 3
+      ? `${josa(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.`
+      : `${josa(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
   many: (group) => `${group}의 투표 노드가 9개를 넘습니다.`,
   running: (groups) => `그룹 ${formatNumber(groups)}개가 실행 중입니다.`,
   stop: '종료',
@@ -31,7 +35,9 @@ export const groupsKo: typeof groupsEn = {
   leads: (name, epoch) => `리더 ${name}, ${epoch}`,
   noLeader: (epoch) => (epoch === '' ? '아직 리더 없음' : `리더 없음, ${epoch}`),
   committed: (committed, last) =>
-    committed === last ? `커밋 ${formatNumber(committed)}` : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
+    committed === last
+      ? `커밋 ${formatNumber(committed)}`
+      : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
   delivered: (n) => `전달 ${formatNumber(n)}`,
   faults: (n) => `장애 ${formatNumber(n)}`,
   offline: (n) => `오프라인 ${formatNumber(n)}`,

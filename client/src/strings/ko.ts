@@ -117,7 +117,8 @@ export const ko: Strings = {
     serverOffline: '서버가 오프라인입니다. 방은 유지되지만 코드로 새로 들어올 수는 없습니다.',
     serverConnecting: '서버에 연결하는 중…',
     check: '네트워크 점검',
-    certificateWarning: '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
+    certificateWarning:
+      '비공개 연결이 아니라는 경고가 나오면 고급(Safari는 세부사항 보기)을 누르고 계속하세요.',
     changeAddress: '주소 바꾸기',
     changeAddressTitle:
       '이 컴퓨터는 여러 네트워크에 연결되어 있습니다. 학생들이 접속한 네트워크의 주소를 고르세요.',
@@ -138,7 +139,11 @@ export const ko: Strings = {
     crashTolerance: (k) =>
       k === null ? '아직 없음' : k === 0 ? '하나만 다운되어도 멈춤' : `다운 ${k}개까지 허용`,
     byzantineTolerance: (byzantineNodes, crashes) =>
-      byzantineNodes > 0 ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 다운 ${crashes}개까지 허용` : crashes === 0 ? '비잔틴 노드도 다운도 견디지 못함' : `다운 ${crashes}개까지 허용, 비잔틴 노드는 견디지 못함`,
+      byzantineNodes > 0
+        ? `비잔틴 노드 f = ${byzantineNodes}개(n ≥ 3f + 1) 또는 다운 ${crashes}개까지 허용`
+        : crashes === 0
+          ? '비잔틴 노드도 다운도 견디지 못함'
+          : `다운 ${crashes}개까지 허용, 비잔틴 노드는 견디지 못함`,
     suggest: '추천',
     rotateVoters: '투표 노드 교대',
     joined: '방에 들어왔습니다.',
@@ -148,7 +153,9 @@ export const ko: Strings = {
     willStart: (host) => `${josa(host, '이/가')} 시작하기를 기다립니다.`,
     votersNone: '투표 노드를 고르세요.',
     votersFew: (protocol, min) =>
-      min === 3 ? '투표 노드가 2개면 하나만 다운되어도 멈춥니다. 1개나 3개 이상을 고르세요.' : `${protocol}에는 투표 노드가 ${min}개 이상(시험용은 1개) 필요합니다.`,
+      min === 3
+        ? '투표 노드가 2개면 하나만 다운되어도 멈춥니다. 1개나 3개 이상을 고르세요.'
+        : `${protocol}에는 투표 노드가 ${min}개 이상(시험용은 1개) 필요합니다.`,
     votersMany: '투표 노드는 최대 9개입니다.',
     running: (protocol) => `${josa(protocol, '이/가')} 실행 중입니다.`,
     viewCluster: '클러스터 보기',
@@ -194,7 +201,8 @@ export const ko: Strings = {
   bar: {
     more: '언어, 테마, 단축키',
     projector: '프로젝터',
-    projectorTitle: '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
+    projectorTitle:
+      '헤드라인과 설문, 방 코드만 크게 보여 주는 프로젝터 화면을 엽니다. 여기서 w를 눌러도 됩니다',
     code: '코드와 QR 코드 보기',
     voters: (n) => `투표 노드 ${n}개`,
     watching: (n) => `관람 ${n}`,
@@ -211,7 +219,8 @@ export const ko: Strings = {
     leaveTitle: '방에서 완전히 나갑니다. 탭만 닫으면 노드가 다운된 것으로 처리됩니다.',
     clearFaults: '모두 복구',
     clearFaultsTitle: '네트워크를 복구하고, 모든 장애를 해제하고, 다운된 노드를 재시작한 뒤 재개합니다',
-    offlineHint: (names) => `오프라인: ${names}. 휴대폰 잠금을 풀거나, 링크나 같은 이름으로 탭을 다시 여세요.`,
+    offlineHint: (names) =>
+      `오프라인: ${names}. 휴대폰 잠금을 풀거나, 링크나 같은 이름으로 탭을 다시 여세요.`,
   },
 
   look: {

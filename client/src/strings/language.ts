@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { loadPreference, savePreference } from '../choices.js';
+import { loadPreference, savePreference } from '../preferences.js';
 
 export type Language = 'en' | 'ko';
 

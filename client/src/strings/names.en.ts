@@ -2,7 +2,9 @@ const maxNames = 4;
 
 /** Joins names as in `Ada, Jun and Minji`. */
 export function joinNames(names: readonly string[], conjunction = 'and'): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
+  return names.length < 2
+    ? names.join('')
+    : `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`;
 }
 
 /** Joins up to four names as in `Ada, Jun and Minji`. A longer list becomes a count, such as `5 nodes`. */

@@ -2,11 +2,25 @@ import { summarizeNames } from './names.en.js';
 import { paxosNotesEn } from './paxos.en.js';
 import { pbftNotesEn } from './pbft-notes.en.js';
 import { formatEntryRange } from './run.en.js';
-import { counted, formatRange, namesIn, type Notes, type NoteSentence, formatNumber, reasonText, rejectionReason, emitterNames, text, nodeNameIn } from './sentence.js';
+import {
+  counted,
+  emitterNames,
+  formatNumber,
+  formatRange,
+  type NoteSentence,
+  type Notes,
+  namesIn,
+  nodeNameIn,
+  reasonText,
+  rejectionReason,
+  text,
+} from './sentence.js';
 import { zabNotesEn } from './zab.en.js';
 
 const broadcasts = (first: number, last: number): string =>
-  first === last ? `broadcast ${formatNumber(last)}` : `broadcasts ${formatNumber(first)} to ${formatNumber(last)}`;
+  first === last
+    ? `broadcast ${formatNumber(last)}`
+    : `broadcasts ${formatNumber(first)} to ${formatNumber(last)}`;
 
 /** Reasons for rejecting the vote request of the candidate `to`. */
 const voteRejections: { readonly [reason: string]: (to: string) => string } = {
@@ -59,7 +73,8 @@ export const notesEn = {
     `${me} did not win the election for term ${text(d, 'term')}: ${text(d, 'yes')} for, ${text(d, 'no')} against.`,
   'stepped-down': (me, d) =>
     `${me} stepped down as ${roles[text(d, 'was')] ?? text(d, 'was')}: ${reasonText(steppedDown, d)}.`,
-  'term-raised': (me, d, name) => `${me} moved to term ${text(d, 'term')} after a message from ${nodeNameIn(d, 'from', name)}.`,
+  'term-raised': (me, d, name) =>
+    `${me} moved to term ${text(d, 'term')} after a message from ${nodeNameIn(d, 'from', name)}.`,
   'second-leader': (me, d, name) =>
     `${nodeNameIn(d, 'from', name)} claims to be the leader of term ${text(d, 'term')}, but ${me} is.`,
   'log-truncated': (me, d) =>
@@ -88,7 +103,8 @@ export const notesEn = {
     `${me} can’t become a candidate: a Byzantine node raised the term to its maximum. Start a new run.`,
   'timeout-now': (me, d, name) =>
     `${me} received TimeoutNow from ${nodeNameIn(d, 'from', name)} and starts an election immediately.`,
-  'snapshot-stale': (me, d, name) => `${me} already had everything in the snapshot from ${nodeNameIn(d, 'from', name)}.`,
+  'snapshot-stale': (me, d, name) =>
+    `${me} already had everything in the snapshot from ${nodeNameIn(d, 'from', name)}.`,
   'broadcast-given-up': (me, d, name) =>
     `${me} stopped resending broadcast ${text(d, 'sequence')} to ${nodeNameIn(d, 'to', name)}: too many are unacknowledged.`,
   'relays-for-suspected': (me, d, name) =>
@@ -96,7 +112,9 @@ export const notesEn = {
   'broadcast-missed': (me, d, name) =>
     `${me} will never deliver ${nodeNameIn(d, 'origin', name)}’s ${formatRange(d, 'first', 'last', broadcasts)}: the other nodes ran out of buffer space.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true ? `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}, based on another node’s failure detector.` : `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}: the failure detector got no response.`,
+    d['hearsay'] === true
+      ? `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}, based on another node’s failure detector.`
+      : `${nodeNameIn(d, 'node', name)} is suspected by ${summarizeNames(emitterNames(me, d, name))}: the failure detector got no response.`,
   'node-trusted': (me, d, name) =>
     `${nodeNameIn(d, 'node', name)} is no longer suspected by ${summarizeNames(emitterNames(me, d, name))}.`,
   'node-confirmed': (me, d, name) =>

@@ -4,7 +4,16 @@ import type { NoteTable } from './notes.en.js';
 import { paxosNotesKo } from './paxos.ko.js';
 import { pbftNotesKo } from './pbft-notes.ko.js';
 import { formatEntryRange } from './run.ko.js';
-import { formatRange, namesIn, formatNumber, reasonText, rejectionReason, emitterNames, text, nodeNameIn } from './sentence.js';
+import {
+  emitterNames,
+  formatNumber,
+  formatRange,
+  namesIn,
+  nodeNameIn,
+  reasonText,
+  rejectionReason,
+  text,
+} from './sentence.js';
 import { zabNotesKo } from './zab.ko.js';
 
 const voteRejections: { readonly [reason: string]: (to: string) => string } = {
@@ -98,7 +107,9 @@ export const notesKo: NoteTable = {
   'broadcast-missed': (me, d, name) =>
     `${nodeNameIn(d, 'origin', name)}의 메시지 ${formatRange(d, 'first', 'last', broadcasts)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
   'node-suspected': (me, d, name) =>
-    d['hearsay'] === true ? `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.` : `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
+    d['hearsay'] === true
+      ? `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.`
+      : `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
   'node-trusted': (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${nodeNameIn(d, 'node', name)}에 대한 의심을 해제했습니다.`,
   'node-confirmed': (me, d, name) =>

@@ -1,5 +1,5 @@
 import { summarizeNames } from './names.en.js';
-import { counted, type Notes, formatNumber, plural, emitterNames, text, nodeNameIn } from './sentence.js';
+import { counted, emitterNames, formatNumber, type Notes, nodeNameIn, plural, text } from './sentence.js';
 
 /** English text for the table of Paxos ballots. */
 export const ballotsEn = {
@@ -8,7 +8,9 @@ export const ballotsEn = {
   chosen: 'learned',
   /** The status label under a node in the cluster view. */
   state: (promised: number, accepted: string | null) =>
-    accepted === null ? `promised ${formatNumber(promised)}` : `accepted ${accepted} · promised ${formatNumber(promised)}`,
+    accepted === null
+      ? `promised ${formatNumber(promised)}`
+      : `accepted ${accepted} · promised ${formatNumber(promised)}`,
   learned: (value: string) => `learned ${value}`,
   nothingChosen: 'Nothing chosen yet',
   nothing: 'No value has been accepted yet.',
@@ -20,7 +22,8 @@ export const ballotsEn = {
     `“${value}” is chosen, with ${counted(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
   isChosen: (value: string, by: string, known: number, all: number) =>
     `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${plural(known, 'has', 'have')}`} learned it.`,
-  conflict: (one: string, other: string) => `Nodes have learned two different values: “${one}” and “${other}”.`,
+  conflict: (one: string, other: string) =>
+    `Nodes have learned two different values: “${one}” and “${other}”.`,
   of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
   crashMidProposal: 'Crash proposer in phase 2',
   crashMidProposalTitle:

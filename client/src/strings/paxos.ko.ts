@@ -1,7 +1,7 @@
 import { josa } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import type { ballotsEn, paxosNotesEn, proposeEn } from './paxos.en.js';
-import { formatNumber, emitterNames, text, nodeNameIn } from './sentence.js';
+import { emitterNames, formatNumber, nodeNameIn, text } from './sentence.js';
 
 /** Korean text for the table of Paxos ballots. */
 export const ballotsKo: typeof ballotsEn = {
@@ -9,7 +9,9 @@ export const ballotsKo: typeof ballotsEn = {
   accepted: '수락',
   chosen: '학습한 값',
   state: (promised, accepted) =>
-    accepted === null ? `${formatNumber(promised)}번 약속` : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
+    accepted === null
+      ? `${formatNumber(promised)}번 약속`
+      : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
   learned: (value) => `${value} 학습`,
   nothingChosen: '아직 선택된 값 없음',
   nothing: '아직 수락된 값이 없습니다.',
@@ -24,7 +26,8 @@ export const ballotsKo: typeof ballotsEn = {
   conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
   of: (value, by) => `“${value}”, ${by}의 제안`,
   crashMidProposal: '2단계 도중 제안자 다운시키기',
-  crashMidProposalTitle: '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
+  crashMidProposalTitle:
+    '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
   crashMidProposalValue: '빨강',
   alreadyProposed: '이미 제안된 값이 있습니다. 새로 시작하세요.',
   needsFive: '이 탭을 포함해 투표 노드가 5개나 7개여야 합니다.',
@@ -56,7 +59,8 @@ export const proposeKo: typeof proposeEn = {
 
 /** Korean sentence for each Paxos note code. */
 export const paxosNotesKo: typeof paxosNotesEn = {
-  'ballot-begun': (me, d) => `1단계: ${josa(me, '이/가')} 제안 번호 ${josa(text(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,
+  'ballot-begun': (me, d) =>
+    `1단계: ${josa(me, '이/가')} 제안 번호 ${josa(text(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,
   promised: (me, d, name) =>
     `${josa(summarizeNames(emitterNames(me, d, name)), '이/가')} ${text(d, 'ballot')}보다 작은 제안 번호는 거절하겠다고 ${nodeNameIn(d, 'to', name)}에게 약속했습니다.`,
   'ballot-refused': (me, d, name) =>

@@ -1,5 +1,5 @@
 import { summarizeNames } from './names.en.js';
-import { counted, type Notes, reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
+import { counted, emitterNames, type Notes, nodeNameIn, reasonText, text } from './sentence.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': 'a request timed out',

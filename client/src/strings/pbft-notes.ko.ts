@@ -1,7 +1,7 @@
 import { josa } from './josa.js';
 import { summarizeNames } from './names.ko.js';
 import type { pbftNotesEn } from './pbft-notes.en.js';
-import { type NoteSentence, formatNumber, reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
+import { emitterNames, formatNumber, type NoteSentence, nodeNameIn, reasonText, text } from './sentence.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': '요청이 타임아웃되었습니다',

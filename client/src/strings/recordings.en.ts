@@ -21,7 +21,9 @@ export const recordingsEn = {
   end: 'End',
   toPlayground: 'Playground',
   otherCode: (written: string, here: string) =>
-    written === here ? 'This link was made by a different build and gives a different run here. Run the simulator again and open the new link.' : `This link was made by version ${written}. In this version (${here}), the seed gives a different run. Open it in version ${written}.`,
+    written === here
+      ? 'This link was made by a different build and gives a different run here. Run the simulator again and open the new link.'
+      : `This link was made by version ${written}. In this version (${here}), the seed gives a different run. Open it in version ${written}.`,
   save: 'Save this run',
   saveRun: 'Save recording',
   saveRunTitle: 'Saves a file that includes this run’s names and commands. Open it in the playground.',

@@ -19,7 +19,9 @@ export const recordingsKo: typeof recordingsEn = {
   end: '끝',
   toPlayground: '자유 실험',
   otherCode: (written, here) =>
-    written === here ? '다른 빌드에서 만든 링크라서 여기서는 실행이 달라집니다. 시뮬레이터를 다시 실행하고 새 링크를 여세요.' : `버전 ${written}에서 만든 링크입니다. 이 버전(${here})에서는 같은 시드로도 실행이 달라집니다. 링크를 만든 버전에서 여세요.`,
+    written === here
+      ? '다른 빌드에서 만든 링크라서 여기서는 실행이 달라집니다. 시뮬레이터를 다시 실행하고 새 링크를 여세요.'
+      : `버전 ${written}에서 만든 링크입니다. 이 버전(${here})에서는 같은 시드로도 실행이 달라집니다. 링크를 만든 버전에서 여세요.`,
   save: '이 실행 저장',
   saveRun: '실행 기록 저장',
   saveRunTitle: '이 실행의 이름과 명령이 담긴 파일입니다. 자유 실험 페이지에서 열 수 있습니다.',
@@ -28,8 +30,7 @@ export const recordingsKo: typeof recordingsEn = {
   otherVersion: (written, here) =>
     `버전 ${written}에서 만든 링크입니다. 이 버전(${here})에서는 시나리오가 다르게 진행될 수 있습니다. 링크를 만든 버전에서 여세요.`,
   noMessages: '기록된 메시지가 없습니다. 속도를 낮추면 메시지도 기록됩니다.',
-  cannotPlay: (why) =>
-    `이 링크는 재생할 수 없습니다: ${why}. 시뮬레이터를 다시 실행하고 새 링크를 여세요.`,
+  cannotPlay: (why) => `이 링크는 재생할 수 없습니다: ${why}. 시뮬레이터를 다시 실행하고 새 링크를 여세요.`,
   noScenario: (why) => `실행 기록도 올바른 시나리오도 아닙니다: ${why}`,
   unreadable: (problem) => {
     switch (problem.is) {

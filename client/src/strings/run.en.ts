@@ -1,29 +1,37 @@
-import { divergenceEn } from './apart.en.js';
-import { quizEn } from './be-node.en.js';
+import { authFailuresEn } from './auth-failures.en.js';
 import { branchesEn } from './branches.en.js';
-import { broadcastNarrationEn } from './broadcast-story.en.js';
+import { broadcastNarrationEn } from './broadcast-narration.en.js';
+import { byzantineEn } from './byzantine.en.js';
+import { challengesEn } from './challenges.en.js';
 import { clockEn, leasesEn } from './clock.en.js';
+import { coordinationEn } from './coordination.en.js';
 import { costsEn } from './costs.en.js';
-import { paxosNarrationEn } from './decision-story.en.js';
+import { dialogsEn } from './dialogs.en.js';
+import { divergenceEn } from './divergence.en.js';
 import { evidenceEn } from './evidence.en.js';
-import { challengesEn } from './exercises.en.js';
-import { offlineEn } from './gone.en.js';
-import { partitionsEn } from './islands.en.js';
-import { broadcastDetailEn, chatEn, deliveriesEn, traceGapsEn, panelsEn, logViewsEn, stepEn } from './lab.en.js';
-import { byzantineEn } from './lies.en.js';
 import { summarizeNames } from './names.en.js';
-import { dialogsEn } from './overlay.en.js';
+import { narrationEn } from './narration.en.js';
+import { offlineEn } from './offline.en.js';
+import {
+  broadcastDetailEn,
+  chatEn,
+  deliveriesEn,
+  logViewsEn,
+  panelsEn,
+  stepEn,
+  traceGapsEn,
+} from './panels.en.js';
+import { partitionsEn } from './partitions.en.js';
 import { ballotsEn, proposeEn } from './paxos.en.js';
-import { protocolTextEn, sequencesEn } from './protocol-words.en.js';
-import { pollsEn } from './questions.en.js';
+import { paxosNarrationEn } from './paxos-narration.en.js';
+import { pollsEn } from './polls.en.js';
+import { protocolTextEn, sequencesEn } from './protocol-text.en.js';
+import { quizEn } from './quiz.en.js';
 import { recordingsEn } from './recordings.en.js';
-import { roomSettingsEn } from './rules.en.js';
+import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
-import { submitEn } from './say.en.js';
-import { counted, namesIn, type Notes, formatNumber, plural, emitterNames, text } from './sentence.js';
-import { narrationEn } from './story.en.js';
-import { coordinationEn } from './together.en.js';
-import { authFailuresEn } from './unproven.en.js';
+import { counted, emitterNames, formatNumber, type Notes, namesIn, plural, text } from './sentence.js';
+import { submitEn } from './submit.en.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
@@ -91,7 +99,11 @@ export const runEn = {
     following: 'follower',
     observing: 'observer',
   } as { readonly [role: string]: string },
-  membershipStatus: { learner: 'learner, no vote yet', joining: 'becoming a voter', leaving: 'leaving the voters' },
+  membershipStatus: {
+    learner: 'learner, no vote yet',
+    joining: 'becoming a voter',
+    leaving: 'leaving the voters',
+  },
   membership: {
     title: 'Membership and leader',
     transferLeadership: (name: string) => `Make ${name} leader`,
@@ -110,14 +122,18 @@ export const runEn = {
       `${here} of ${all} voters ${plural(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
     unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
     recovered: (name: string, last: number, committed: number) =>
-      `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` + (committed < last ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.` : '.'),
+      `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` +
+      (committed < last
+        ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.`
+        : '.'),
   },
 
   cluster: {
     title: 'Cluster',
     noteBroadcast: 'number: messages delivered',
     crashMidBroadcast: 'Crash sender mid-broadcast',
-    crashMidBroadcastTitle: 'Your node broadcasts a message and crashes after reaching only some of the others',
+    crashMidBroadcastTitle:
+      'Your node broadcasts a message and crashes after reaching only some of the others',
     crashMidBroadcastMessage: 'hello',
     restart: 'Restart',
     perSecond: (n: number) => `${formatNumber(n)} messages/s`,
@@ -185,7 +201,8 @@ export const runEn = {
     times: (n: number) => counted(n, 'time'),
     sentences: {
       'role:leader': (me, d) => `${me} became the leader of term ${text(d, 'epoch')}.`,
-      'role:candidate': (me, d) => `${me} became a candidate in term ${text(d, 'epoch')} and sent RequestVote.`,
+      'role:candidate': (me, d) =>
+        `${me} became a candidate in term ${text(d, 'epoch')} and sent RequestVote.`,
       'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
       'role:follower': (_, d, name) => {
         const names = namesIn(d, 'nodes', name);
@@ -274,8 +291,7 @@ export const runEn = {
     titles: { cut: 'Cut', drop: 'Drop', delay: 'Delay', duplicate: 'Duplicate' },
     active: 'Active faults',
     tabs: (n: number) => counted(n, 'tab'),
-    affected: (n: number) =>
-      n === 0 ? 'no messages affected yet' : `${counted(n, 'message')} affected`,
+    affected: (n: number) => (n === 0 ? 'no messages affected yet' : `${counted(n, 'message')} affected`),
     isCrashed: 'This node has crashed.',
     hasLeft: 'This node has left the room.',
     tabClosed: 'This node’s tab is closed. Reopen the tab to restart it.',

@@ -1,31 +1,39 @@
-import { divergenceKo } from './apart.ko.js';
-import { quizKo } from './be-node.ko.js';
+import { authFailuresKo } from './auth-failures.ko.js';
 import { branchesKo } from './branches.ko.js';
-import { broadcastNarrationKo } from './broadcast-story.ko.js';
+import { broadcastNarrationKo } from './broadcast-narration.ko.js';
+import { byzantineKo } from './byzantine.ko.js';
+import { challengesKo } from './challenges.ko.js';
 import { clockKo, leasesKo } from './clock.ko.js';
+import { coordinationKo } from './coordination.ko.js';
 import { costsKo } from './costs.ko.js';
-import { paxosNarrationKo } from './decision-story.ko.js';
+import { dialogsKo } from './dialogs.ko.js';
+import { divergenceKo } from './divergence.ko.js';
 import { evidenceKo } from './evidence.ko.js';
-import { challengesKo } from './exercises.ko.js';
-import { offlineKo } from './gone.ko.js';
-import { partitionsKo } from './islands.ko.js';
 import { josa } from './josa.js';
-import { broadcastDetailKo, chatKo, deliveriesKo, traceGapsKo, panelsKo, logViewsKo, stepKo } from './lab.ko.js';
-import { byzantineKo } from './lies.ko.js';
 import { summarizeNames } from './names.ko.js';
-import { dialogsKo } from './overlay.ko.js';
+import { narrationKo } from './narration.ko.js';
+import { offlineKo } from './offline.ko.js';
+import {
+  broadcastDetailKo,
+  chatKo,
+  deliveriesKo,
+  logViewsKo,
+  panelsKo,
+  stepKo,
+  traceGapsKo,
+} from './panels.ko.js';
+import { partitionsKo } from './partitions.ko.js';
 import { ballotsKo, proposeKo } from './paxos.ko.js';
-import { protocolTextKo, sequencesKo } from './protocol-words.ko.js';
-import { pollsKo } from './questions.ko.js';
+import { paxosNarrationKo } from './paxos-narration.ko.js';
+import { pollsKo } from './polls.ko.js';
+import { protocolTextKo, sequencesKo } from './protocol-text.ko.js';
+import { quizKo } from './quiz.ko.js';
 import { recordingsKo } from './recordings.ko.js';
-import { roomSettingsKo } from './rules.ko.js';
+import { roomSettingsKo } from './room-settings.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { submitKo } from './say.ko.js';
-import { namesIn, formatNumber, emitterNames, text } from './sentence.js';
-import { narrationKo } from './story.ko.js';
-import { coordinationKo } from './together.ko.js';
-import { authFailuresKo } from './unproven.ko.js';
+import { emitterNames, formatNumber, namesIn, text } from './sentence.js';
+import { submitKo } from './submit.ko.js';
 
 export const formatEntryRange = (first: number, last: number): string =>
   first === last ? `${formatNumber(last)}번 엔트리` : `${formatNumber(first)}–${formatNumber(last)}번 엔트리`;
@@ -93,7 +101,11 @@ export const runKo: RunStrings = {
     following: '팔로워',
     observing: '옵서버',
   },
-  membershipStatus: { learner: '학습자, 아직 투표권 없음', joining: '투표 노드로 추가 중', leaving: '투표 노드에서 제외 중' },
+  membershipStatus: {
+    learner: '학습자, 아직 투표권 없음',
+    joining: '투표 노드로 추가 중',
+    leaving: '투표 노드에서 제외 중',
+  },
   membership: {
     title: '멤버십과 리더',
     transferLeadership: (name) => `${josa(name, '을/를')} 리더로`,
@@ -112,7 +124,10 @@ export const runKo: RunStrings = {
       `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없을 때만:`,
     unsafeRecovery: '남은 노드로 강제 복구 (안전하지 않음)',
     recovered: (name, last, committed) =>
-      `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` + (committed < last ? `. ${josa(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.` : '.'),
+      `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
+      (committed < last
+        ? `. ${josa(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
+        : '.'),
   },
 
   cluster: {
@@ -189,7 +204,8 @@ export const runKo: RunStrings = {
       'role:leader': (me, d) => `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 리더가 되었습니다.`,
       'role:candidate': (me, d) =>
         `${josa(me, '이/가')} 임기 ${text(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
-      'role:pre-candidate': (me) => `${josa(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
+      'role:pre-candidate': (me) =>
+        `${josa(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
       'role:follower': (_, d, name) =>
         `${josa(summarizeNames(namesIn(d, 'nodes', name)), '은/는')} 임기 ${text(d, 'epoch')}에서 ${josa(name(text(d, 'leader')), '을/를')} 따릅니다.`,
       'role:primary': (me, d) => `${josa(me, '이/가')} 뷰 ${text(d, 'epoch')}의 프라이머리입니다.`,

@@ -56,8 +56,9 @@ export const safetyEn = {
   },
   /** Returns the invariant's description. The protocol already supplies it in English. */
   sentenceOf: (_invariant: string, english: string): string => english,
-  verdicts: { holds: '(holds)', broken: '(violated)', untold: '(no data yet)' },
-  allHold: (all: number) => all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
+  verdicts: { holds: '(holds)', broken: '(violated)', unchecked: '(no data yet)' },
+  allHold: (all: number) =>
+    all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
   someHold: (some: number, all: number) =>
     `${some} of ${counted(all, 'invariant')} ${plural(some, 'holds', 'hold')}. No data yet for the rest`,
   someViolated: (some: number, all: number) => `${some} of ${counted(all, 'invariant')} violated`,
@@ -69,7 +70,9 @@ export const safetyEn = {
    * nodes whose reports differ may be their victims.
    */
   unless: (who: readonly string[], tolerance: number, all: number) =>
-    who.length === 0 ? `more than ${tolerance} of ${all} nodes are Byzantine` : `either more than ${tolerance} of ${all} nodes are Byzantine, or ${reportsOf(who)} are false`,
+    who.length === 0
+      ? `more than ${tolerance} of ${all} nodes are Byzantine`
+      : `either more than ${tolerance} of ${all} nodes are Byzantine, or ${reportsOf(who)} are false`,
   /** Explains a violation in a protocol that tolerates no Byzantine nodes. */
   eitherWay: (who: readonly string[]) =>
     `either a Byzantine node misled the others, or ${who.length === 0 ? 'several reports' : reportsOf(who)} are false`,
@@ -79,10 +82,11 @@ export const safetyEn = {
   tooMany: (known: number, all: number, protocol: string, tolerance: number) =>
     `${known} of ${all} nodes ${plural(known, 'is', 'are')} known to be Byzantine; ${protocol} tolerates ${tolerance === 0 ? 'none' : `f = ${tolerance}`}`,
   tolerance: (byzantineNodes: number) =>
-    byzantineNodes === 0 ? 'This cluster tolerates no Byzantine nodes.' : `This cluster tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
+    byzantineNodes === 0
+      ? 'This cluster tolerates no Byzantine nodes.'
+      : `This cluster tolerates f = ${counted(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
   /** Gives only a count. The evidence panel names the nodes on request. */
-  leftOut: (count: number) =>
-    `Reports from ${counted(count, 'known Byzantine node')} are ignored.`,
+  leftOut: (count: number) => `Reports from ${counted(count, 'known Byzantine node')} are ignored.`,
   andMore: (more: number) => `And ${more} more.`,
   show: (who: string) => `Show on ${who}`,
   reasons: {
@@ -101,7 +105,8 @@ export const safetyEn = {
       `At sequence number ${number} in view ${view}, ${joinNames(one)} prepared a different request than ${joinNames(other)}.`,
     committed: (sequence: string, one: readonly string[], other: readonly string[]) =>
       `At sequence number ${sequence}, ${joinNames(one)} committed a different request than ${joinNames(other)}.`,
-    inOrder: (me: string, now: string, before: string) => `${me} applied entry ${now} directly after entry ${before}.`,
+    inOrder: (me: string, now: string, before: string) =>
+      `${me} applied entry ${now} directly after entry ${before}.`,
     epoch: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,
     twice: (me: string, _what: string) => `${me} delivered the same broadcast twice.`,
     content: (one: readonly string[], other: readonly string[]) =>

@@ -69,21 +69,25 @@ export const safetyKo: typeof safetyEn = {
   toNow: '현재로',
   nameOf: (invariant) => names[invariant] ?? invariant,
   sentenceOf: (invariant, english) => sentences[invariant] ?? english,
-  verdicts: { holds: '유지', broken: '위반', untold: '아직 판단 불가' },
+  verdicts: { holds: '유지', broken: '위반', unchecked: '아직 판단 불가' },
   allHold: (all) => `불변식(invariant) ${all}개가 모두 유지됩니다`,
   someHold: (some, all) => `불변식 ${all}개 중 ${some}개가 유지되고, 나머지는 아직 판단할 수 없습니다`,
   someViolated: (some, all) => `불변식 ${all}개 중 ${some}개가 위반되었습니다`,
   uncheckable: '검사할 수 없습니다',
   incomplete: (missing) => `위반은 없지만 보고 ${missing}개가 빠졌습니다`,
   unless: (who, tolerated, all) =>
-    who.length === 0 ? `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘습니다` : `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘거나, ${who.join(' 또는 ')}의 보고가 거짓입니다`,
+    who.length === 0
+      ? `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘습니다`
+      : `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘거나, ${who.join(' 또는 ')}의 보고가 거짓입니다`,
   eitherWay: (who) =>
     `비잔틴 노드가 다른 노드를 속였거나, ${who.length === 0 ? '여러 노드' : who.join(' 또는 ')}의 보고가 거짓입니다`,
   clocks: '리스는 시계 오차가 작아야 안전한데, 오차가 큰 시계가 있습니다',
   tooMany: (known, all, protocol, tolerated) =>
     `노드 ${all}개 중 ${known}개가 비잔틴으로 밝혀졌고, ${josa(protocol, '은/는')} ${tolerated === 0 ? '하나도 견디지 못합니다' : `f = ${tolerated}개까지 견딥니다`}`,
   tolerance: (byzantineNodes) =>
-    byzantineNodes === 0 ? '이 클러스터는 비잔틴 노드를 견디지 못합니다.' : `이 클러스터는 비잔틴 노드를 f = ${byzantineNodes}개까지 견딥니다(n ≥ 3f + 1).`,
+    byzantineNodes === 0
+      ? '이 클러스터는 비잔틴 노드를 견디지 못합니다.'
+      : `이 클러스터는 비잔틴 노드를 f = ${byzantineNodes}개까지 견딥니다(n ≥ 3f + 1).`,
   leftOut: (count) => `비잔틴으로 밝혀진 노드 ${count}개의 보고는 제외했습니다.`,
   andMore: (more) => `외 ${more}건.`,
   show: (who) => `${who}에서 보기`,
@@ -103,7 +107,8 @@ export const safetyKo: typeof safetyEn = {
       `뷰 ${view}, 순번 ${number}에서 ${josa(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
     committed: (sequence, one, other) =>
       `순번 ${sequence}에서 ${josa(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 것과 다릅니다.`,
-    inOrder: (me, now, before) => `${josa(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
+    inOrder: (me, now, before) =>
+      `${josa(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
     epoch: (me, before, now) => `${josa(me, '이/가')} ${before}에서 ${josa(now, '으로/로')} 되돌아갔습니다.`,
     twice: (me) => `${josa(me, '이/가')} 같은 메시지를 두 번 전달했습니다.`,
     content: (one, other) =>

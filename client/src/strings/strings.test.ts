@@ -7,7 +7,7 @@ import { notesEn } from './notes.en.js';
 import { notesKo } from './notes.ko.js';
 import { runEn } from './run.en.js';
 import { runKo } from './run.ko.js';
-import { markName, splitSentence, markQuote } from './sentence.js';
+import { markName, markQuote, splitSentence } from './sentence.js';
 
 /**
  * Lists the key path of every string or function. Skips PBFT's message names, which only Korean translates.
@@ -48,7 +48,9 @@ describe('UI strings', () => {
   it('say "its own client" when a node serves a lease read to itself', () => {
     const read = (client: string): string =>
       notesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
-    expect(read('Ada')).toBe('Ada used its lease to serve a read for its own client at entry 7, without a quorum.');
+    expect(read('Ada')).toBe(
+      'Ada used its lease to serve a read for its own client at entry 7, without a quorum.',
+    );
     expect(read('Jun')).toBe('Ada used its lease to serve a read for Jun at entry 7, without a quorum.');
   });
 

@@ -1,5 +1,5 @@
 import { summarizeNames } from './names.en.js';
-import { counted, type Notes, plural, reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
+import { counted, emitterNames, type Notes, nodeNameIn, plural, reasonText, text } from './sentence.js';
 
 /** Reasons for entering the election phase. */
 const reasons: { readonly [reason: string]: string } = {
@@ -16,7 +16,8 @@ const reasons: { readonly [reason: string]: string } = {
 
 /** English sentence for each ZAB note code. */
 export const zabNotesEn = {
-  looking: (me, d, name) => `${summarizeNames(emitterNames(me, d, name))} entered the election phase: ${reasonText(reasons, d)}.`,
+  looking: (me, d, name) =>
+    `${summarizeNames(emitterNames(me, d, name))} entered the election phase: ${reasonText(reasons, d)}.`,
   'votes-for': (me, d, name) =>
     `Election: ${summarizeNames(emitterNames(me, d, name))} voted for ${nodeNameIn(d, 'to', name)} (epoch ${text(d, 'epoch')}, last zxid ${text(d, 'zxid')}).`,
   'would-lead': (me) => `${me} is the prospective leader and starts the discovery phase.`,

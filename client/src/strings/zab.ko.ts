@@ -1,6 +1,6 @@
 import { josa } from './josa.js';
 import { summarizeNames } from './names.ko.js';
-import { reasonText, emitterNames, text, nodeNameIn } from './sentence.js';
+import { emitterNames, nodeNameIn, reasonText, text } from './sentence.js';
 import type { zabNotesEn } from './zab.en.js';
 
 const reasons: { readonly [reason: string]: string } = {

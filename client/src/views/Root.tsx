@@ -1,8 +1,8 @@
 import { useEffect } from 'preact/hooks';
 import { usesRelay } from '../api/link-path.js';
-import { language, strings, formatDateTime } from '../strings/index.js';
+import { formatDateTime, language, strings } from '../strings/index.js';
 import type { App, AppError } from './app.js';
-import { HomePage } from './front/Front.js';
+import { HomePage } from './home/HomePage.js';
 import { keepScreenAwake } from './keep-awake.js';
 import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';

@@ -2,15 +2,15 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { Fault } from '@quorate/shared/faults';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type {
-  ProjectorOverlay,
   Evidence,
   GroupInfo,
+  ProjectorOverlay,
+  ProjectorReplay,
   QuorateApi,
   QuorateErrorCode,
-  ProjectorReplay,
   RoomInfo,
-  TraceScope,
   Status,
+  TraceScope,
 } from '../api/types.js';
 import type { NodeFailure } from '../node/index.js';
 import type { RecordedRun } from '../recordings/index.js';
@@ -105,7 +105,11 @@ export interface PlaygroundNavigation {
 /**
  * A user's action in the playground, recorded as a call to the `quorate` API such as `crash` or `faults.add`.
  */
-export type PlaygroundAction = { readonly atMs: number; readonly action: string; readonly given: readonly unknown[] };
+export type PlaygroundAction = {
+  readonly atMs: number;
+  readonly action: string;
+  readonly given: readonly unknown[];
+};
 
 /** The `App` for one branch of a playground run. */
 export interface BranchApp extends App {

@@ -1,26 +1,26 @@
 export type {
   ActiveFault,
-  PlaygroundNavigation,
+  AnswerGrade,
   AnswerTable,
   App,
-  PlaygroundBranch,
-  PlaygroundAction,
+  AppError,
+  AppNotice,
   ChallengeControls,
   ChallengeState,
   FreePlaygroundControls,
-  AnswerGrade,
-  StoredIdentity,
-  AppNotice,
-  AppError,
+  PlaygroundAction,
+  PlaygroundBranch,
   PlaygroundControls,
+  PlaygroundNavigation,
+  StoredIdentity,
 } from './app.js';
-export type { QuizState } from './be-node/BeNode.js';
-export { mountQuiz } from './be-node/mount.js';
-export { showTimelinePosition, viewedTimelinePosition } from './branches/looked-at.js';
-export { type NetworkCheckPage, mountNetworkCheck } from './check/mount.js';
-export { keepScreenAwake, canKeepScreenOn } from './keep-awake.js';
+export { showTimelinePosition, viewedTimelinePosition } from './branches/viewed-position.js';
+export { canKeepScreenOn, keepScreenAwake } from './keep-awake.js';
 export { mountApp } from './mount.js';
-export { onFileDropped } from './parts/dropped.js';
+export { mountNetworkCheck, type NetworkCheckPage } from './network-check/mount.js';
+export { onFileDropped } from './parts/file-drop.js';
+export { mountQuiz } from './quiz/mount.js';
+export type { QuizState } from './quiz/QuizPage.js';
 export { mountRecordingViewer } from './recorded/mount.js';
 export type { RecordingLoader } from './recorded/RecordedPage.js';
 export { RecordedScreen } from './recorded/recorded-screen.js';

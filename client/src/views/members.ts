@@ -1,19 +1,19 @@
 import type { Observation, ProtocolKind } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
-import type { GroupInfo, Status, ByzantineStrategy, TabInfo } from '../api/types.js';
-import { paxosStateOf } from '../story/index.js';
+import { findManifest } from '@quorate/shared/manifest';
+import type { ByzantineStrategy, GroupInfo, Status, TabInfo } from '../api/types.js';
+import { paxosStateOf } from '../narration/index.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
 import type { ActiveFault } from './app.js';
-import { redact } from './cover/written.js';
-import { findBlockingSequence } from './model/lacking.js';
-import { isIsolated, isUp, type NodeAppearance, leaderOf, appearanceOf } from './model/looks.js';
+import { agreementViolationOf } from './cluster/violation.js';
+import { findBlockingSequence } from './model/blocking-sequence.js';
+import { appearanceOf, isIsolated, isUp, leaderOf, type NodeAppearance } from './model/node-appearance.js';
 import { newNodeView } from './model/reduce.js';
 import { emptyViewState, type NodeView, type ViewState } from './model/state.js';
 import { isTabRunning } from './model/waiting.js';
-import { protocolTermsOf } from './parts/protocol-words.js';
-import { type ProtocolProfile, profileOf, epochColourIndex } from './protocols.js';
+import { protocolTermsOf } from './parts/protocol-terms.js';
+import { epochColourIndex, type ProtocolProfile, profileOf } from './protocol-profiles.js';
+import { redact } from './redaction/redact.js';
 import { type Screen, useScreen } from './screen.js';
-import { agreementViolationOf } from './stage/violation.js';
 
 /**
  * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
@@ -122,7 +122,9 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   // A challenge has a single user, so Byzantine nodes are never secret there.
   const isKnown = (screen.app.playground?.challenge ?? null) !== null;
   const revealed =
-    screen.app.room.value?.byzantineNodes.filter((byzantineNode) => byzantineNode.node === id && (byzantineNode.revealed || isKnown)) ?? [];
+    screen.app.room.value?.byzantineNodes.filter(
+      (byzantineNode) => byzantineNode.node === id && (byzantineNode.revealed || isKnown),
+    ) ?? [];
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );
@@ -169,8 +171,10 @@ export function memberStateText(member: ClusterMember): string {
       ? roleWord
       : words.asks(roleWord, observation.epoch, countYesVotes(observation), needed);
   const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : voting;
-  const changing = membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
-  const missingSequence = member.missingSequence === null ? [] : [text.divergence.lacksShort(member.missingSequence)];
+  const changing =
+    membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
+  const missingSequence =
+    member.missingSequence === null ? [] : [text.divergence.lacksShort(member.missingSequence)];
   const paxosText = observation === null || !isUp(member.look) ? '' : ballotsText(member, observation);
   const isRole = member.look === 'running' || member.look === 'candidate';
   const does = paxosText !== '' ? paxosText : isRole ? roleText : looks;
@@ -186,10 +190,20 @@ export function memberStateText(member: ClusterMember): string {
         ? text.byzantine.byzantine
         : text.byzantine.state(named(member.byzantineStrategies));
   const pastText = member.pastStrategies.length === 0 ? '' : text.byzantine.was(named(member.pastStrategies));
-  const correctText = pastText === '' || member.byzantineStrategies !== null ? '' : text.byzantine.wasByzantine;
+  const correctText =
+    pastText === '' || member.byzantineStrategies !== null ? '' : text.byzantine.wasByzantine;
   const clock = member.clockRate === 1 ? '' : text.faults.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];
   // The Byzantine label comes first, because a narrow label truncates the end.
-  return [byzantineText, correctText, first, clock, more, pastText, changing, member.isSelf ? text.common.you : '']
+  return [
+    byzantineText,
+    correctText,
+    first,
+    clock,
+    more,
+    pastText,
+    changing,
+    member.isSelf ? text.common.you : '',
+  ]
     .filter((part) => part !== '')
     .join(' · ');
 }
@@ -203,9 +217,7 @@ function ballotsText({ profile }: ClusterMember, observation: Observation): stri
   const text = runStrings.value.ballots;
   const { isAcceptor, promised, accepted, chosen } = paxosStateOf(observation);
   if (isAcceptor)
-    return promised === 0
-      ? ''
-      : text.state(promised, accepted === null ? null : redact(accepted.value.text));
+    return promised === 0 ? '' : text.state(promised, accepted === null ? null : redact(accepted.value.text));
   return chosen === null ? '' : text.learned(redact(chosen.text));
 }
 

@@ -2,7 +2,7 @@ import './styles/index.css';
 import { render } from 'preact';
 import { restoreLanguage } from '../strings/index.js';
 import type { App } from './app.js';
-import { installKeyboardShortcuts } from './keys.js';
+import { installKeyboardShortcuts } from './keyboard-shortcuts.js';
 import { Root } from './Root.js';
 import { screenOf } from './screens.js';
 import { applyTheme, theme } from './theme.js';

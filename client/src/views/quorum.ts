@@ -1,6 +1,6 @@
 import { byzantineQuorum, majority } from '@quorate/shared/core';
 import { votersWithoutMajority } from '../api/majorities.js';
-import type { QuorumConfig } from '../story/index.js';
+import type { QuorumConfig } from '../narration/index.js';
 import { isTabRunning } from './model/waiting.js';
 import type { Screen } from './screen.js';
 

@@ -5,6 +5,9 @@ import { reduceRuns } from './model/reduce-runs.js';
  * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
  * page has joined a room.
  */
-export const reducers = { reduceRuns, newRecording: (run: string): TraceRecording => new TraceRecording(run) };
+export const reducers = {
+  reduceRuns,
+  newRecording: (run: string): TraceRecording => new TraceRecording(run),
+};
 
 export type Reducers = typeof reducers;

@@ -1,23 +1,23 @@
 import './styles/run.css';
 
-/** The entry point of the lazy chunk with the screens of a run, none of which is needed to join a room. */
-export { PollResolver as PollResolver } from './ask/Answering.js';
-export { PollBar as PollBar } from './ask/AskedBar.js';
-export { NewPollForm as NewPollForm } from './ask/AskOwn.js';
-export { PollPage as PollPage } from './ask/QuestionPage.js';
-export { enableRedaction } from './cover/written.js';
-export { PlaygroundSetup as PlaygroundSetup } from './exercise/ClassSize.js';
-export { ChallengePage as ChallengePage } from './exercise/Exercise.js';
+export { ChallengePage } from './challenge/ChallengePage.js';
+export { PlaygroundSetup } from './challenge/PlaygroundSetup.js';
+export { ClusterView } from './cluster/ClusterView.js';
 export { GroupPreview } from './lobby/GroupChoice.js';
-export { MeshDiagram as MeshDiagram } from './lobby/Mesh.js';
-export { PermissionsEditor as PermissionsEditor } from './lobby/RulesToSet.js';
+export { MeshDiagram } from './lobby/Mesh.js';
+export { PermissionsEditor } from './lobby/PermissionsEditor.js';
 export { StartPanel } from './lobby/StartPanel.js';
-export { MyNode } from './mine/MyNode.js';
+export { MyNode } from './my-node/MyNode.js';
 export { EvidenceList } from './parts/EvidenceList.js';
-export { ShortcutList as ShortcutList } from './parts/Keys.js';
 export { RefusedList } from './parts/RefusedList.js';
 export { RoomNotices } from './parts/RoomNotices.js';
+export { ShortcutList } from './parts/ShortcutList.js';
+export { NewPollForm } from './polls/NewPollForm.js';
+export { PollBar } from './polls/PollBar.js';
+export { PollPage } from './polls/PollPage.js';
+/** The entry point of the lazy chunk with the screens of a run, none of which is needed to join a room. */
+export { PollResolver } from './polls/PollResolver.js';
+export { ProjectorView } from './projector/ProjectorView.js';
+export { ReplayFollower } from './projector/ReplayFollower.js';
+export { enableRedaction } from './redaction/redact.js';
 export { reducers } from './reducers.js';
-export { ClusterView as ClusterView } from './stage/Stage.js';
-export { ReplayFollower as ReplayFollower } from './wall/Replays.js';
-export { ProjectorView as ProjectorView } from './wall/Wall.js';

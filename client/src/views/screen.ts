@@ -1,6 +1,6 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import { commandText } from '@quorate/shared/store';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -10,24 +10,24 @@ import type {
   CommandResult,
   GroupInfo,
   PollInfo,
+  PresetValues,
   QuorateErrorCode,
   SafetyReport,
   TabInfo,
-  PresetValues,
 } from '../api/types.js';
-import { loadPreference, savePreference } from '../choices.js';
-import { previousEventIndex, type ReplayRange, timeAtPosition } from '../story/index.js';
+import { previousEventIndex, type ReplayRange, timeAtPosition } from '../narration/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
 import { language, strings } from '../strings/index.js';
 import type { ActiveFault, App } from './app.js';
 import type { CommandCost } from './model/costs.js';
-import { leaderOf } from './model/looks.js';
+import { leaderOf } from './model/node-appearance.js';
 import { eligibleTabs } from './model/voters.js';
-import { abbreviateNames } from './parts/shorter.js';
-import { tabName } from './parts/tab-words.js';
-import { type ProtocolProfile, profileOf } from './protocols.js';
+import { abbreviateNames } from './parts/abbreviate.js';
+import { tabName } from './parts/tab-text.js';
+import { publishReplayToProjectors } from './projector/publish-replay.js';
+import { type ProtocolProfile, profileOf } from './protocol-profiles.js';
 import type { Reducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
-import { publishReplayToProjectors } from './wall/replayed.js';
 
 /** The names of the main screens inside a room. */
 export type ViewName = 'lobby' | 'stage' | 'mine';
@@ -527,12 +527,16 @@ export class Screen {
 
   /** Returns the index of the timeline event before the displayed time, or null if there is none. */
   previousEventIndex(): number | null {
-    return previousEventIndex(this.store.timelineView.value.narration.events, this.store.past.shown.value?.clusterMs ?? null);
+    return previousEventIndex(
+      this.store.timelineView.value.narration.events,
+      this.store.past.shown.value?.clusterMs ?? null,
+    );
   }
 
   stepBack(): void {
     const before = this.previousEventIndex();
-    if (before !== null) this.showTime(timeAtPosition(this.store.timelineView.peek().narration.events, before, 0));
+    if (before !== null)
+      this.showTime(timeAtPosition(this.store.timelineView.peek().narration.events, before, 0));
   }
 
   /** Replays the time that led up to a timeline event in slow motion, here and on projector views. */
@@ -544,7 +548,12 @@ export class Screen {
 
   #pauseForHistory(): void {
     const { quorate } = this.app;
-    if (this.store.past.shown.peek() === null && this.canControlCluster && this.isRunActive && !quorate.status().paused) {
+    if (
+      this.store.past.shown.peek() === null &&
+      this.canControlCluster &&
+      this.isRunActive &&
+      !quorate.status().paused
+    ) {
       this.#isPausedForPast = true;
       this.act(() => quorate.pause(this.run));
     }
@@ -592,7 +601,9 @@ export class Screen {
       if (this.lastMessage.value === first) this.lastMessage.value = { text, outcome };
     };
     this.lastMessage.value = first;
-    this.#broadcastOrPropose(text).then(settle, (error: unknown) => settle({ type: 'error', message: errorText(error) }));
+    this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
+      settle({ type: 'error', message: errorText(error) }),
+    );
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { RoomInfo } from '../api/types.js';
 import type { App } from './app.js';
-import { ErrorGuard } from './guard.js';
+import { ErrorGuard } from './error-guard.js';
 import { type Reducers, reducers } from './reducers.js';
 import { type RenderFrame, ViewStore } from './store.js';
 
@@ -137,7 +137,10 @@ test('shows a node as crashed after its tab is removed from the room', async () 
   room.value = withTabs('n2');
   store.requestRedraw();
   await draw();
-  expect([...store.panels.value.nodes.values()]).toMatchObject([{ nodeState: 'crashed' }, { nodeState: 'running' }]);
+  expect([...store.panels.value.nodes.values()]).toMatchObject([
+    { nodeState: 'crashed' },
+    { nodeState: 'running' },
+  ]);
 });
 
 test('shows the current state of another run as soon as it is selected', async () => {

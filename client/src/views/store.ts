@@ -2,16 +2,16 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { RoomInfo } from '../api/types.js';
-import type { TimelineEvent } from '../story/index.js';
+import type { TimelineEvent } from '../narration/index.js';
 import type { App } from './app.js';
 import { DrawBudget } from './draw-budget.js';
-import { ErrorGuard } from './guard.js';
+import { ErrorGuard } from './error-guard.js';
 import { clusterTimeAt } from './model/clock.js';
 import type { RunViews } from './model/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './model/state.js';
 import { isTabRunning } from './model/waiting.js';
-import { TimeTravel } from './past.js';
 import type { Reducers } from './reducers.js';
+import { TimeTravel } from './time-travel.js';
 
 /**
  * The input for drawing one animation frame: the view state and the displayed time. During a replay,
@@ -150,7 +150,8 @@ export class ViewStore {
     const paint = (): number => requestAnimationFrame(() => this.#paint());
     const { timeScale } = this.#view.clock;
     // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
-    const waitMs = timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
+    const waitMs =
+      timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { countFalseSuspicions, lastReceivedMs, fixedTimeoutSuspicionMs } from './fixed-timeout.js';
-import type { DetectorObservation } from './seen.js';
+import { countFalseSuspicions, fixedTimeoutSuspicionMs, lastReceivedMs } from './fixed-timeout.js';
+import type { DetectorObservation } from './observations.js';
 
 const received = (atMs: number, node = 'a'): DetectorObservation => ({ atMs, what: 'received', node });
 const ended: DetectorObservation = { atMs: 1_700, what: 'link-ended', node: 'a' };

@@ -1,4 +1,4 @@
-import type { DetectorObservation } from './seen.js';
+import type { DetectorObservation } from './observations.js';
 
 /**
  * A textbook fixed-timeout failure detector, evaluated on the message arrivals that were recorded for the
@@ -24,7 +24,11 @@ export function fixedTimeoutSuspicionMs(
 }
 
 /** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
-export function lastReceivedMs(seen: readonly DetectorObservation[], node: string, untilMs: number): number | null {
+export function lastReceivedMs(
+  seen: readonly DetectorObservation[],
+  node: string,
+  untilMs: number,
+): number | null {
   return (
     seen.findLast((one) => one.node === node && one.what === 'received' && one.atMs < untilMs)?.atMs ?? null
   );

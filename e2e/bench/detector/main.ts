@@ -2,7 +2,7 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { type RunningServer, startServer } from '../../support/server.js';
 import { createProfile, describeMachine, type MachineInfo } from '../browser.js';
-import { measureDetection } from './endings.js';
+import { measureDetection } from './failures.js';
 import { observeQuietPeriod } from './quiet.js';
 import { type ConditionResult, formatDetectorTable } from './report.js';
 import { BenchRoom } from './room.js';
@@ -30,7 +30,10 @@ function log(text: string): void {
   process.stderr.write(`${text}\n`);
 }
 
-async function measure(server: RunningServer, size: Size): Promise<readonly [MachineInfo, readonly ConditionResult[]]> {
+async function measure(
+  server: RunningServer,
+  size: Size,
+): Promise<readonly [MachineInfo, readonly ConditionResult[]]> {
   const profile = await createProfile();
   try {
     const context = await profile.context();
@@ -83,7 +86,9 @@ async function main(args: readonly string[]): Promise<void> {
     const [machine, conditions] = await measure(server, values.quick ? sizes.quick : sizes.full);
     const { browser, cores, cpu, loadBefore, date } = machine;
     const head = `${date}, ${browser}, ${cores} cores (${cpu}), load before ${loadBefore.toFixed(2)}; times are median / worst`;
-    const text = values.json ? JSON.stringify({ machine, conditions }) : `${head}\n\n${formatDetectorTable(conditions)}`;
+    const text = values.json
+      ? JSON.stringify({ machine, conditions })
+      : `${head}\n\n${formatDetectorTable(conditions)}`;
     process.stdout.write(`${text}\n`);
   } finally {
     await server.stop();

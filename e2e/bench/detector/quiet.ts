@@ -1,6 +1,6 @@
-import { nowMs } from './endings.js';
+import { nowMs } from './failures.js';
+import { type DetectorObservation, readObservations } from './observations.js';
 import { type BenchRoom, sleep } from './room.js';
-import { type DetectorObservation, readObservations } from './seen.js';
 
 /** Interval at which the traces are read. Each holds only a few thousand events. */
 const readEveryMs = 4_000;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DetectionResult, Detection } from './endings.js';
+import type { Detection, DetectionResult } from './failures.js';
 import { type ConditionResult, equalTimeoutMs, formatDetectorTable } from './report.js';
 
 const detection = (suspectedMs: number, lastMessageMs: number, more: Partial<Detection> = {}): Detection => ({

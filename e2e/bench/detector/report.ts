@@ -1,5 +1,5 @@
 import { summarise } from '../statistics.js';
-import type { DetectionResult, Detection } from './endings.js';
+import type { Detection, DetectionResult } from './failures.js';
 import { countFalseSuspicions } from './fixed-timeout.js';
 import type { QuietPeriod } from './quiet.js';
 

@@ -2,7 +2,7 @@ import { readlinkSync } from 'node:fs';
 import path from 'node:path';
 import { type BrowserContext, chromium } from '@playwright/test';
 import { browserOptions } from '../browser.js';
-import { freePorts, type ChildProcesses, fetchText } from './processes.js';
+import { type ChildProcesses, fetchText, freePorts } from './processes.js';
 
 /**
  * Starts a Chromium in which background tabs are hidden. In a browser that Playwright launches, all tabs
@@ -15,7 +15,10 @@ export async function startChromium(processes: ChildProcesses): Promise<BrowserC
   const own = ['--headless=new', `--remote-debugging-port=${port}`, `--user-data-dir=${profile}`];
   processes.start(executablePath, [...args, ...own, 'about:blank']);
   const url = `http://127.0.0.1:${port}`;
-  await processes.until(async () => (await fetchText(`${url}/json/version`)) !== '', 'the browser has started');
+  await processes.until(
+    async () => (await fetchText(`${url}/json/version`)) !== '',
+    'the browser has started',
+  );
   // Chromium creates its singleton socket outside the profile, where the path is short enough.
   processes.removeOnExit(path.dirname(readlinkSync(path.join(profile, 'SingletonSocket'))));
   const options = { noDefaults: true, artifactsDir: processes.folder };

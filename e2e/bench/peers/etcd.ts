@@ -1,11 +1,15 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import path from 'node:path';
-import { freePorts, type ChildProcesses, fetchText } from './processes.js';
+import { type ChildProcesses, fetchText, freePorts } from './processes.js';
 import type { ComparedSystem } from './writes.js';
 
 /** Starts an etcd cluster of `count` members with default settings and connects to its leader. */
-export async function startEtcd(processes: ChildProcesses, program: string, count: number): Promise<ComparedSystem> {
+export async function startEtcd(
+  processes: ChildProcesses,
+  program: string,
+  count: number,
+): Promise<ComparedSystem> {
   const ports = await freePorts(2 * count);
   const members = Array.from({ length: count }, (_, i) => ({
     name: `etcd-${i + 1}`,

@@ -4,7 +4,7 @@ import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../../client/src/api/types.js';
 import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
-import { tolerantTimeouts, type Tab } from '../../support/tabs.js';
+import { type Tab, tolerantTimeouts } from '../../support/tabs.js';
 import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
@@ -13,9 +13,9 @@ import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js
 import { summarise } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
-import { findProgram, ChildProcesses } from './processes.js';
+import { ChildProcesses, findProgram } from './processes.js';
 import type { SystemComparison } from './report.js';
-import { measureSystemWrites, type ComparedSystem, type WriteResult } from './writes.js';
+import { type ComparedSystem, measureSystemWrites, type WriteResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
 /**
@@ -33,7 +33,10 @@ type Logger = (text: string) => void;
  * Compares Raft with etcd and ZAB with ZooKeeper, and measures the bare replication loop before and after.
  * Only one system runs at a time. Throws `UsageError` if a required program is missing.
  */
-export async function compareWithOtherSystems({ tabs, size }: PeersOptions, log: Logger): Promise<SystemComparison> {
+export async function compareWithOtherSystems(
+  { tabs, size }: PeersOptions,
+  log: Logger,
+): Promise<SystemComparison> {
   const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
   const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>

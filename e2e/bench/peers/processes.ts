@@ -71,7 +71,8 @@ export class ChildProcesses {
   }
 }
 
-const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean => exitCode === null && signalCode === null;
+const isRunning = ({ exitCode, signalCode }: ChildProcess): boolean =>
+  exitCode === null && signalCode === null;
 
 /**
  * Returns the path of a program, searching PATH and then `debianFolder`. Throws a `UsageError` that names the
@@ -96,7 +97,8 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 
 function portOf(server: Server): number {
   const address = server.address();
-  if (address === null || typeof address === 'string') throw new Error('The server is not listening on a TCP port.');
+  if (address === null || typeof address === 'string')
+    throw new Error('The server is not listening on a TCP port.');
   return address.port;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { summarise } from '../statistics.js';
-import { type SystemComparison, formatComparisonJson, formatComparisonReport } from './report.js';
+import { formatComparisonJson, formatComparisonReport, type SystemComparison } from './report.js';
 import type { WriteResult } from './writes.js';
 
 const machine = {

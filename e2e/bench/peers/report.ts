@@ -1,5 +1,5 @@
 import type { MachineInfo } from '../browser.js';
-import { alignColumns, formatMs, formatRate, formatMachine } from '../report-parts.js';
+import { alignColumns, formatMachine, formatMs, formatRate } from '../report-parts.js';
 import type { WriteResult } from './writes.js';
 
 export type SystemComparison = {
@@ -37,11 +37,7 @@ export function formatComparisonReport({ machine, tabs, size, bare, pairs }: Sys
   ].join('\n');
 }
 
-function rowOf(
-  figures: WriteResult,
-  peer: WriteResult | null,
-  bare: WriteResult | null,
-): readonly string[] {
+function rowOf(figures: WriteResult, peer: WriteResult | null, bare: WriteResult | null): readonly string[] {
   const { name, elections, latency } = figures;
   const cells = (figure: string, kind: keyof Ratios): readonly string[] => [
     figure,

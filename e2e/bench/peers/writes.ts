@@ -34,7 +34,10 @@ const value = 'v'.repeat(valueBytes);
  * Runs the workload of `commits.ts` against another system, with the same warm-up, counts and value size.
  * Closes the connection afterwards.
  */
-export async function measureSystemWrites({ name, put, close }: ComparedSystem, size: BenchSize): Promise<WriteResult> {
+export async function measureSystemWrites(
+  { name, put, close }: ComparedSystem,
+  size: BenchSize,
+): Promise<WriteResult> {
   await putConcurrently(put, size.warmUpMs);
   await putSequentially(put, size.warmUp);
   const tookMs = await putSequentially(put, size.commits);

@@ -1,6 +1,12 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { connectRequest, createRequest, MessageFramer, parseReplyHeader, setDataRequest } from './zookeeper-wire.js';
+import {
+  connectRequest,
+  createRequest,
+  MessageFramer,
+  parseReplyHeader,
+  setDataRequest,
+} from './zookeeper-wire.js';
 
 /**
  * The longest session timeout that a server with two-second ticks allows. This client sends no pings, so it

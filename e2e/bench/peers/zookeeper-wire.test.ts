@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
-import { connectRequest, createRequest, MessageFramer, parseReplyHeader, setDataRequest } from './zookeeper-wire.js';
+import {
+  connectRequest,
+  createRequest,
+  MessageFramer,
+  parseReplyHeader,
+  setDataRequest,
+} from './zookeeper-wire.js';
 
 /** Parses hexadecimal bytes, ignoring spaces. */
 const bytes = (hex: string): Buffer => Buffer.from(hex.replaceAll(' ', ''), 'hex');

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { freePorts, type ChildProcesses } from './processes.js';
+import { type ChildProcesses, freePorts } from './processes.js';
 import { benchKeys, type ComparedSystem } from './writes.js';
 import { ZookeeperClient } from './zookeeper-client.js';
 

@@ -1,4 +1,4 @@
-import { DiskError, type DiskUnderTest, diskAcceptanceCases } from '@quorate/shared/host';
+import { DiskError, type DiskUnderTest, diskAcceptanceCases } from '@quorate/shared/runtime';
 import { hasDisk, removeDisk } from '../../../client/src/node/disk/index.js';
 import type { DiskKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
@@ -65,7 +65,13 @@ const harness = {
    * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
    * the error code.
    */
-  hold: async (slot: number, kind: DiskKind, nodeId: string, generation: number | null, mustExist = false) => {
+  hold: async (
+    slot: number,
+    kind: DiskKind,
+    nodeId: string,
+    generation: number | null,
+    mustExist = false,
+  ) => {
     const disk = new RemoteDisk();
     held.set(slot, disk);
     try {

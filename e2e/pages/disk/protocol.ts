@@ -1,4 +1,4 @@
-import type { DiskErrorCode, DiskStats, StoredContents, StoredOp } from '@quorate/shared/host';
+import type { DiskErrorCode, DiskStats, StoredContents, StoredOp } from '@quorate/shared/runtime';
 
 export type DiskKind = 'opfs' | 'indexeddb' | 'any';
 

@@ -1,5 +1,5 @@
-import { type Disk, DiskError, type StoredContents, type StoredOp } from '@quorate/shared/host';
-import type { DiskResponse, FromWorker, DiskKind, DiskRequest, ToWorker } from './protocol.js';
+import { type Disk, DiskError, type StoredContents, type StoredOp } from '@quorate/shared/runtime';
+import type { DiskKind, DiskRequest, DiskResponse, FromWorker, ToWorker } from './protocol.js';
 
 /** A proxy for a disk that runs in its own worker, so that tests can kill it. */
 export class RemoteDisk implements Disk {
@@ -15,7 +15,12 @@ export class RemoteDisk implements Disk {
     };
   }
 
-  start(kind: DiskKind, nodeId: string, generation: number | null = null, mustExist = false): Promise<DiskResponse> {
+  start(
+    kind: DiskKind,
+    nodeId: string,
+    generation: number | null = null,
+    mustExist = false,
+  ): Promise<DiskResponse> {
     return this.ask({ call: 'start', kind, nodeId, generation, mustExist });
   }
 

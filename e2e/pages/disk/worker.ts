@@ -1,6 +1,6 @@
-import { type Disk, DiskError, type DiskStats } from '@quorate/shared/host';
+import { type Disk, DiskError, type DiskStats } from '@quorate/shared/runtime';
 import { openDisk, openIndexedDbDisk, openOpfsDisk } from '../../../client/src/node/disk/index.js';
-import type { DiskResponse, FromWorker, DiskRequest, ToWorker } from './protocol.js';
+import type { DiskRequest, DiskResponse, FromWorker, ToWorker } from './protocol.js';
 
 /* Worker that holds a disk for the test page, in the same way as the node worker. */
 let disk: (Disk & { stats(): DiskStats }) | null = null;

@@ -1,5 +1,5 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { SimulatedApp } from '../../../client/src/live/solo-app.js';
+import { SimulatedApp } from '../../../client/src/live/simulated-app.js';
 import { mountApp } from '../../../client/src/views/index.js';
 
 /*

@@ -1,12 +1,16 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { removeDisk } from '../../../client/src/node/disk/index.js';
 import {
-  type IdentityClaim,
   type ClaimOptions,
   claimIdentity,
   createIdentity,
+  type IdentityClaim,
 } from '../../../client/src/node/identity/claim.js';
-import { forgetIdentity, IdentityInUseError, listStoredIdentities } from '../../../client/src/node/identity/kept.js';
+import {
+  forgetIdentity,
+  IdentityInUseError,
+  listStoredIdentities,
+} from '../../../client/src/node/identity/stored-identities.js';
 import { nodeIdOf, verify } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 

@@ -1,10 +1,10 @@
 import {
   type FromWorker,
-  headerBytes,
-  type RoundTripJob,
-  type JobResult,
   frameKinds,
+  headerBytes,
+  type JobResult,
   type OutFrame,
+  type RoundTripJob,
   type ToWorker,
 } from './protocol.js';
 

@@ -1,6 +1,6 @@
 import { browserPorts, createMesh, type SignalPort } from '../../../client/src/mesh/index.js';
 import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
-import type { FromWorker, RoundTripJob, JobResult, ToWorker } from './protocol.js';
+import type { FromWorker, JobResult, RoundTripJob, ToWorker } from './protocol.js';
 
 /*
  * Benchmark page for the baseline, opened as `/?id=NODE`. It uses Quorate's mesh and a worker that only
@@ -89,7 +89,8 @@ const harness = {
   /** Runs a job of round trips from this tab's worker to its peers' workers. */
   rounds: (job: RoundTripJob): Promise<JobResult> => runInWorker({ type: 'job', job }),
   /** Opens the worker's file, then appends and flushes `count` records of `bytes` each. */
-  flushes: (count: number, bytes: number): Promise<JobResult> => runInWorker({ type: 'flushes', count, bytes }),
+  flushes: (count: number, bytes: number): Promise<JobResult> =>
+    runInWorker({ type: 'flushes', count, bytes }),
 };
 
 export type QuorumHarness = typeof harness;

@@ -4,8 +4,8 @@ import { signalingLimits, signalingVersion } from '@quorate/shared/wire';
 import { type Attack, type AttackContext, oneOf, several } from './attack.js';
 import { exchange, oddHeaders } from './http-attacks.js';
 import {
-  enginePath,
   encodeWebSocketFrame,
+  enginePath,
   type Packet,
   PollingSession,
   requestText,
@@ -206,7 +206,10 @@ const oddFrames: Attack = async (context) => {
   const next = () =>
     oneOf<Uint8Array>(random, [
       () =>
-        encodeWebSocketFrame(pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]), randomBytes(random, 130)),
+        encodeWebSocketFrame(
+          pick(random, [0x00, 0x01, 0x02, 0x80, 0x81, 0x82, 0x88, 0x89, 0x8a]),
+          randomBytes(random, 130),
+        ),
       () => encodeWebSocketFrame(nextInt(random, 0, 0xff), '42["ping",{}]'),
       () => Buffer.concat(Array(500).fill(encodeWebSocketFrame(pick(random, [0x00, 0x89]), 'x'))),
       () => Uint8Array.of(0x81, 0xff, ...randomBytes(random, 12)),

@@ -115,7 +115,9 @@ export class WebSocketSession implements Session {
   }
 
   send(...packets: readonly Packet[]): Promise<void> {
-    const frames = packets.map((packet) => encodeWebSocketFrame(typeof packet === 'string' ? 0x81 : 0x82, packet));
+    const frames = packets.map((packet) =>
+      encodeWebSocketFrame(typeof packet === 'string' ? 0x81 : 0x82, packet),
+    );
     return this.connection.write(Buffer.concat(frames));
   }
 

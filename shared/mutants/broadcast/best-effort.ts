@@ -9,7 +9,7 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: "if (!addSequence(origin.received, sequence)) return;",
+        find: 'if (!addSequence(origin.received, sequence)) return;',
         replace: 'addSequence(origin.received, sequence);',
       },
     ],
@@ -65,7 +65,7 @@ const mutants: readonly Mutant[] = [
     edits: [
       {
         file: server,
-        find: "else advanceWatermark(origin.received, base - 1);",
+        find: 'else advanceWatermark(origin.received, base - 1);',
         replace: 'else advanceWatermark(origin.received, sequence - 1);',
       },
     ],

@@ -13,7 +13,7 @@ const messages: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/receipt/streams`,
-        find: "return stream !== null && rangesContain(stream.ranges, id.sequence);",
+        find: 'return stream !== null && rangesContain(stream.ranges, id.sequence);',
         replace: 'return stream === null && rangesContain([], id.sequence);',
       },
     ],
@@ -77,7 +77,7 @@ const messages: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/receipt/store`,
-        find: "while (store.order.length > options.storedMessagesMax ||",
+        find: 'while (store.order.length > options.storedMessagesMax ||',
         replace: 'while (',
       },
     ],
@@ -104,9 +104,13 @@ const messages: readonly Mutant[] = [
     breaks:
       'Messages of forgotten incarnations are not sent in repairs. (The mutant also lowers the incarnation and repair limits to two.)',
     edits: [
-      { file: `${folder}/limits`, find: "maxIncarnationsPerOrigin = 64", replace: 'maxIncarnationsPerOrigin = 2' },
-      { file: `${folder}/limits`, find: "maxRepairMessages = 64", replace: 'maxRepairMessages = 2' },
-      { file: `${folder}/receipt/streams`, find: "dropStreamMessages(store, streamId);", replace: '' },
+      {
+        file: `${folder}/limits`,
+        find: 'maxIncarnationsPerOrigin = 64',
+        replace: 'maxIncarnationsPerOrigin = 2',
+      },
+      { file: `${folder}/limits`, find: 'maxRepairMessages = 64', replace: 'maxRepairMessages = 2' },
+      { file: `${folder}/receipt/streams`, find: 'dropStreamMessages(store, streamId);', replace: '' },
     ],
     nodes: 5,
     maxSeeds: 40,
@@ -115,7 +119,9 @@ const messages: readonly Mutant[] = [
   {
     name: 'abandon-gaps-too-early',
     breaks: 'A gap is abandoned only when its messages can no longer arrive.',
-    edits: [{ file: `${folder}/limits`, find: "maxRangesPerStream = 4_096;", replace: 'maxRangesPerStream = 2;' }],
+    edits: [
+      { file: `${folder}/limits`, find: 'maxRangesPerStream = 4_096;', replace: 'maxRangesPerStream = 2;' },
+    ],
     nodes: 5,
     maxSeeds: 20,
     foundBy: ['agreement'],
@@ -125,8 +131,7 @@ const messages: readonly Mutant[] = [
 const tree: readonly Mutant[] = [
   {
     name: 'prune-nothing',
-    breaks:
-      'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
+    breaks: 'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -140,8 +145,7 @@ const tree: readonly Mutant[] = [
   },
   {
     name: 'prune-at-one-end',
-    breaks:
-      'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
+    breaks: 'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -155,8 +159,7 @@ const tree: readonly Mutant[] = [
   },
   {
     name: 'graft-without-a-link',
-    breaks:
-      'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
+    breaks: 'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
@@ -199,7 +202,7 @@ const overlay: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/plumtree/links`,
-        find: "removeFirst(tree.eager, node) || removeFirst(tree.lazy, node);",
+        find: 'removeFirst(tree.eager, node) || removeFirst(tree.lazy, node);',
         replace: 'removeFirst(tree.eager, node) || tree.lazy.includes(node);',
       },
     ],
@@ -209,8 +212,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'never-compare-views',
-    breaks:
-      'Keepalives and DISCONNECT keep the active views symmetric.',
+    breaks: 'Keepalives and DISCONNECT keep the active views symmetric.',
     edits: [
       {
         file: neighbours,
@@ -229,8 +231,7 @@ const overlay: readonly Mutant[] = [
   },
   {
     name: 'never-probe-lost-peers',
-    breaks:
-      'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
+    breaks: 'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
     edits: [
       { file: `${folder}/hyparview/repair`, find: 'if (membership.probeIn > 0) return;', replace: 'return;' },
     ],
@@ -258,7 +259,7 @@ const overlay: readonly Mutant[] = [
     edits: [
       {
         file: neighbours,
-        find: "isInActiveView(membership, from) || membership.active.length < options.activeViewMax;",
+        find: 'isInActiveView(membership, from) || membership.active.length < options.activeViewMax;',
         replace: 'isInActiveView(membership, from);',
       },
     ],

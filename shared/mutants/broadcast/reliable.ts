@@ -22,7 +22,8 @@ const durability: readonly Mutant[] = [
   },
   {
     name: 'acknowledge-before-durable',
-    breaks: 'A message is acknowledged only once it is on disk, because peers then stop sending it and count this copy.',
+    breaks:
+      'A message is acknowledged only once it is on disk, because peers then stop sending it and count this copy.',
     edits: [
       {
         file: `${folder}/store`,
@@ -55,7 +56,7 @@ const durability: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/reliable`,
-        find: "recoverFromDisk(state, event.disk); return onStart(step);",
+        find: 'recoverFromDisk(state, event.disk); return onStart(step);',
         replace: `recoverFromDisk(state, event.disk); onStart(step);
           if (state.options.uniform) for (const { delivered } of Object.values(state.origins)) { delivered.upTo = 0; delivered.ahead = []; }
           return;`,
@@ -157,7 +158,7 @@ const deliveries: readonly Mutant[] = [
     edits: [
       {
         file: delivery,
-        find: "if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;",
+        find: 'if (hasSequence(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
         replace: 'if (origin.writing.includes(sequence)) return true;',
       },
     ],
@@ -205,7 +206,7 @@ const deliveries: readonly Mutant[] = [
     edits: [
       {
         file: `${folder}/store`,
-        find: "if (index > state.durableIndex || !canDrop(state, entryAt(state, index))) break;",
+        find: 'if (index > state.durableIndex || !canDrop(state, entryAt(state, index))) break;',
         replace: 'if (index > state.durableIndex) break;',
       },
     ],

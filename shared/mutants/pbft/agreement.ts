@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal';
+const normal = 'consensus/pbft/normal-case';
 const slots = 'consensus/pbft/slots';
 const execution = 'consensus/pbft/execution';
 
@@ -117,7 +117,7 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: execution,
-        find: "const slot = state.slots[state.lastSubmitted + 1]; if (slot === undefined || !isCommitted",
+        find: 'const slot = state.slots[state.lastSubmitted + 1]; if (slot === undefined || !isCommitted',
         replace:
           'const slot = Object.values(state.slots).find((each) => each.sequence > state.lastSubmitted && isCommitted(state, each)); if (slot === undefined || !isCommitted',
       },
@@ -146,7 +146,7 @@ export const agreementMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/pbft/status',
-        find: "broadcast(step, createStatusMessage(state));",
+        find: 'broadcast(step, createStatusMessage(state));',
         replace: 'state.statusTicks = 0;',
       },
     ],

@@ -10,7 +10,7 @@ export const checkpointMutants: readonly Mutant[] = [
     edits: [
       {
         file: checkpointsFile,
-        find: "findCheckpointProof(state.group.quorum, Object",
+        find: 'findCheckpointProof(state.group.quorum, Object',
         replace: 'findCheckpointProof(state.group.quorum - 1, Object',
       },
     ],
@@ -58,7 +58,7 @@ export const checkpointMutants: readonly Mutant[] = [
       },
       {
         file: 'consensus/pbft/execution',
-        find: "return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;",
+        find: 'return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;',
         replace: 'return lastSubmitted - (lastSubmitted % options.checkpointInterval) > taken;',
       },
       {

@@ -10,7 +10,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: client,
-        find: "if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);",
+        find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);',
         replace: 'orderRead(step, sent);',
       },
     ],
@@ -52,7 +52,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/pbft/reads',
-        find: "state.installing !== null || state.lastSubmitted < state.readsFrom;",
+        find: 'state.installing !== null || state.lastSubmitted < state.readsFrom;',
         replace: 'state.installing !== null;',
       },
     ],

@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal';
+const normal = 'consensus/pbft/normal-case';
 const recovery = 'consensus/pbft/recovery';
 
 /** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
@@ -36,7 +36,8 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     name: 'commit-before-durable',
-    breaks: 'A replica persists the prepared certificate before sending COMMIT, because view changes must find it.',
+    breaks:
+      'A replica persists the prepared certificate before sending COMMIT, because view changes must find it.',
     edits: [
       {
         file: normal,
@@ -64,7 +65,8 @@ export const durabilityMutants: readonly Mutant[] = [
   },
   {
     name: 'new-view-before-durable',
-    breaks: 'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
+    breaks:
+      'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -96,7 +98,7 @@ export const durabilityMutants: readonly Mutant[] = [
     edits: [
       {
         file: recovery,
-        find: "recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);",
+        find: 'recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);',
         replace: 'getOrCreateSlot(state, sequence);',
       },
     ],
@@ -124,7 +126,7 @@ export const durabilityMutants: readonly Mutant[] = [
     edits: [
       {
         file: recovery,
-        find: "if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));",
+        find: 'if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));',
         replace: 'void stored;',
       },
     ],

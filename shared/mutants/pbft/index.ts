@@ -1,9 +1,9 @@
 import type { MutantList } from '../mutant.js';
 import { agreementMutants } from './agreement.js';
+import { byzantineMutants } from './byzantine.js';
 import { checkpointMutants } from './checkpoints.js';
 import { pbftClientMutants } from './clients.js';
 import { durabilityMutants } from './durability.js';
-import { byzantineMutants } from './lies.js';
 import { viewChangeMutants } from './views.js';
 
 /**
@@ -11,5 +11,12 @@ import { viewChangeMutants } from './views.js';
  */
 export const pbftMutants: MutantList = {
   protocol: 'pbft',
-  mutants: [...agreementMutants, ...durabilityMutants, ...viewChangeMutants, ...checkpointMutants, ...pbftClientMutants, ...byzantineMutants],
+  mutants: [
+    ...agreementMutants,
+    ...durabilityMutants,
+    ...viewChangeMutants,
+    ...checkpointMutants,
+    ...pbftClientMutants,
+    ...byzantineMutants,
+  ],
 };

@@ -21,7 +21,8 @@ export const viewChangeMutants: readonly Mutant[] = [
   },
   {
     name: 'omit-executed-certificates',
-    breaks: 'A view change also includes executed batches, because other replicas may not have executed them.',
+    breaks:
+      'A view change also includes executed batches, because other replicas may not have executed them.',
     edits: [
       {
         file: viewChange,
@@ -118,7 +119,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     breaks: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
-        file: 'consensus/pbft/normal',
+        file: 'consensus/pbft/normal-case',
         find: 'slot.ownPrepare = null; slot.isAcceptedDurable = false;',
         replace: 'slot.ownPrepare = null;',
       },

@@ -35,7 +35,8 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'confirm-by-an-earlier-round',
-    breaks: 'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
+    breaks:
+      'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
     edits: [
       {
         file: 'consensus/log/reads',
@@ -54,7 +55,7 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/raft/leader',
-        find: "recordRoundStart(leader.lease, leader.round, step.now);",
+        find: 'recordRoundStart(leader.lease, leader.round, step.now);',
         replace: `recordRoundStart(leader.lease, leader.round, step.now);
           leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
       },
@@ -65,7 +66,8 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'lease-longer-than-promised',
-    breaks: 'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
+    breaks:
+      'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -80,8 +82,7 @@ export const raftClientMutants: readonly Mutant[] = [
   ...leaseControlMutants,
   {
     name: 'duplicate-applied-again',
-    breaks:
-      'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
+    breaks: 'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
     edits: [
       {
         file: 'store/store',
@@ -113,7 +114,7 @@ export const raftClientMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'consensus/raft/transfer',
-        find: "transfer.timeoutNowSent = true; disableLease(leader.lease);",
+        find: 'transfer.timeoutNowSent = true; disableLease(leader.lease);',
         replace: 'transfer.timeoutNowSent = true;',
       },
     ],
@@ -123,7 +124,8 @@ export const raftClientMutants: readonly Mutant[] = [
   },
   {
     name: 'write-in-any-session',
-    breaks: 'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
+    breaks:
+      'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
     edits: [
       {
         file: 'store/sessions',

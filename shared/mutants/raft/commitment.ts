@@ -2,7 +2,7 @@ import type { Mutant } from '../mutant.js';
 
 const configuration = 'consensus/raft/configuration';
 const leader = 'consensus/raft/leader';
-const applying = 'consensus/log/applying';
+const applying = 'consensus/log/apply-state';
 
 /** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
 export const commitmentMutants: readonly Mutant[] = [
@@ -26,7 +26,7 @@ export const commitmentMutants: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: "return kthLargest(nodes.map(value), majority(nodes.length));",
+        find: 'return kthLargest(nodes.map(value), majority(nodes.length));',
         replace: 'return kthLargest(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
       },
     ],
@@ -69,7 +69,7 @@ export const commitmentMutants: readonly Mutant[] = [
     edits: [
       {
         file: applying,
-        find: "state.commitIndex <= state.dispatchedIndex) return;",
+        find: 'state.commitIndex <= state.dispatchedIndex) return;',
         replace: 'log.offset + log.entries.length <= state.dispatchedIndex) return;',
       },
       {
@@ -79,7 +79,7 @@ export const commitmentMutants: readonly Mutant[] = [
       },
       {
         file: applying,
-        find: "state.dispatchedIndex = state.commitIndex;",
+        find: 'state.dispatchedIndex = state.commitIndex;',
         replace: 'state.dispatchedIndex = log.offset + log.entries.length;',
       },
     ],

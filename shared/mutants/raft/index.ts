@@ -1,11 +1,11 @@
 import type { MutantList } from '../mutant.js';
-import { sessionResourceMutants } from './belongings.js';
 import { raftClientMutants } from './clients.js';
 import { commitmentMutants } from './commitment.js';
 import { electionMutants } from './elections.js';
-import { runtimeMutants } from './host.js';
 import { membershipMutants } from './membership.js';
 import { replicationMutants } from './replication.js';
+import { runtimeMutants } from './runtime.js';
+import { sessionResourceMutants } from './session-resources.js';
 import { snapshotMutants } from './snapshots.js';
 
 /** The mutants of Raft and of the runtime under Raft, each of which breaks one rule. */

@@ -12,7 +12,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: "const reached = majorityValue(voters, value);",
+        find: 'const reached = majorityValue(voters, value);',
         replace: 'const reached = majorityValue([...voters, ...arguments[0].learners], value);',
       },
     ],
@@ -26,7 +26,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: "Math.min(reached, majorityValue(incoming, value))",
+        find: 'Math.min(reached, majorityValue(incoming, value))',
         replace: 'majorityValue(incoming, value)',
       },
     ],
@@ -40,7 +40,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: "return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));",
+        find: 'return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));',
         replace: 'return isMajority(incoming ?? voters, predicate);',
       },
     ],
@@ -54,7 +54,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: configuration,
-        find: "return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));",
+        find: 'return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));',
         replace: 'return isMajority(voters, predicate);',
       },
     ],
@@ -64,7 +64,8 @@ export const membershipMutants: readonly Mutant[] = [
   },
   {
     name: 'leave-joint-before-it-is-committed',
-    breaks: 'A leader enters C_new only after C_old,new is committed, and starts no change before the previous one is committed (6).',
+    breaks:
+      'A leader enters C_new only after C_old,new is committed, and starts no change before the previous one is committed (6).',
     edits: [
       {
         file: membershipFile,
@@ -82,7 +83,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       {
         file: membershipFile,
-        find: "appendConfiguration(step, leader, { voters, incoming: target, learners: [] });",
+        find: 'appendConfiguration(step, leader, { voters, incoming: target, learners: [] });',
         replace: 'appendConfiguration(step, leader, { voters: target, incoming: null, learners: [] });',
       },
     ],

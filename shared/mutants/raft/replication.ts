@@ -57,7 +57,7 @@ export const replicationMutants: readonly Mutant[] = [
     edits: [
       {
         file: follower,
-        find: "sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);",
+        find: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);',
         replace: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm });',
       },
     ],
@@ -67,7 +67,8 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'ack-repeated-entries-at-once',
-    breaks: 'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
+    breaks:
+      'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
     edits: [
       {
         file: follower,
@@ -109,7 +110,8 @@ export const replicationMutants: readonly Mutant[] = [
   },
   {
     name: 'count-cut-writes-as-durable',
-    breaks: 'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
+    breaks:
+      'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
     edits: [
       {
         file: durability,
@@ -132,7 +134,7 @@ export const replicationMutants: readonly Mutant[] = [
       },
       {
         file: 'consensus/raft/leader',
-        find: "recordRoundStart(leader.lease, leader.round, step.now); }",
+        find: 'recordRoundStart(leader.lease, leader.round, step.now); }',
         replace: `recordRoundStart(leader.lease, leader.round, step.now); }
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,

@@ -96,7 +96,12 @@ function sampleInvocation(random: RandomState, keys: readonly string[], withList
 }
 
 /** Generates a history of a correct store with random timing, and sometimes corrupts one result. */
-function sampleHistory(seed: number, operations: number, keys: readonly string[], withLists: boolean): ExecutedOperation[] {
+function sampleHistory(
+  seed: number,
+  operations: number,
+  keys: readonly string[],
+  withLists: boolean,
+): ExecutedOperation[] {
   const random = seedRandom(seed, 'history');
   let tree: Tree = new Map();
   const ran: ExecutedOperation[] = [];
@@ -221,7 +226,8 @@ describe('the checker decides large histories within its step limit', () => {
     );
     const line = lines[at];
     const other = lines.find(({ f, key, type }) => f === 'put' && type === 'ok' && key === line?.key);
-    if (line === undefined || other === undefined) throw new Error('Expected the history to contain a get and a put.');
+    if (line === undefined || other === undefined)
+      throw new Error('Expected the history to contain a get and a put.');
     lines[at] = { ...line, value: other.value };
     expect(checkLinearizability(lines)).toMatchObject({ verdict: 'violated', key: line.key });
   });

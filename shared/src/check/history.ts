@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Json, BasicCommand } from '../store/index.js';
+import type { BasicCommand, Json } from '../store/index.js';
 
 /**
  * One line of an operation history, as returned by `window.quorate.history()`. Each operation has an

@@ -1,3 +1,14 @@
 export { HistoryError, type OperationLine, parseHistory } from './history.js';
-export { type LinearizabilityOptions, checkLinearizability, defaultMaxSearchSteps, type LinearizabilityVerdict } from './linearizability.js';
-export { type TraceViolation, type TraceEventRef, TraceChecker, type InvariantVerdict, type SafetyReport } from './reports/index.js';
+export {
+  checkLinearizability,
+  defaultMaxSearchSteps,
+  type LinearizabilityOptions,
+  type LinearizabilityVerdict,
+} from './linearizability.js';
+export {
+  type InvariantVerdict,
+  type SafetyReport,
+  TraceChecker,
+  type TraceEventRef,
+  type TraceViolation,
+} from './reports/index.js';

@@ -38,7 +38,13 @@ const cas = (key: string, from: Json, to: Json): Invocation => ({ f: 'cas', key,
 const get = (key: string): Invocation => ({ f: 'get', key });
 const list = (key: string): Invocation => ({ f: 'list', key });
 
-function operation(by: string, from: number, until: number, asked: Invocation, completion: Completion = ok()): TestOperation {
+function operation(
+  by: string,
+  from: number,
+  until: number,
+  asked: Invocation,
+  completion: Completion = ok(),
+): TestOperation {
   return { by, from, until, asked, completion };
 }
 
@@ -58,12 +64,19 @@ function historyOf(operations: readonly TestOperation[]): OperationLine[] {
     });
     lines.push(line('invoke', value, from));
     if (completion !== 'open')
-      lines.push(line(completion.type, completion.type === 'ok' && completion.found !== undefined ? completion.found : value, until));
+      lines.push(
+        line(
+          completion.type,
+          completion.type === 'ok' && completion.found !== undefined ? completion.found : value,
+          until,
+        ),
+      );
   });
   return lines;
 }
 
-const verdictOf = (...operations: readonly TestOperation[]): string => checkLinearizability(historyOf(operations)).verdict;
+const verdictOf = (...operations: readonly TestOperation[]): string =>
+  checkLinearizability(historyOf(operations)).verdict;
 
 describe('checkLinearizability accepts', () => {
   it('an empty history', () => {
@@ -107,9 +120,9 @@ describe('checkLinearizability accepts', () => {
   });
 
   it('a write that never completes and never takes effect', () => {
-    expect(verdictOf(operation('w', 0, 0, put('/a', 1), 'open'), operation('p', 2, 3, get('/a'), ok(null)))).toBe(
-      'linearizable',
-    );
+    expect(
+      verdictOf(operation('w', 0, 0, put('/a', 1), 'open'), operation('p', 2, 3, get('/a'), ok(null))),
+    ).toBe('linearizable');
   });
 
   it('versions that start at one and restart after a deletion', () => {
@@ -126,9 +139,9 @@ describe('checkLinearizability accepts', () => {
   });
 
   it('a rejected unconditional write that changes nothing', () => {
-    expect(verdictOf(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null)))).toBe(
-      'linearizable',
-    );
+    expect(
+      verdictOf(operation('p', 0, 1, put('/a', 1), fail), operation('p', 2, 3, get('/a'), ok(null))),
+    ).toBe('linearizable');
   });
 
   it('list results that each reflect a single instant', () => {
@@ -150,7 +163,10 @@ describe('checkLinearizability accepts', () => {
   });
 
   it('a reopened tab that reuses the number of an operation that is still open', () => {
-    const lines = historyOf([operation('p', 0, 0, put('/a', 1), 'open'), operation('p', 5, 6, get('/a'), ok(1))]);
+    const lines = historyOf([
+      operation('p', 0, 0, put('/a', 1), 'open'),
+      operation('p', 5, 6, get('/a'), ok(1)),
+    ]);
     expect(checkLinearizability(lines.map((line) => ({ ...line, op: 1 }))).verdict).toBe('linearizable');
   });
 });
@@ -167,7 +183,9 @@ describe('checkLinearizability reports a violation', () => {
   });
 
   it('for a lost update', () => {
-    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('q', 2, 3, get('/a'), ok(null)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('q', 2, 3, get('/a'), ok(null)))).toBe(
+      'violated',
+    );
   });
 
   it('for a command that was applied twice', () => {
@@ -194,11 +212,15 @@ describe('checkLinearizability reports a violation', () => {
   });
 
   it('for a read of a value that is only written later', () => {
-    expect(verdictOf(operation('q', 0, 1, get('/a'), ok(1)), operation('p', 2, 3, put('/a', 1)))).toBe('violated');
+    expect(verdictOf(operation('q', 0, 1, get('/a'), ok(1)), operation('p', 2, 3, put('/a', 1)))).toBe(
+      'violated',
+    );
   });
 
   it('for a read of a value that was never written', () => {
-    expect(verdictOf(operation('p', 0, 3, put('/a', 1)), operation('q', 1, 2, get('/a'), ok(9)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 3, put('/a', 1)), operation('q', 1, 2, get('/a'), ok(9)))).toBe(
+      'violated',
+    );
   });
 
   it('for a read that returns an older value than an earlier read', () => {
@@ -222,11 +244,15 @@ describe('checkLinearizability reports a violation', () => {
   });
 
   it('for a compare-and-set that failed although its condition held', () => {
-    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('p', 2, 3, cas('/a', 1, 2), fail))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a', 1)), operation('p', 2, 3, cas('/a', 1, 2), fail))).toBe(
+      'violated',
+    );
   });
 
   it('for two processes that both create the same path', () => {
-    expect(verdictOf(operation('p', 0, 3, put('/a', 1, 0)), operation('q', 0, 3, put('/a', 2, 0)))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 3, put('/a', 1, 0)), operation('q', 0, 3, put('/a', 2, 0)))).toBe(
+      'violated',
+    );
   });
 
   it('for a deletion that succeeds with an outdated version', () => {
@@ -253,7 +279,9 @@ describe('checkLinearizability reports a violation', () => {
 
   it('for a list result that includes an unwritten path or omits a written one', () => {
     expect(verdictOf(operation('p', 0, 1, list('/'), ok(['/ghost'])))).toBe('violated');
-    expect(verdictOf(operation('p', 0, 1, put('/a/b', 1)), operation('p', 2, 3, list('/a'), ok([])))).toBe('violated');
+    expect(verdictOf(operation('p', 0, 1, put('/a/b', 1)), operation('p', 2, 3, list('/a'), ok([])))).toBe(
+      'violated',
+    );
   });
 
   it('on one path among many correct ones, with that path and the reason', () => {
@@ -324,7 +352,11 @@ describe('checkLinearizability throws for an inconsistent history with', () => {
     ['a completion for a different path', [invoked, { ...completed, key: '/b' }], 'was invoked as put /a'],
     ['a completion before its invocation', [invoked, { ...completed, timeMs: -1 }], 'before it is invoked'],
     ['a get that failed', historyOf([operation('p', 0, 1, get('/a'), fail)]), 'no condition'],
-    ['a list result that is not an array of paths', historyOf([operation('p', 0, 1, list('/a'), ok(1))]), 'must return an array of paths'],
+    [
+      'a list result that is not an array of paths',
+      historyOf([operation('p', 0, 1, list('/a'), ok(1))]),
+      'must return an array of paths',
+    ],
     ['a cas without two values', [{ ...invoked, f: 'cas' as const }], '[from, to]'],
   ])('%s', (_, lines, why) => {
     expect(() => checkLinearizability(lines)).toThrow(HistoryError);

@@ -1,7 +1,12 @@
 import type { Json } from '../store/index.js';
 import type { OperationLine } from './history.js';
-import { childOf, StoreModel, type ModelState, type ModelStep } from './model.js';
-import { describeOperation, type HistoryOperation, type HistoryOrdering, pairOperations } from './operations.js';
+import { childOf, type ModelState, type ModelStep, StoreModel } from './model.js';
+import {
+  describeOperation,
+  type HistoryOperation,
+  type HistoryOrdering,
+  pairOperations,
+} from './operations.js';
 import { findLinearization, type SearchLimits } from './search.js';
 
 /**
@@ -35,8 +40,16 @@ export type LinearizabilityVerdict =
  * returns true. The verdict is `linearizable` only if an order was found. Throws `HistoryError` if the lines
  * are inconsistent.
  */
-export function checkLinearizability(lines: readonly OperationLine[], options: LinearizabilityOptions = {}): LinearizabilityVerdict {
-  const { order = 'time', clockErrorMs = 0, maxSteps = defaultMaxSearchSteps, expired = () => false } = options;
+export function checkLinearizability(
+  lines: readonly OperationLine[],
+  options: LinearizabilityOptions = {},
+): LinearizabilityVerdict {
+  const {
+    order = 'time',
+    clockErrorMs = 0,
+    maxSteps = defaultMaxSearchSteps,
+    expired = () => false,
+  } = options;
   let undecided: LinearizabilityVerdict | null = null;
   for (const operations of partition(pairOperations(lines, { order, clockErrorMs }))) {
     const model = new StoreModel(operations);

@@ -1,7 +1,7 @@
 import type { Json } from '../store/index.js';
 import { encodeCanonical } from '../wire/index.js';
 import type { OperationLine } from './history.js';
-import { isList, type HistoryOperation } from './operations.js';
+import { type HistoryOperation, isList } from './operations.js';
 
 /**
  * The condition under which an operation can take effect. `cell` is the index of a path and `wanted` is a

@@ -42,7 +42,10 @@ type PairedLines = {
  * was reopened, the earlier open operation keeps an unknown outcome. Throws `HistoryError` for inconsistent
  * lines.
  */
-export function pairOperations(lines: readonly OperationLine[], ordering: HistoryOrdering): HistoryOperation[] {
+export function pairOperations(
+  lines: readonly OperationLine[],
+  ordering: HistoryOrdering,
+): HistoryOperation[] {
   const all: PairedLines[] = [];
   const latest = new Map<string, PairedLines>();
   lines.forEach((line, at) => {
@@ -55,7 +58,8 @@ export function pairOperations(lines: readonly OperationLine[], ordering: Histor
       return;
     }
     const open = latest.get(name);
-    if (open === undefined) throw new HistoryError(`${describeOperation(line)} completes but was never invoked`);
+    if (open === undefined)
+      throw new HistoryError(`${describeOperation(line)} completes but was never invoked`);
     if (open.completion !== null) throw new HistoryError(`${describeOperation(line)} completes twice`);
     checkCompletion(open.invoke, line);
     open.completion = line;
@@ -69,7 +73,10 @@ export function describeOperation({ f, key, process, op }: OperationLine): strin
   return `${f} ${key} (operation ${op} of ${process})`;
 }
 
-function assignPositions(all: readonly PairedLines[], { order, clockErrorMs }: HistoryOrdering): HistoryOperation[] {
+function assignPositions(
+  all: readonly PairedLines[],
+  { order, clockErrorMs }: HistoryOrdering,
+): HistoryOperation[] {
   const known = all.filter(({ completion }) => completion !== null && completion.type !== 'info');
   if (order === 'lines') {
     return all.map(({ invoke, completion, invokedAt, completedAt }) => {
@@ -103,9 +110,12 @@ function checkInvocation(line: OperationLine): void {
 
 function checkCompletion(invoke: OperationLine, line: OperationLine): void {
   if (line.f !== invoke.f || line.key !== invoke.key) {
-    throw new HistoryError(`${describeOperation(line)} completes an operation that was invoked as ${describeOperation(invoke)}`);
+    throw new HistoryError(
+      `${describeOperation(line)} completes an operation that was invoked as ${describeOperation(invoke)}`,
+    );
   }
-  if (line.timeMs < invoke.timeMs) throw new HistoryError(`${describeOperation(line)} completes before it is invoked`);
+  if (line.timeMs < invoke.timeMs)
+    throw new HistoryError(`${describeOperation(line)} completes before it is invoked`);
   if (line.type === 'fail' && (line.f === 'get' || line.f === 'list')) {
     throw new HistoryError(`${describeOperation(line)}: a ${line.f} has no condition that could fail`);
   }

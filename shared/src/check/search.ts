@@ -1,4 +1,4 @@
-import type { StoreModel, ModelState, ModelStep } from './model.js';
+import type { ModelState, ModelStep, StoreModel } from './model.js';
 
 export type SearchLimits = {
   /**
@@ -36,7 +36,11 @@ type Configuration = {
 };
 
 /** The ranks of the operations that must read one value of one cell, and of those that write it. */
-type ValueUsers = { readonly readers: number[]; readonly writers: number[]; readonly optionalWriters: number[] };
+type ValueUsers = {
+  readonly readers: number[];
+  readonly writers: number[];
+  readonly optionalWriters: number[];
+};
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
 /**
  * A step that may be linearized next. `rank` is its index among the completed operations or, if `optional`,
@@ -221,7 +225,8 @@ class Search {
       ...writes.filter(({ rank }) => rank !== at),
       ...optionals.filter(({ step }) => blocked.areUnblockedBy(step)),
     ];
-    const fits = ({ step }: Candidate): boolean => this.#model.isEnabled(next, this.#model.apply(step, state));
+    const fits = ({ step }: Candidate): boolean =>
+      this.#model.isEnabled(next, this.#model.apply(step, state));
     return [...candidates.filter(fits), ...candidates.filter((candidate) => !fits(candidate))];
   }
 
@@ -287,7 +292,10 @@ function pendingAt(completed: readonly ModelStep[], optional: readonly ModelStep
   });
 }
 
-function needsOf(completed: readonly ModelStep[], optional: readonly ModelStep[]): ReadonlyMap<string, ValueUsers> {
+function needsOf(
+  completed: readonly ModelStep[],
+  optional: readonly ModelStep[],
+): ReadonlyMap<string, ValueUsers> {
   const needs = new Map<string, ValueUsers>();
   const needOf = (cell: number, value: number): ValueUsers => {
     const key = `${cell} ${value}`;

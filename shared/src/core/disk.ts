@@ -1,4 +1,4 @@
-import type { Index, Epoch } from './ids.js';
+import type { Epoch, Index } from './ids.js';
 
 /**
  * One operation of a `persist` effect. An instance's disk has a few named values, one indexed log and at most

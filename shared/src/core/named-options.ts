@@ -32,7 +32,10 @@ export function parseNamedOptions<const Names extends OptionSpecs>(
     }
   }
   const parsed = Object.fromEntries(
-    Object.entries<OptionSpecs[string]>(known).map(([name, option]) => [name, read(name, option, fields[name])]),
+    Object.entries<OptionSpecs[string]>(known).map(([name, option]) => [
+      name,
+      read(name, option, fields[name]),
+    ]),
   );
   return parsed as Parsed<Names>;
 }

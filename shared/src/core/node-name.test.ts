@@ -15,7 +15,12 @@ describe('node id validation', () => {
   // A plain object cannot store the key `__proto__`, so duplicates from that origin would be delivered and
   // stored again.
   test('makes reliable broadcast reject a message whose origin is __proto__', () => {
-    const message = (origin: string) => ({ origin, originIncarnation: 1, sequence: 1, payload: Uint8Array.of(1) });
+    const message = (origin: string) => ({
+      origin,
+      originIncarnation: 1,
+      sequence: 1,
+      payload: Uint8Array.of(1),
+    });
     const parse = (origin: string) =>
       findProtocol('reliable')?.parseMessage({ type: 'relay', messages: [message(origin)] }, 'server');
     expect(parse('n1')).toMatchObject({ type: 'relay' });

@@ -1,4 +1,4 @@
-import type { Index, NodeId, Epoch } from './ids.js';
+import type { Epoch, Index, NodeId } from './ids.js';
 
 /** A node's role, its epoch and the node that it considers the leader. */
 export type LeadershipStatus = Pick<Observation, 'role' | 'epoch' | 'leader'>;

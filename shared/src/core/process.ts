@@ -1,6 +1,6 @@
 import type { DiskContents, DiskOp } from './disk.js';
-import type { Index, InstanceName, NodeId, Epoch, RequestId, WriteId } from './ids.js';
-import type { Observation, LeadershipStatus } from './observation.js';
+import type { Epoch, Index, InstanceName, NodeId, RequestId, WriteId } from './ids.js';
+import type { LeadershipStatus, Observation } from './observation.js';
 
 /** The slowest supported speed of a cluster, as a fraction of real time. */
 export const minSpeed = 1 / 1000;

@@ -1,13 +1,13 @@
 import type { DiskContents, DiskOp, Proposal, WrittenEntry } from './disk.js';
 import type { ExclusiveClaim, LazyClaim } from './evidence.js';
-import type { MessageMutator } from './forgery.js';
-import type { Index, InstanceName, NodeId, Epoch } from './ids.js';
+import type { Epoch, Index, InstanceName, NodeId } from './ids.js';
 import type { InstancePlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
+import type { MessageMutator } from './message-mutator.js';
 import type { RandomState } from './random.js';
-import type { TraceInvariant } from './report-rules.js';
 import type { Sender } from './senders.js';
 import type { Signed } from './signed.js';
+import type { TraceInvariant } from './trace-invariants.js';
 
 export const protocolNames = [
   'best-effort',

@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { byzantineQuorum, crashesTolerated, byzantineFaultsTolerated, majority, kthLargest } from './quorum.js';
+import {
+  byzantineFaultsTolerated,
+  byzantineQuorum,
+  crashesTolerated,
+  kthLargest,
+  majority,
+} from './quorum.js';
 
 describe('quorum arithmetic', () => {
   it('defines a majority as the smallest size at which any two groups intersect', () => {

@@ -24,7 +24,8 @@ describe('a silent node', () => {
       node.clearEffects();
       node.advanceTime(100);
       const request = node.sent('pingReq').at(-1);
-      if (request !== undefined) node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
+      if (request !== undefined)
+        node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
       expect(node.indicated()).toEqual([]);
     }
   });

@@ -1,21 +1,21 @@
 import {
   compareIds,
   type Effect,
-  type NodeId,
   formatNodeList,
+  type NodeId,
   type Observation,
   type Process,
   type ProcessEvent,
 } from '../core/index.js';
-import { toAwakeTime, startGracePeriod } from './awake.js';
+import { startGracePeriod, toAwakeTime } from './awake-time.js';
 import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, ping } from './heartbeat.js';
-import { refuteSuspicion, onPersisted, recoverIncarnation } from './incarnation.js';
-import { evaluateSuspicions, onLinkLost, onHelperUnreachable, findProbe } from './judging.js';
+import { onPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
 import { applyUpdate } from './members.js';
 import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse } from './messages.js';
 import type { DetectorOptions } from './options.js';
 import { createState, type DetectorState, type MemberState, statusReportFor } from './state.js';
 import { heartbeatTimer, type Step, send } from './step.js';
+import { evaluateSuspicions, findProbe, onHelperUnreachable, onLinkLost } from './suspicion.js';
 import { chooseWatched } from './watching.js';
 
 /** The failure detector process, which combines phi accrual with SWIM. It emits `Suspicion` indications. */

@@ -1,8 +1,8 @@
 import type { NodeId } from '../core/index.js';
-import { eligibleHelpers, sendPingReq } from './helpers.js';
+import { eligibleHelpers, sendPingReq } from './indirect-probes.js';
 import { addInterval, computeIntervalStats } from './phi.js';
 import { heartbeatTimer, type Step, send } from './step.js';
-import { sampleItems, rotateIfDue } from './watching.js';
+import { rotateIfDue, sampleItems } from './watching.js';
 
 /** Number of heartbeat ticks between attempts to reach a node that is confirmed as failed. */
 const retryEveryTicks = 4;

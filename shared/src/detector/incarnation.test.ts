@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { maxCounter, maxJump } from '../core/counter.js';
-import { incarnationKey, incarnationBlockSize } from './incarnation.js';
+import { incarnationBlockSize, incarnationKey } from './incarnation.js';
 import { makePing, TestDetector } from './testing/index.js';
 
 describe('incarnation numbers', () => {
@@ -49,11 +49,13 @@ describe('incarnation numbers', () => {
     });
     expect(persists()).toEqual([write(1, incarnationBlockSize + 1)]);
     expect(node.notes()).toEqual([]);
-    for (let accused = 1; accused <= incarnationBlockSize; accused++) node.receive('b', makePing(0, { accuses: accused }));
+    for (let accused = 1; accused <= incarnationBlockSize; accused++)
+      node.receive('b', makePing(0, { accuses: accused }));
     expect(node.state.incarnation.current).toBe(incarnationBlockSize + 1);
     expect(persists()).toHaveLength(1);
     node.clearEffects();
-    for (let times = 0; times < 2; times++) node.receive('b', makePing(0, { accuses: incarnationBlockSize + 1 }));
+    for (let times = 0; times < 2; times++)
+      node.receive('b', makePing(0, { accuses: incarnationBlockSize + 1 }));
     expect(persists()).toEqual([write(2, 2 * incarnationBlockSize + 2)]);
     expect(node.notes()).toEqual([]);
     node.persisted();

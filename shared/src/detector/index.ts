@@ -1,5 +1,4 @@
 export { detector } from './detector.js';
-export { sampleDetectorOptions } from './draw-options.js';
 export { detectorInstance } from './instance.js';
 export { DetectorChecker } from './invariants.js';
 export {
@@ -9,4 +8,5 @@ export {
   parseDetectorMessage,
 } from './messages.js';
 export { type DetectorOptions, detectorName, parseDetectorOptions } from './options.js';
+export { sampleDetectorOptions } from './sample-options.js';
 export { type DetectorState, maxDetectionTimeMs } from './state.js';

@@ -1,24 +1,24 @@
 import {
+  defineInvariants,
   type Effect,
   type InvariantChecker,
   ln,
   type NodeId,
   type ProcessEvent,
-  defineInvariants,
   type Suspicion,
   type Violation,
 } from '../core/index.js';
 import { incarnationKey } from './incarnation.js';
 import type { DetectorMessage } from './messages.js';
 import { phi } from './phi.js';
-import { ProbeTracker } from './seen-probing.js';
-import { type DetectorState, type MemberState, maxMembers, createWatch } from './state.js';
+import { ProbeTracker } from './probe-tracker.js';
+import { createWatch, type DetectorState, type MemberState, maxMembers } from './state.js';
 
 const descriptions = {
-  'incarnation-rises':
-    'A node’s incarnation number never decreases and is never reused after a restart.',
+  'incarnation-rises': 'A node’s incarnation number never decreases and is never reused after a restart.',
   'incarnation-needs-disk': 'A node uses only incarnation numbers that it has reserved on disk.',
-  'incarnation-is-own': 'No node records an incarnation number for a member that the member itself has not used.',
+  'incarnation-is-own':
+    'No node records an incarnation number for a member that the member itself has not used.',
   'newest-verdict-wins':
     'A member’s recorded status only advances: an older incarnation never overrides a newer one.',
   'helpers-before-suspicion':
@@ -28,9 +28,11 @@ const descriptions = {
   'reported-suspicion-needs-silence':
     'A suspicion from another node is indicated only if the suspect has also been silent locally.',
   'refutation-has-time': 'A suspicion is confirmed only after the time allowed for refuting it.',
-  'bounded-dissemination': 'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
+  'bounded-dissemination':
+    'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
   caps: 'The numbers of watches, samples, helpers and members stay within their limits.',
-  'indications-alternate': 'The suspect and trust indications for a node alternate and match its recorded state.',
+  'indications-alternate':
+    'The suspect and trust indications for a node alternate and match its recorded state.',
   completeness: 'At quiescence, every crashed node is suspected by all running nodes.',
   accuracy: 'At quiescence, no running node is suspected.',
 } as const;
@@ -131,7 +133,11 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     return memory;
   }
 
-  #checkVerdicts(memory: NodeHistory, state: DetectorState, event: ProcessEvent<DetectorMessage>): InvariantFinding | null {
+  #checkVerdicts(
+    memory: NodeHistory,
+    state: DetectorState,
+    event: ProcessEvent<DetectorMessage>,
+  ): InvariantFinding | null {
     for (const [of, member] of Object.entries(state.members)) {
       const { status, incarnation, isOwnSuspicion } = member;
       const known = memory.verdicts.get(of) ?? initialStatus;
@@ -258,7 +264,8 @@ function checkSent(
       const update = `${node} ${status} ${incarnation}`;
       const times = (sent.get(update) ?? 0) + 1;
       sent.set(update, times);
-      if (times > most) return ['bounded-dissemination', `${update} was sent on ${times} messages, but the limit is ${most}`];
+      if (times > most)
+        return ['bounded-dissemination', `${update} was sent on ${times} messages, but the limit is ${most}`];
     }
   }
   return null;
@@ -305,7 +312,10 @@ function checkSecondHandSuspicion(
     // Allow one extra millisecond, because timers are rounded.
     const reached = phi(silenceMs + 1, (watch ?? createWatch(now, state.options)).intervalStats);
     if (10 * reached >= state.options.probePhiTenths - 0.01) continue;
-    return ['reported-suspicion-needs-silence', `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`];
+    return [
+      'reported-suspicion-needs-silence',
+      `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`,
+    ];
   }
   return null;
 }

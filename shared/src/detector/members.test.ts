@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { maxDetailLength } from '../core/index.js';
 import { detector } from './detector.js';
 import { overridesStatus } from './members.js';
-import { memberStatuses, type MemberUpdate } from './messages.js';
+import { type MemberUpdate, memberStatuses } from './messages.js';
 import { makePing, TestDetector } from './testing/index.js';
 
 const verdict = fc.record({
@@ -47,7 +47,9 @@ describe('status updates (SWIM section 4.2)', () => {
     fc.assert(
       fc.property(verdict, verdict, (one, other) => {
         const isSame = one.status === other.status && one.incarnation === other.incarnation;
-        expect(Number(overridesStatus(one, other)) + Number(overridesStatus(other, one))).toBe(isSame ? 0 : 1);
+        expect(Number(overridesStatus(one, other)) + Number(overridesStatus(other, one))).toBe(
+          isSame ? 0 : 1,
+        );
       }),
     );
   });
@@ -96,7 +98,8 @@ describe('membership', () => {
     const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 255; i++) {
       const invented = { node: `${i}`.padStart(64, 'x'), incarnation: 1 };
-      for (const status of memberStatuses) node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
+      for (const status of memberStatuses)
+        node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
     }
     node.advanceTime(3_000);
     const shown = String(detector.observe(node.state).detail['suspected']);

@@ -3,15 +3,15 @@ import { ping } from './heartbeat.js';
 import { refuteSuspicion } from './incarnation.js';
 import type { MemberUpdate, StatusReport } from './messages.js';
 import {
+  createMember,
+  createWatch,
   type DetectorState,
   type MemberState,
   maxMembers,
-  createMember,
-  createWatch,
   probeAfterMs,
   resetSilence,
 } from './state.js';
-import { type Step, retransmitLimit } from './step.js';
+import { retransmitLimit, type Step } from './step.js';
 import { chooseWatched, releaseLink } from './watching.js';
 
 /**
@@ -19,7 +19,10 @@ import { chooseWatched, releaseLink } from './watching.js';
  * higher incarnation also overrides a confirmed failure, because a frozen or reopened tab is still the same
  * node. Statuses are thus totally ordered, and a node keeps the highest that it has received.
  */
-export function overridesStatus(update: StatusReport, known: Pick<MemberState, 'status' | 'incarnation'>): boolean {
+export function overridesStatus(
+  update: StatusReport,
+  known: Pick<MemberState, 'status' | 'incarnation'>,
+): boolean {
   if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;
   return update.status === 'suspect' && known.status === 'alive';
 }
@@ -113,7 +116,11 @@ export function indicateIfChanged(step: Step, node: NodeId, member: MemberState)
  * isolated tab would then make every node suspect all others. A report counts once the member is also silent
  * or disconnected here, or has not refuted it in time.
  */
-function shouldIndicateSuspect({ state, now }: Step, node: NodeId, { status, isOwnSuspicion }: MemberState): boolean {
+function shouldIndicateSuspect(
+  { state, now }: Step,
+  node: NodeId,
+  { status, isOwnSuspicion }: MemberState,
+): boolean {
   if (status !== 'suspect' || isOwnSuspicion) return status !== 'alive';
   return state.watches[node]?.probe?.isUrgent === true || now >= reportedSuspicionDeadline(state, node);
 }

@@ -3,8 +3,8 @@ import {
   DetectorMessageError,
   describeDetectorMessage,
   isDetectorMessage,
-  parseDetectorMessage,
   maxUpdatesPerMessage,
+  parseDetectorMessage,
 } from './messages.js';
 import { makeAck, makePing, makePingReq, makePingReqResponse } from './testing/index.js';
 
@@ -31,7 +31,10 @@ describe('failure detector messages', () => {
     ['an unknown status', makePing(1, { updates: [{ ...update, status: 'dead' as 'alive' }] })],
     ['the id __proto__', makePingReq(1, '__proto__')],
     ['an id that is too long', makePingReq(1, 'x'.repeat(65))],
-    ['too many updates', makePing(1, { updates: Array.from({ length: maxUpdatesPerMessage + 1 }, () => update) })],
+    [
+      'too many updates',
+      makePing(1, { updates: Array.from({ length: maxUpdatesPerMessage + 1 }, () => update) }),
+    ],
     ['a null body', null],
   ])('rejects a message with %s', (_, given) => {
     expect(() => parseDetectorMessage(given)).toThrow(DetectorMessageError);

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRandom } from '../core/index.js';
-import { sampleDetectorOptions } from './draw-options.js';
-import { parseDetectorOptions, detectorOptionRanges } from './options.js';
+import { detectorOptionRanges, parseDetectorOptions } from './options.js';
+import { sampleDetectorOptions } from './sample-options.js';
 
 const defaults = parseDetectorOptions({}) as { readonly [name: string]: number };
 

@@ -53,7 +53,9 @@ export type DetectorOptions = {
 type Name = keyof DetectorOptions;
 
 /** The default, minimum and maximum of each option. The simulator samples from these ranges. */
-export const detectorOptionRanges: { readonly [name in Name]: readonly [byDefault: number, min: number, max: number] } = {
+export const detectorOptionRanges: {
+  readonly [name in Name]: readonly [byDefault: number, min: number, max: number];
+} = {
   heartbeatMs: [500, 20, 10_000],
   windowSize: [100, 2, 1_000],
   deviationMinMs: [100, 1, 10_000],

@@ -1,7 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDetectorOptions } from './options.js';
-import { addInterval, deviationsForPhi, initialIntervals, logNormalTail, phi, computeIntervalStats } from './phi.js';
+import {
+  addInterval,
+  computeIntervalStats,
+  deviationsForPhi,
+  initialIntervals,
+  logNormalTail,
+  phi,
+} from './phi.js';
 
 const options = parseDetectorOptions({ heartbeatMs: 500, windowSize: 10, intervalMaxMs: 2_000 });
 const rhythm = fc.record({

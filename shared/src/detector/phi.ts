@@ -74,7 +74,10 @@ export function addInterval(intervals: number[], intervalMs: number, options: De
   if (intervals.length > options.windowSize) intervals.shift();
 }
 
-export function computeIntervalStats(intervals: readonly number[], { deviationMinMs }: DetectorOptions): IntervalStats {
+export function computeIntervalStats(
+  intervals: readonly number[],
+  { deviationMinMs }: DetectorOptions,
+): IntervalStats {
   const count = intervals.length;
   const meanMs = intervals.reduce((sum, interval) => sum + interval, 0) / count;
   const squares = intervals.reduce((sum, interval) => sum + (interval - meanMs) * (interval - meanMs), 0);

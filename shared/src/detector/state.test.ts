@@ -9,7 +9,10 @@ const { intervalMaxMs } = options;
 const state = createState({ self: 'a', run: 'run', voters: ['a'], seed: 1, options });
 
 function suspectAfter(intervals: readonly number[]): number {
-  return suspectAfterMs(state, { ...createWatch(0, options), intervalStats: computeIntervalStats(intervals, options) });
+  return suspectAfterMs(state, {
+    ...createWatch(0, options),
+    intervalStats: computeIntervalStats(intervals, options),
+  });
 }
 
 it('suspects a silent node within the maximum detection time for any heartbeat history', () => {

@@ -8,7 +8,7 @@ import {
 } from '../core/index.js';
 import type { MemberStatus, StatusReport } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { deviationsForPhi, initialIntervals, type IntervalStats, computeIntervalStats } from './phi.js';
+import { computeIntervalStats, deviationsForPhi, type IntervalStats, initialIntervals } from './phi.js';
 
 /**
  * This node's view of one member. All times in the detector's state are awake time: the local clock minus the
@@ -185,6 +185,9 @@ export function maxDetectionTimeMs(options: DetectorOptions): number {
 }
 
 /** Returns the length of silence after which a watched node is suspected, unless a helper reaches it. */
-export function suspectAfterMs({ options, suspectDeviations }: DetectorState, { intervalStats }: WatchState): number {
+export function suspectAfterMs(
+  { options, suspectDeviations }: DetectorState,
+  { intervalStats }: WatchState,
+): number {
   return intervalStats.meanMs + suspectDeviations * intervalStats.deviationMs + options.acceptablePauseMs;
 }

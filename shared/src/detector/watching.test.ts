@@ -47,7 +47,11 @@ describe('watching a subset of the nodes', () => {
   });
 
   it('does not rotate when there are no other nodes to watch or retry', () => {
-    const node = TestDetector.createStarted(['b', 'c'], { watchedMax: 2, rotateMs: 100, confirmAfterMs: 100 });
+    const node = TestDetector.createStarted(['b', 'c'], {
+      watchedMax: 2,
+      rotateMs: 100,
+      confirmAfterMs: 100,
+    });
     node.clearEffects();
     for (const alive of [['b', 'c'], ['b'], [], ['b'], ['b', 'c']]) {
       node.answering.clear();

@@ -1,5 +1,5 @@
 import { type NodeId, nextInt, type RandomState } from '../core/index.js';
-import { type DetectorState, type MemberState, createWatch, type WatchState } from './state.js';
+import { createWatch, type DetectorState, type MemberState, type WatchState } from './state.js';
 import type { Step } from './step.js';
 
 /**
@@ -22,13 +22,19 @@ export function chooseWatched(step: Step): void {
     else watches[node] = createWatch(now, options);
   }
   while (Object.keys(watches).length < options.watchedMax) {
-    const node = pickNextInTurn(state, ({ status }, one) => status !== 'confirmed' && !Object.hasOwn(watches, one));
+    const node = pickNextInTurn(
+      state,
+      ({ status }, one) => status !== 'confirmed' && !Object.hasOwn(watches, one),
+    );
     if (node === null) break;
     watches[node] = createWatch(now, options);
     requestLink(step, node);
   }
   while (state.retried.length < options.watchedMax) {
-    const node = pickNextInTurn(state, ({ status }, one) => status === 'confirmed' && !state.retried.includes(one));
+    const node = pickNextInTurn(
+      state,
+      ({ status }, one) => status === 'confirmed' && !state.retried.includes(one),
+    );
     if (node === null) break;
     state.retried.push(node);
     requestLink(step, node);
@@ -46,8 +52,9 @@ export function rotateIfDue(step: Step): void {
   const { members, watches, options } = state;
   const count = Object.keys(members).length;
   const [oldest] =
-    Object.entries(watches).find(([node, watch]) => members[node]?.status === 'alive' && isResponsive(watch)) ??
-    [];
+    Object.entries(watches).find(
+      ([node, watch]) => members[node]?.status === 'alive' && isResponsive(watch),
+    ) ?? [];
   const watchable = Object.values(members).filter(({ status }) => status !== 'confirmed').length;
   if (oldest !== undefined && watchable > options.watchedMax) {
     delete watches[oldest];
@@ -72,7 +79,10 @@ function isResponsive(watch: WatchState): boolean {
  * Picks the eligible member whose last turn was longest ago, at random among those that have had none (SWIM
  * section 4.3).
  */
-function pickNextInTurn(state: DetectorState, isWanted: (member: MemberState, node: NodeId) => boolean): NodeId | null {
+function pickNextInTurn(
+  state: DetectorState,
+  isWanted: (member: MemberState, node: NodeId) => boolean,
+): NodeId | null {
   const wanted = Object.entries(state.members).filter(([node, member]) => isWanted(member, node));
   const longestAgo = Math.min(...wanted.map(([, { turn }]) => turn));
   const [next] = sampleItems(

@@ -1,3 +1,3 @@
-export { type ClaimConflict, UnsignedClaims, type ReceivedClaim } from './hearsay.js';
-export { type UnverifiedEvidence, type DecodedStatement, parseEvidence } from './signed.js';
+export { type DecodedStatement, parseEvidence, type UnverifiedEvidence } from './signed.js';
 export { decodeStatement, encodeStatement } from './statement.js';
+export { type ClaimConflict, type ReceivedClaim, UnsignedClaims } from './unsigned-claims.js';

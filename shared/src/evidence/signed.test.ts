@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { pbft } from '../consensus/pbft/index.js';
 import type { Signed } from '../core/index.js';
 import { encodeValue } from '../wire/index.js';
-import { parseEvidence, decodeStatement, encodeStatement } from './index.js';
+import { decodeStatement, encodeStatement, parseEvidence } from './index.js';
 
 const voters = ['a', 'b', 'c', 'd'];
 const scope = { room: 'room', run: 'run', protocol: pbft, voters };

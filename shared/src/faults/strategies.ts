@@ -22,7 +22,9 @@ export type ByzantineStrategy = (typeof byzantineStrategies)[number];
  * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
  * only the strategies that do not alter messages apply.
  */
-export function supportedStrategies(mutator: Pick<MessageMutator<never>, 'strategies'> | undefined): readonly ByzantineStrategy[] {
+export function supportedStrategies(
+  mutator: Pick<MessageMutator<never>, 'strategies'> | undefined,
+): readonly ByzantineStrategy[] {
   const forged: readonly string[] = mutator === undefined ? [] : (mutator.strategies ?? mutationStrategies);
   return byzantineStrategies.filter((strategy) => !needsMutator(strategy) || forged.includes(strategy));
 }

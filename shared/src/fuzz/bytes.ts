@@ -33,7 +33,9 @@ const corruptLength: Mutation = (random, bytes) => {
 };
 
 /** MessagePack type bytes for scalars, strings, binary data, arrays and maps, and the reserved byte 0xc1. */
-const typeBytes = [0xc0, 0xc1, 0xc3, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xdb, 0xdd, 0xdf, 0x90, 0x80, 0xd4] as const;
+const typeBytes = [
+  0xc0, 0xc1, 0xc3, 0xc6, 0xca, 0xcb, 0xcf, 0xd3, 0xdb, 0xdd, 0xdf, 0x90, 0x80, 0xd4,
+] as const;
 
 const replaceTypeByte: Mutation = (random, bytes) => {
   const changed = bytes.slice();
@@ -58,7 +60,16 @@ const splice: Mutation = (random, bytes, other) =>
     other.subarray(nextInt(random, 0, other.length)),
   );
 
-const changes = [flipBit, cut, extend, corruptLength, replaceTypeByte, repeatPart, swapParts, splice] as const;
+const changes = [
+  flipBit,
+  cut,
+  extend,
+  corruptLength,
+  replaceTypeByte,
+  repeatPart,
+  swapParts,
+  splice,
+] as const;
 
 /** Returns a copy of `bytes` with one to three random mutations, which may splice in part of `other`. */
 export function mutateBytes(

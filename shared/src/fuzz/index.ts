@@ -1,4 +1,4 @@
 export { mutateBytes, randomBytes } from './bytes.js';
 export { fuzzBytes } from './inputs.js';
-export { isValidationError } from './refusal.js';
-export { mutateValue, countValues } from './values.js';
+export { isValidationError } from './validation-error.js';
+export { countValues, mutateValue } from './values.js';

@@ -1,7 +1,7 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import { type NodeResolver, NoMatchingNodeError } from './cast.js';
-import { type NodeView, type ScenarioDriver, type DriverAnswer, DriverError } from './stage.js';
+import { type DriverAnswer, DriverError, type NodeView, type ScenarioDriver } from './driver.js';
+import { type NodeResolver, NoMatchingNodeError } from './node-resolver.js';
 import type { Condition, ExpectedAnswer } from './steps.js';
 
 /** The state against which conditions are evaluated. A request's answer is null until it arrives. */
@@ -167,7 +167,11 @@ function isSame(a: Json, b: Json): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function evaluateSame(what: 'log' | 'store', nodes: readonly NodeId[], { driver }: ConditionContext): ConditionResult {
+function evaluateSame(
+  what: 'log' | 'store',
+  nodes: readonly NodeId[],
+  { driver }: ConditionContext,
+): ConditionResult {
   const views = nodes.map((id) => ({ id, ...driver.inspect(id) }));
   // Each node compacts its log independently, so compare only the range that all of them still have.
   const fromIndex = Math.max(1, ...views.map(({ observation }) => observation?.firstIndex ?? 1));
@@ -201,7 +205,11 @@ function describeAnswerTo(request: string, answer: DriverAnswer | null): string 
   return answer === null ? `${request} is not answered` : `${request} is answered: ${describeAnswer(answer)}`;
 }
 
-function evaluateAnswered(request: string, expected: ExpectedAnswer | null, context: ConditionContext): ConditionResult {
+function evaluateAnswered(
+  request: string,
+  expected: ExpectedAnswer | null,
+  context: ConditionContext,
+): ConditionResult {
   const answer = answerTo(request, context);
   const found = describeAnswerTo(request, answer);
   if (answer === null || !answer.ok) return { holds: false, found };

@@ -5,12 +5,12 @@ import { parseStep } from './parse-step.js';
 import {
   type Condition,
   type ExpectedAnswer,
+  type MessageSelector,
+  type NodeRef,
   type NodeSelector,
   type PlainStep,
   roleKeywords,
-  type MessageSelector,
   type Step,
-  type NodeRef,
 } from './steps.js';
 
 const name = fc.constantFrom('old', 'new-one', 'boss');

@@ -1,12 +1,12 @@
 import { unreachable } from '../core/index.js';
-import type { Json, BasicCommand } from '../store/index.js';
+import type { BasicCommand, Json } from '../store/index.js';
 import {
   type Condition,
-  type NodeSelector,
-  type MessageSelector,
-  type Step,
-  type NodeRef,
   defaultWithinMs,
+  type MessageSelector,
+  type NodeRef,
+  type NodeSelector,
+  type Step,
 } from './steps.js';
 
 /** Formats a step as a scenario command. The inverse of `parseStep`. */

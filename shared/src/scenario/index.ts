@@ -1,6 +1,20 @@
+export {
+  type ChosenValue,
+  type ClusterSpec,
+  type DriverAction,
+  type DriverAnswer,
+  DriverError,
+  type HeldMessage,
+  type Link,
+  type MessageFilter,
+  type NodeView,
+  type ScenarioDriver,
+  type ScenarioViolation,
+  type TimedEvent,
+} from './driver.js';
 export { formatStep } from './format.js';
 export { parseStep } from './parse-step.js';
-export { type ScenarioResult, ScenarioRunner, runScenario, type StepResult } from './play.js';
+export { runScenario, type ScenarioResult, ScenarioRunner, type StepResult } from './runner.js';
 export {
   describeDifference,
   formatScript,
@@ -8,19 +22,5 @@ export {
   rewriteScript,
   type ScriptStep,
 } from './script.js';
-export {
-  type DriverAction,
-  type ChosenValue,
-  type ClusterSpec,
-  type ScenarioViolation,
-  type MessageFilter,
-  type HeldMessage,
-  type Link,
-  type NodeView,
-  type TimedEvent,
-  type ScenarioDriver,
-  type DriverAnswer,
-  DriverError,
-} from './stage.js';
 export * from './steps.js';
-export { ScenarioError } from './words.js';
+export { ScenarioError } from './tokenizer.js';

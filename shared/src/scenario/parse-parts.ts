@@ -2,15 +2,15 @@ import type { Json } from '../store/index.js';
 import { isUserPath } from '../store/index.js';
 import {
   type Condition,
-  maxDurationMs,
   type ExpectedAnswer,
-  type NodeSelector,
-  maxScenarioNodes,
-  roleKeywords,
   type MessageSelector,
+  maxDurationMs,
+  maxScenarioNodes,
   type NodeRef,
+  type NodeSelector,
+  roleKeywords,
 } from './steps.js';
-import type { Word, WordReader } from './words.js';
+import type { Word, WordReader } from './tokenizer.js';
 
 const nameShape = /^[a-z][a-z-]{1,19}$/;
 /** Keywords that can follow a node list or start a condition. They would be ambiguous as names. */
@@ -45,8 +45,7 @@ const nodesHelp = `write nodes: numbers from 1 to ${maxScenarioNodes}, ${roleKey
 /** Parses a name for a node or a request. */
 export function takeName(words: WordReader): string {
   const word = words.take('a name');
-  if (reservedNames.has(word.text))
-    words.fail(`${word.text} is a reserved word: choose another name`, word);
+  if (reservedNames.has(word.text)) words.fail(`${word.text} is a reserved word: choose another name`, word);
   if (!nameShape.test(word.text)) {
     words.fail(`${word.text} can't be a name: use 2 to 20 lower-case letters, such as old`, word);
   }
@@ -79,14 +78,16 @@ export function takeJson(words: WordReader, what: string): Json {
     return JSON.parse(word.text) as Json;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    return words.fail(`${word.text} is not valid JSON: write a number, "text", true, null, [...] or {...}`, word);
+    return words.fail(
+      `${word.text} is not valid JSON: write a number, "text", true, null, [...] or {...}`,
+      word,
+    );
   }
 }
 
 export function takePath(words: WordReader): string {
   const word = words.take('a path such as /x');
-  if (!isUserPath(word.text))
-    words.fail(`write a path such as /x or /class/a instead of ${word.text}`, word);
+  if (!isUserPath(word.text)) words.fail(`write a path such as /x or /class/a instead of ${word.text}`, word);
   return word.text;
 }
 

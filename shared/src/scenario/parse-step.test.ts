@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseStep } from './parse-step.js';
 import { except, messages, nodes } from './steps.js';
-import { ScenarioError } from './words.js';
+import { ScenarioError } from './tokenizer.js';
 
 function errorOf(source: string): ScenarioError {
   try {

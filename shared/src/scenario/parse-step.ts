@@ -1,7 +1,8 @@
-import { CommandError, type BasicCommand, parseCommand } from '../store/index.js';
+import { type BasicCommand, CommandError, parseCommand } from '../store/index.js';
 import {
   takeCondition,
   takeDuration,
+  takeInteger,
   takeJson,
   takeKinds,
   takeName,
@@ -9,10 +10,9 @@ import {
   takePath,
   takePathOrRoot,
   takeSelection,
-  takeInteger,
 } from './parse-parts.js';
-import { type NodeSelector, maxScenarioNodes, type PlainStep, type Step, defaultWithinMs } from './steps.js';
-import { WordReader } from './words.js';
+import { defaultWithinMs, maxScenarioNodes, type NodeSelector, type PlainStep, type Step } from './steps.js';
+import { WordReader } from './tokenizer.js';
 
 type Reader = (words: WordReader) => PlainStep;
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { describeDifference, formatScript, parseScript, rewriteScript, maxScriptLines } from './script.js';
+import { describeDifference, formatScript, maxScriptLines, parseScript, rewriteScript } from './script.js';
 import { nodes } from './steps.js';
-import { ScenarioError } from './words.js';
+import { ScenarioError } from './tokenizer.js';
 
 const source = `# A story.
 cluster 3 raft

@@ -1,8 +1,8 @@
 import { formatStep } from './format.js';
 import { parseStep } from './parse-step.js';
-import type { ScenarioResult } from './play.js';
-import { unwrapStep, type Step } from './steps.js';
-import { ScenarioError, splitWords } from './words.js';
+import type { ScenarioResult } from './runner.js';
+import { type Step, unwrapStep } from './steps.js';
+import { ScenarioError, splitWords } from './tokenizer.js';
 
 /** A command in a scenario file, with the expected transcript written below it. */
 export type ScriptStep = { readonly line: number; readonly step: Step; readonly expected: readonly string[] };

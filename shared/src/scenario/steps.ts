@@ -1,4 +1,4 @@
-import type { Json, BasicCommand } from '../store/index.js';
+import type { BasicCommand, Json } from '../store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
@@ -92,7 +92,12 @@ export type PlainStep =
   /** `survivingWrites` of the pending writes reach the disk without being acknowledged. */
   | { readonly type: 'crash'; readonly nodes: NodeSelector; readonly survivingWrites: number }
   | { readonly type: 'restart'; readonly nodes: NodeSelector }
-  | { readonly type: 'cut'; readonly from: NodeSelector; readonly to: NodeSelector; readonly bothWays: boolean }
+  | {
+      readonly type: 'cut';
+      readonly from: NodeSelector;
+      readonly to: NodeSelector;
+      readonly bothWays: boolean;
+    }
   /** Cuts all links between the sides. Nodes that are not listed form one more side. */
   | { readonly type: 'partition'; readonly sides: NonEmpty<NodeSelector> }
   | { readonly type: 'isolate'; readonly nodes: NodeSelector }
@@ -101,7 +106,11 @@ export type PlainStep =
   | { readonly type: 'hold'; readonly messages: MessageSelector }
   | { readonly type: 'release'; readonly messages: MessageSelector }
   /** `copy` delivers a duplicate and keeps the original held. `first` selects only the oldest message. */
-  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly messages: MessageSelector }
+  | {
+      readonly type: 'deliver' | 'copy' | 'drop';
+      readonly first: boolean;
+      readonly messages: MessageSelector;
+    }
   | { readonly type: 'fire'; readonly timer: string; readonly nodes: NodeSelector }
   | { readonly type: 'slowDisk'; readonly nodes: NodeSelector; readonly writeMs: number }
   | { readonly type: 'slowClock'; readonly nodes: NodeSelector; readonly percent: number }
@@ -158,7 +167,8 @@ export function messages(
 
 function target(item: number | string): NodeRef {
   if (typeof item === 'number') {
-    if (Number.isInteger(item) && item >= 1 && item <= maxScenarioNodes) return { kind: 'node', number: item };
+    if (Number.isInteger(item) && item >= 1 && item <= maxScenarioNodes)
+      return { kind: 'node', number: item };
     throw new RangeError(`there is no node ${item}: give 1 to ${maxScenarioNodes}`);
   }
   const role = roleKeywords.find((word) => word === item);

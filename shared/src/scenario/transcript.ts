@@ -14,7 +14,8 @@ export class StepTranscript {
 
   /** Adds an event at a node. `to` is the receiver if the event is a sent message. */
   add(atMs: number, node: NodeId, text: string, to: NodeId | null = null): void {
-    const existing = to === null ? this.#findMergeableEvent(atMs, node, text) : this.#findMergeableSend(node, to, text);
+    const existing =
+      to === null ? this.#findMergeableEvent(atMs, node, text) : this.#findMergeableSend(node, to, text);
     if (existing !== undefined) {
       if (!existing.nodes.includes(node)) existing.nodes.push(node);
       if (to !== null && !existing.to.includes(to)) existing.to.push(to);

@@ -118,7 +118,8 @@ function formatFault(fault: InjectedFault): string {
     case 'freeze':
       return `${fault.type} ${fault.node} for ${ms(fault.forMs)}`;
     case 'control': {
-      const command = fault.command === 'speed' ? `set the speed to ${fault.speed}` : `${fault.command} the run`;
+      const command =
+        fault.command === 'speed' ? `set the speed to ${fault.speed}` : `${fault.command} the run`;
       return `${command} for ${ms(fault.forMs)}; some nodes may miss it`;
     }
     case 'lose-disk':

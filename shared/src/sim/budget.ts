@@ -51,7 +51,8 @@ export function sampleFaultBudget(
   const victims = shuffled(random, nodes).slice(0, count);
   const gone = victims.map((node) => ({ node, how: pick(random, permanentKinds) }));
   // Exceed at most one assumption per run. Exceeding both would test neither.
-  const respectsClockBound = isOverBudget || !nextChance(seedRandom(seed, 'clock budget'), overClockBoundChance);
+  const respectsClockBound =
+    isOverBudget || !nextChance(seedRandom(seed, 'clock budget'), overClockBoundChance);
   return { tolerated, gone, clockBound, respectsClockBound };
 }
 

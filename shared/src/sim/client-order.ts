@@ -35,7 +35,8 @@ export class SequentialConsistencyChecker {
       this.#store.apply(index, command);
       const path = pathIn(command);
       if (path === null) continue;
-      for (const read of readsAffectedBy(path)) this.#states(read).push({ from: index, result: this.#query(read) });
+      for (const read of readsAffectedBy(path))
+        this.#states(read).push({ from: index, result: this.#query(read) });
     }
   }
 
@@ -47,7 +48,9 @@ export class SequentialConsistencyChecker {
     const seen = this.#seenIndex.get(client) ?? 0;
     const committed = this.#store.appliedIndex;
     return (result, bytes) => {
-      const shown = isReadCommand(command) ? this.#earliestMatchingIndex(command, bytes, seen, committed) : indexOf(result);
+      const shown = isReadCommand(command)
+        ? this.#earliestMatchingIndex(command, bytes, seen, committed)
+        : indexOf(result);
       if (shown === null) return `shows the state before entry ${seen}, which this client had already seen`;
       this.#seenIndex.set(client, Math.max(this.#seenIndex.get(client) ?? 0, shown));
       return null;

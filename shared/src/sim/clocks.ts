@@ -1,6 +1,6 @@
 import { type ClockAssumptions, nextChance, pick, type RandomState } from '../core/index.js';
 import type { InjectedFault } from './actions.js';
-import { sampleLogUniform, sampleUniform } from './draw.js';
+import { sampleLogUniform, sampleUniform } from './sampling.js';
 
 /**
  * Returns the slowest and fastest clock rates (1 is correct) such that any two clocks between them satisfy
@@ -17,7 +17,8 @@ function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: num
  */
 export function sampleClockRate(random: RandomState, bound: ClockAssumptions | null): number {
   const isSlight = nextChance(random, 0.6);
-  if (bound === null) return isSlight ? sampleUniform(random, 0.95, 1.05) : sampleLogUniform(random, 0.4, 2.5);
+  if (bound === null)
+    return isSlight ? sampleUniform(random, 0.95, 1.05) : sampleLogUniform(random, 0.4, 2.5);
   const rates = ratesWithin(bound);
   return isSlight ? sampleUniform(random, ...rates) : pick(random, rates);
 }

@@ -3,11 +3,11 @@ import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import { type AnyProtocol, assert, serverInstance } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
-import { decodeResult, encodeOperation, type Json, type BasicCommand } from '../store/index.js';
+import { type BasicCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
 import { ControlFaults } from './controls.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
+import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
 
 const slow = 1 / 20;
 const path = '/x';
@@ -212,7 +212,13 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
 
 describe('the controls fault', () => {
   const stateOf = ({ runtime }: VirtualNode): string =>
-    runtime === null ? 'stop' : runtime.paused ? 'pause' : runtime.internals.context.clock.timeScale < 1 ? 'speed' : 'normal';
+    runtime === null
+      ? 'stop'
+      : runtime.paused
+        ? 'pause'
+        : runtime.internals.context.clock.timeScale < 1
+          ? 'speed'
+          : 'normal';
 
   test.each(['speed', 'pause', 'stop'] as const)(
     'sends %s to some nodes only, until the others catch up',

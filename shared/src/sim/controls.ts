@@ -1,9 +1,9 @@
 import { nextChance, pick, type RandomState, seedRandom, serverInstance } from '../core/index.js';
-import type { ManualStep } from '../host/index.js';
+import type { ManualStep } from '../runtime/index.js';
 import type { InjectedFault } from './actions.js';
-import { sampleLogUniform, sampleUniform } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type SimulatedCluster } from './world.js';
+import { sampleLogUniform, sampleUniform } from './sampling.js';
+import { type SimulatedCluster, simulatedRun } from './world.js';
 
 /** The state of a run's controls, as the room document holds it. */
 type Settings = { readonly speed: number; readonly isPaused: boolean; readonly isStopped: boolean };

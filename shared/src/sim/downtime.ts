@@ -2,7 +2,7 @@ import { majority, nextFloat, seedRandom } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import { findSimulatedProtocol } from './simulated.js';
-import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
+import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
 
 export type DowntimeOptions = {
   /** The range from which election timeouts are sampled. */

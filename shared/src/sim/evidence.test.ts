@@ -15,7 +15,9 @@ function run(
 ): SeedReport {
   const colluders = [byzantineNode];
   const byzantineNodes = new Map(
-    strategy === undefined ? [] : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
+    strategy === undefined
+      ? []
+      : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
   );
   return runSeed({ protocol, nodes, seed, steps: 1_500, faults: new Set(faultKinds), byzantineNodes });
 }
@@ -25,25 +27,33 @@ const seeds = (count: number): number[] =>
   Array.from({ length: process.env['QUORATE_FULL'] === '1' ? 3 * count : count }, (_, i) => i + 1);
 
 describe('an equivocating PBFT replica', () => {
-  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])('is proven Byzantine with the strategy %s', (strategy) => {
-    const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
-    const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
-    // In some seeds it is lost, or never becomes primary.
-    expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
-    expect(reports.map(({ rule }) => rule)).not.toContain('false-evidence');
-  });
+  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
+    'is proven Byzantine with the strategy %s',
+    (strategy) => {
+      const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
+      const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
+      // In some seeds it is lost, or never becomes primary.
+      expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
+      expect(reports.map(({ rule }) => rule)).not.toContain('false-evidence');
+    },
+  );
 });
 
 describe('a Byzantine PBFT replica that does not equivocate', () => {
-  it.each<ByzantineStrategy>(['silent', 'delaying', 'lie-to-clients'])('yields no evidence with the strategy %s', (strategy) => {
-    expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
-  });
+  it.each<ByzantineStrategy>(['silent', 'delaying', 'lie-to-clients'])(
+    'yields no evidence with the strategy %s',
+    (strategy) => {
+      expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
+    },
+  );
 });
 
 describe('a correct replica', () => {
   it('is never accused, despite its own crashes and Byzantine peers', () => {
     const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
-    expect(reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1')).toEqual([]);
+    expect(
+      reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1'),
+    ).toEqual([]);
   });
 
   it('causes a false-evidence violation if it is accused', () => {

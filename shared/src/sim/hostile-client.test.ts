@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
-import { runnableProtocols } from '../facts.js';
+import { runnableProtocols } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { decodeLogCommand } from '../store/index.js';
 import { HostileClient } from './hostile-client.js';
@@ -44,19 +44,22 @@ function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
   return world;
 }
 
-test.each(runnableProtocols('log'))('%s: survives a hostile client that gets malformed entries committed', (name) => {
-  let odd = 0;
-  const watched = withProcess(known(name), 'server', (server) => ({
-    step: (state, event) => {
-      const effects = server.step(state, event);
-      for (const effect of effects)
-        if (effect.type === 'commit') odd += effect.entries.filter(({ command }) => isOdd(command)).length;
-      return effects;
-    },
-  }));
-  for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).violation).toBeNull();
-  expect(odd).toBeGreaterThan(0);
-});
+test.each(runnableProtocols('log'))(
+  '%s: survives a hostile client that gets malformed entries committed',
+  (name) => {
+    let odd = 0;
+    const watched = withProcess(known(name), 'server', (server) => ({
+      step: (state, event) => {
+        const effects = server.step(state, event);
+        for (const effect of effects)
+          if (effect.type === 'commit') odd += effect.entries.filter(({ command }) => isOdd(command)).length;
+        return effects;
+      },
+    }));
+    for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).violation).toBeNull();
+    expect(odd).toBeGreaterThan(0);
+  },
+);
 
 test('reports a violation if hostile input crashes a node', () => {
   const fragile = withProcess(known('raft'), 'server', (server) => ({
@@ -69,7 +72,9 @@ test('reports a violation if hostile input crashes a node', () => {
       return effects;
     },
   }));
-  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.rule)).toContain('node-assertion');
+  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.rule)).toContain(
+    'node-assertion',
+  );
 });
 
 test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministically for a seed', (name) => {

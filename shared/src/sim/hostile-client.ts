@@ -9,12 +9,12 @@ import {
   seedRandom,
 } from '../core/index.js';
 import { fuzzBytes, isValidationError, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
-import { decodeLogCommand, encodeExpiryClaim, encodeEnvelope, encodeOpenSession } from '../store/index.js';
+import { decodeLogCommand, encodeEnvelope, encodeExpiryClaim, encodeOpenSession } from '../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { sampleExponential } from './draw.js';
 import { Impostor, signedBy } from './impostor.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type SimulatedCluster } from './world.js';
+import { sampleExponential } from './sampling.js';
+import { type SimulatedCluster, simulatedRun } from './world.js';
 
 const guestId: NodeId = 'guest';
 /** Number of its own recent frames that it keeps as input for mutation. */

@@ -3,7 +3,7 @@ import { encodeStatement } from '../evidence/index.js';
 import { isValidationError, mutateValue } from '../fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
 import { idealCrypto } from './oracle.js';
-import { simulatedRun, type SimulatedCluster } from './world.js';
+import { type SimulatedCluster, simulatedRun } from './world.js';
 
 /** Number of recent frames kept of each message type, so that heartbeats do not crowd out the rare types. */
 const maxFramesPerType = 4;

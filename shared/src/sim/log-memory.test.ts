@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { runnableProtocols } from '../facts.js';
-import type { StoredContents } from '../host/index.js';
+import { runnableProtocols } from '../manifest.js';
 import { findProtocol } from '../registry.js';
+import type { StoredContents } from '../runtime/index.js';
 import { perfectNetwork } from './network.js';
-import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
+import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
 
 const commandBytes = 250 * 1024;
 const commands = 100;

@@ -1,4 +1,4 @@
-import type { Clock, Disk } from '../host/index.js';
+import type { Clock, Disk } from '../runtime/index.js';
 import type { Scheduler } from './scheduler.js';
 
 type Turn = { readonly run: () => void; readonly dropped: () => void };

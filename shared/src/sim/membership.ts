@@ -10,9 +10,9 @@ import {
   seedRandom,
 } from '../core/index.js';
 import type { FaultBudget } from './budget.js';
-import { sampleExponential } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type SimulatedCluster } from './world.js';
+import { sampleExponential } from './sampling.js';
+import { type SimulatedCluster, simulatedRun } from './world.js';
 
 /** A seed's plan for membership changes and leadership transfers. */
 export type MembershipPlan = {

@@ -7,7 +7,7 @@ import { Nemesis } from './nemesis.js';
 import { perfectNetwork } from './network.js';
 import { withProcess } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
-import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
+import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
 
 type Seen = { readonly node: string; readonly atMs: number; readonly event: ProcessEvent<unknown> };
 

@@ -4,7 +4,7 @@ import type { FaultAction, InjectedFault } from './actions.js';
 import { ControlFaults } from './controls.js';
 import type { VirtualNode } from './node.js';
 import type { DirectedLink } from './partitions.js';
-import { simulatedRun, type SimulatedCluster } from './world.js';
+import { type SimulatedCluster, simulatedRun } from './world.js';
 
 /**
  * How long, and (below) how often, a leadership transfer is polled, so that the cut happens before the old
@@ -46,7 +46,11 @@ export class Nemesis {
   readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
 
   /** `actions` must be sorted by time. */
-  constructor(world: SimulatedCluster, actions: readonly FaultAction[], beginStablePeriod: BeginStablePeriod = () => false) {
+  constructor(
+    world: SimulatedCluster,
+    actions: readonly FaultAction[],
+    beginStablePeriod: BeginStablePeriod = () => false,
+  ) {
     this.#world = world;
     this.#actions = actions;
     this.#beginStablePeriod = beginStablePeriod;

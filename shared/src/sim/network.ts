@@ -1,6 +1,6 @@
 import { type NodeId, nextChance, nextFloat, type RandomState } from '../core/index.js';
 import { isRuntimeFrame } from '../wire/index.js';
-import { sampleUniform } from './draw.js';
+import { sampleUniform } from './sampling.js';
 import type { Scheduler } from './scheduler.js';
 
 /** The fault model of the virtual network. Probabilities are from 0 to 1 and times are in ms. */

@@ -1,33 +1,33 @@
 import {
   type AnyProtocol,
+  type ClientNotification,
   type ControlAction,
   type Effect,
   instancesAt,
   type NodeId,
-  type ClientNotification,
   type ProcessEvent,
   type RequestId,
 } from '../core/index.js';
 import type { ByzantineSpec } from '../faults/index.js';
 import { isValidationError } from '../fuzz/index.js';
 import {
-  type EquivocationProof,
+  type ClusterClock,
   createRun,
   DiskError,
-  Runtime,
-  type RuntimeOptions,
-  takeCheckpoint,
-  type ClusterClock,
-  type ManualStep,
+  type EquivocationProof,
   LinkRequests,
+  type ManualStep,
   type Network,
+  parseCheckpoint,
   type RequestResult,
   type Run,
   type RunSpec,
-  parseCheckpoint,
+  Runtime,
+  type RuntimeOptions,
   restoreRuntime,
-} from '../host/index.js';
-import { unlimitedTrace, type TraceEvent } from '../trace/index.js';
+  takeCheckpoint,
+} from '../runtime/index.js';
+import { type TraceEvent, unlimitedTrace } from '../trace/index.js';
 import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
 import { VirtualMachine } from './machine.js';
 import { idealCrypto } from './oracle.js';
@@ -174,7 +174,11 @@ export class VirtualNode {
     // The old runtime has no pending operations, so it can simply be dropped.
     this.#runtime = null;
     const checkpoint = parseCheckpoint(bytes);
-    const runtime = new Runtime({ ...this.#runtimeOptions(), self: checkpoint.self, incarnation: checkpoint.incarnation });
+    const runtime = new Runtime({
+      ...this.#runtimeOptions(),
+      self: checkpoint.self,
+      incarnation: checkpoint.incarnation,
+    });
     restoreRuntime(runtime, checkpoint, () => protocol);
     this.#runtime = runtime;
     this.#clock = runtime.run(run)?.clock;
@@ -203,7 +207,8 @@ export class VirtualNode {
       traceLimits: unlimitedTrace,
       onFailure: (why, cause) => this.#onFailure(why, cause),
       onViolation: (_from, cause) => {
-        if (!(expectsHostileFrames && isValidationError(cause))) onFailure(id, 'a frame could not be read', cause);
+        if (!(expectsHostileFrames && isValidationError(cause)))
+          onFailure(id, 'a frame could not be read', cause);
       },
       onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
       onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),

@@ -1,5 +1,5 @@
 import { equalBytes, type NodeId } from '../core/index.js';
-import type { Crypto } from '../host/index.js';
+import type { Crypto } from '../runtime/index.js';
 
 /**
  * Returns idealised signatures for one node, which only that node's port can produce. Uses a fast keyed hash

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { crashesTolerated, type NodeId, seedRandom } from '../core/index.js';
-import { samplePartition, type DirectedLink, type PartitionShape, partitionShapes } from './partitions.js';
+import { type DirectedLink, type PartitionShape, partitionShapes, samplePartition } from './partitions.js';
 
 const names = (count: number): NodeId[] => Array.from({ length: count }, (_, i) => `n${i + 1}`);
 const anySeed = fc.integer({ min: 0, max: 0xffffffff });

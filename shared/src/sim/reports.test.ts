@@ -1,21 +1,33 @@
 import { expect, test } from 'vitest';
-import { TraceChecker, type SafetyReport } from '../check/index.js';
+import { type SafetyReport, TraceChecker } from '../check/index.js';
 import { findProtocol } from '../registry.js';
 import type { TraceEvent } from '../trace/index.js';
+import type { ByzantineNodes } from './byzantine-nodes.js';
 import { faultKinds } from './fault-kinds.js';
-import type { ByzantineNodes } from './liars.js';
 import { runSeed, type SeedReport } from './run-seed.js';
 import { smallPbftOptions } from './testing/index.js';
 
 const steps = 800;
 
-function run(name: string, nodes: number, seed: number, byzantineNodes: ByzantineNodes | 'beyond', faulty: boolean) {
+function run(
+  name: string,
+  nodes: number,
+  seed: number,
+  byzantineNodes: ByzantineNodes | 'beyond',
+  faulty: boolean,
+) {
   const found = findProtocol(name);
   if (found === null) throw new Error(`there is ${name}`);
   // Disable the simulator's own checker, which would end the run at the first violation before any node could
   // report it.
-  const blind = { invariants: [], afterStep: () => null, afterCrash: () => undefined, markByzantine: () => undefined };
-  const invariants = byzantineNodes === 'beyond' ? { ...found.invariants, createChecker: () => blind } : found.invariants;
+  const blind = {
+    invariants: [],
+    afterStep: () => null,
+    afterCrash: () => undefined,
+    markByzantine: () => undefined,
+  };
+  const invariants =
+    byzantineNodes === 'beyond' ? { ...found.invariants, createChecker: () => blind } : found.invariants;
   const sampleOptions = () => found.parseOptions(smallPbftOptions);
   const protocol = {
     ...found,
@@ -26,7 +38,9 @@ function run(name: string, nodes: number, seed: number, byzantineNodes: Byzantin
   const faults = new Set(faulty ? faultKinds.filter((kind) => kind !== 'liars') : []);
   const onTrace = (batch: readonly TraceEvent[]): void => void events.push(...batch);
   const report: SeedReport = runSeed({ protocol, nodes, seed, steps, faults, byzantineNodes, onTrace });
-  const checker = new TraceChecker(invariants.traceInvariants?.(protocol.faultModel.sampleOptions({} as never)) ?? []);
+  const checker = new TraceChecker(
+    invariants.traceInvariants?.(protocol.faultModel.sampleOptions({} as never)) ?? [],
+  );
   for (const event of events) checker.add(event, event.wallMs);
   const safety = (...known: string[]): SafetyReport => checker.verdict(new Set(known));
   const proven = new Set(events.flatMap((event) => (event.type === 'evidence' ? [event.signer] : [])));
@@ -65,8 +79,11 @@ test("PBFT with f + 1 colluders: correct nodes' reports show an agreement violat
   // In some seeds one of the colluders never has to equivocate.
   const minRuns = 3;
   const byzantineIdsOf = ({ byzantineNodes }: SeedReport): string[] => Object.keys(byzantineNodes);
-  const known = runs.filter(({ safety, report }) => broken(safety(...byzantineIdsOf(report))).includes('agreement'));
+  const known = runs.filter(({ safety, report }) =>
+    broken(safety(...byzantineIdsOf(report))).includes('agreement'),
+  );
   expect(known.length).toBeGreaterThanOrEqual(minRuns);
   expect(runs.filter(({ proven }) => proven.size === 2).length).toBeGreaterThanOrEqual(minRuns);
-  for (const { report, proven } of runs) expect(byzantineIdsOf(report)).toEqual(expect.arrayContaining([...proven]));
+  for (const { report, proven } of runs)
+    expect(byzantineIdsOf(report)).toEqual(expect.arrayContaining([...proven]));
 });

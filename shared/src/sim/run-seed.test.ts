@@ -168,7 +168,10 @@ const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
 describe('Raft under all fault kinds', () => {
   test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
     for (let seed = 1; seed <= 6 * seedFactor; seed++) {
-      expect(summarise(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+      expect(summarise(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        why: '',
+      });
     }
   });
 
@@ -197,7 +200,10 @@ describe('PBFT under all fault kinds, including Byzantine nodes', () => {
     [10, 1],
   ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
     for (let seed = 1; seed <= seeds * seedFactor; seed++) {
-      expect(summarise(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+      expect(summarise(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        why: '',
+      });
     }
   });
 });

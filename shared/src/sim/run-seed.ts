@@ -11,25 +11,31 @@ import {
 import type { ByzantineStrategy } from '../faults/index.js';
 import type { TraceEvent } from '../trace/index.js';
 import type { FaultAction } from './actions.js';
-import { sampleFaultBudget, type FaultBudget } from './budget.js';
-import { standaloneDetector } from './detector/alone.js';
+import { type FaultBudget, sampleFaultBudget } from './budget.js';
+import {
+  type ByzantineNodes,
+  exceedsByzantineBound,
+  noByzantineNodes,
+  sampleByzantineNodes,
+  sampleExcessByzantineNodes,
+} from './byzantine-nodes.js';
+import { takeCheckpoints } from './checkpoints.js';
 import { runDetectorSeed } from './detector/run-seed.js';
+import { standaloneDetector } from './detector/standalone.js';
 import type { FaultKind } from './fault-kinds.js';
 import { HostileClient } from './hostile-client.js';
-import { takeCheckpoints } from './images.js';
-import { sampleByzantineNodes, sampleExcessByzantineNodes, exceedsByzantineBound, type ByzantineNodes, noByzantineNodes } from './liars.js';
-import { LogWorkload } from './log-trial.js';
-import { StablePeriod } from './lull.js';
-import { sampleMembershipPlan, sampleVoters, MembershipChanges } from './membership.js';
+import { LogWorkload } from './log-workload.js';
+import { MembershipChanges, sampleMembershipPlan, sampleVoters } from './membership.js';
 import { Nemesis } from './nemesis.js';
-import { SessionClients } from './owners.js';
-import { PayloadWorkload } from './payload-trial.js';
-import { sampleFaultSchedule, maxFaultyMs } from './schedule.js';
+import { PayloadWorkload } from './payload-workload.js';
+import { maxFaultyMs, sampleFaultSchedule } from './schedule.js';
+import { SessionClients } from './session-clients.js';
+import { StablePeriod } from './stable-period.js';
 import { sampleSwarmPlan } from './swarm.js';
 import { TraceHash } from './trace-hash.js';
 import type { TranscriptLog } from './transcript-log.js';
-import { type SeedOutcome, type SeedVerdict, type Workload, violated } from './trial.js';
-import { type SimulationViolation, nodeIds, SimulatedCluster } from './world.js';
+import { type SeedOutcome, type SeedVerdict, violated, type Workload } from './workload-types.js';
+import { nodeIds, SimulatedCluster, type SimulationViolation } from './world.js';
 
 /** Time allowed after the faults end for conflicting prepared requests to be executed. */
 const divergenceWaitMs = 5_000;
@@ -41,7 +47,11 @@ const maxLeadTimeMs = 200;
 const tracedEvery = 10;
 const hostileChance = 0.25;
 /** The invariants that are violated when correct nodes execute or choose different values. */
-const disagreementInvariants: ReadonlySet<string> = new Set(['agreement', 'equal-stores', 'one-value-chosen']);
+const disagreementInvariants: ReadonlySet<string> = new Set([
+  'agreement',
+  'equal-stores',
+  'one-value-chosen',
+]);
 
 /**
  * Fraction of runs with users of watches and ephemeral entries. The other runs have no session traffic that
@@ -113,7 +123,11 @@ export function runSeed(options: SeedOptions): SeedReport {
     const traceHash = new TraceHash();
     const onTrace = (events: readonly TraceEvent[]): void => traceHash.add(JSON.stringify(events));
     const isTraced = options.seed % tracedEvery === 0;
-    const correctOptions = { ...options, byzantineNodes: noByzantineNodes, onTrace: isTraced ? onTrace : undefined };
+    const correctOptions = {
+      ...options,
+      byzantineNodes: noByzantineNodes,
+      onTrace: isTraced ? onTrace : undefined,
+    };
     return { report: runOnce(correctOptions, shouldRestore), traceHash: traceHash.digest() };
   };
   const before = run(false);
@@ -143,7 +157,8 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
   const nemesis = new Nemesis(
     world,
     selectActions(run.sampled, options.actions),
-    (periodSeed, ended) => StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
+    (periodSeed, ended) =>
+      StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
   );
   const changes = new MembershipChanges(world, run.membership, seedRandom(seed, 'changes'));
   const checkpoints = shouldRestore === null ? 0 : takeCheckpoints(world, seed, steps, shouldRestore);
@@ -159,20 +174,30 @@ function runOnce(options: SeedOptions, shouldRestore: boolean | null): SeedRepor
   const hasViolation = options.byzantineNodes === 'beyond' && world.violation !== null;
   if (hasViolation) world.run(world.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
   const checked = (hasViolation ? world.violationOutcome : null) ?? workload.check(budget, nemesis.done);
-  const exceedsBound = exceedsByzantineBound(protocol, run.protocolOptions, run.initialVoters, byzantineNodes, goneCount);
+  const exceedsBound = exceedsByzantineBound(
+    protocol,
+    run.protocolOptions,
+    run.initialVoters,
+    byzantineNodes,
+    goneCount,
+  );
   const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
   const report: SeedReport = {
     seed,
     ...outcome,
     violation: world.violation,
-    violatedInvariants: [...new Set([...world.violatedInvariants, ...(outcome.rule === null ? [] : [outcome.rule])])],
+    violatedInvariants: [
+      ...new Set([...world.violatedInvariants, ...(outcome.rule === null ? [] : [outcome.rule])]),
+    ],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
     faultyMs,
     operations: workload.operations,
     acknowledged: workload.acknowledged,
     schedule: nemesis.done,
-    byzantineNodes: Object.fromEntries([...byzantineNodes].map(([node, { strategies }]) => [node, strategies])),
+    byzantineNodes: Object.fromEntries(
+      [...byzantineNodes].map(([node, { strategies }]) => [node, strategies]),
+    ),
     provenByzantine: world.provenByzantine,
     changes: changes.done,
     checkpoints,
@@ -189,10 +214,17 @@ function sampleRun(options: SeedOptions) {
   const { network, diskLatencyMaxMs, ...load } = sampleSwarmPlan(seed, faults);
   const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
   const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
-  const tolerated = protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ?? crashesTolerated(initialVoters.length);
+  const tolerated =
+    protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
+    crashesTolerated(initialVoters.length);
   // A log protocol does not depend on its observers, so only voters are lost permanently.
   const needed = protocol.kind === 'log' ? initialVoters : nodes;
-  const budget = sampleFaultBudget(seed, needed, protocol.faultModel.clocks?.(protocolOptions) ?? null, tolerated);
+  const budget = sampleFaultBudget(
+    seed,
+    needed,
+    protocol.faultModel.clocks?.(protocolOptions) ?? null,
+    tolerated,
+  );
   const sampled = sampleFaultSchedule(seed, nodes, budget, faults);
   const byzantineNodes = selectByzantineNodes(options, protocolOptions, initialVoters, budget);
   const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
@@ -214,7 +246,16 @@ function sampleRun(options: SeedOptions) {
     expectsHostileFrames: isHostile,
     stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
   });
-  const sampledRun = { world, protocolOptions, initialVoters, voters, budget, sampled, byzantineNodes, membership };
+  const sampledRun = {
+    world,
+    protocolOptions,
+    initialVoters,
+    voters,
+    budget,
+    sampled,
+    byzantineNodes,
+    membership,
+  };
   return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
@@ -227,7 +268,9 @@ function startWorkload(options: SeedOptions, run: ReturnType<typeof sampleRun>):
     if (!nextChance(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
     // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
     // after another.
-    const expectsExpiry = membership.changeEveryMs === 0 || faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
+    const expectsExpiry =
+      membership.changeEveryMs === 0 ||
+      faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
     return new LogWorkload(world, load, users, new SessionClients(world, owners, expectsExpiry));
   }
   return new PayloadWorkload(world, load, users, { kind, fromMs: firstRequestMs(options, sampled) });
@@ -263,10 +306,15 @@ function selectByzantineNodes(
 ): ByzantineNodes {
   if (byzantineNodes === 'beyond') return sampleExcessByzantineNodes(seed, protocol, voters, budget);
   if (byzantineNodes !== undefined) return byzantineNodes;
-  return faults.has('liars') ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget) : noByzantineNodes;
+  return faults.has('liars')
+    ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget)
+    : noByzantineNodes;
 }
 
-function selectActions(sampled: readonly FaultAction[], ids: ReadonlySet<string> | undefined): readonly FaultAction[] {
+function selectActions(
+  sampled: readonly FaultAction[],
+  ids: ReadonlySet<string> | undefined,
+): readonly FaultAction[] {
   if (ids === undefined) return sampled;
   const known = new Set(sampled.map(({ id }) => id));
   for (const id of ids) {

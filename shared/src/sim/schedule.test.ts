@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { formatFaultAction, type FaultAction } from './actions.js';
-import { sampleFaultBudget, expectationOf } from './budget.js';
+import { type FaultAction, formatFaultAction } from './actions.js';
+import { expectationOf, sampleFaultBudget } from './budget.js';
 import { exceedsClockBound } from './clocks.js';
 import { actionKinds, type FaultKind, faultKinds } from './fault-kinds.js';
-import { sampleFaultSchedule, maxFaultyMs } from './schedule.js';
+import { maxFaultyMs, sampleFaultSchedule } from './schedule.js';
 import { sampleSwarmPlan } from './swarm.js';
 import { nodeIds } from './world.js';
 
@@ -30,7 +30,9 @@ describe('a fault schedule', () => {
 
   test('includes each fault kind in some seeds but not in all', () => {
     for (const kind of [...actionKinds, 'lost-disks', 'left-down'] as const) {
-      const having = seeds.filter((seed) => scheduleOf(seed).some(({ id }) => id.startsWith(`${kind}-`))).length;
+      const having = seeds.filter((seed) =>
+        scheduleOf(seed).some(({ id }) => id.startsWith(`${kind}-`)),
+      ).length;
       expect(having, kind).toBeGreaterThan(seeds.length / 20);
       expect(having, kind).toBeLessThan((seeds.length * 3) / 4);
     }
@@ -108,9 +110,13 @@ describe("a seed's background faults", () => {
     for (const seed of seeds) {
       const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, all);
       expect(sampleSwarmPlan(seed, new Set(['loss'])).network.lossChance).toBe(network.lossChance);
-      expect(sampleSwarmPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(network.duplicateChance);
+      expect(sampleSwarmPlan(seed, new Set(['duplication'])).network.duplicateChance).toBe(
+        network.duplicateChance,
+      );
       expect(sampleSwarmPlan(seed, new Set(['delay'])).network.delayMaxMs).toBe(network.delayMaxMs);
-      expect(sampleSwarmPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(network.straggleChance);
+      expect(sampleSwarmPlan(seed, new Set(['reordering'])).network.straggleChance).toBe(
+        network.straggleChance,
+      );
       expect(sampleSwarmPlan(seed, new Set(['slow-disk'])).diskLatencyMaxMs).toBe(diskLatencyMaxMs);
     }
   });
@@ -134,7 +140,8 @@ describe("clock faults under a protocol's clock bound", () => {
 
   test('exceed the bound only in the few seeds whose budget allows it', () => {
     for (const seed of seeds) {
-      if (sampleFaultBudget(seed, nodes, bound).respectsClockBound) expect(beyond(seed), String(seed)).toBe(false);
+      if (sampleFaultBudget(seed, nodes, bound).respectsClockBound)
+        expect(beyond(seed), String(seed)).toBe(false);
     }
     const count = seeds.filter(beyond).length;
     expect(count).toBeGreaterThan(0);
@@ -155,6 +162,8 @@ describe("clock faults under a protocol's clock bound", () => {
     expect(exceedsClockBound({ ...drift, rate: 1.06 }, bound)).toBe(true);
     expect(exceedsClockBound({ ...drift, rate: 0.94 }, bound)).toBe(true);
     expect(exceedsClockBound({ type: 'jump-clock', node: 'node1', byMs: 5 }, bound)).toBe(true);
-    expect(exceedsClockBound({ type: 'jump-clock', node: 'node1', byMs: 5 }, { ...bound, jumps: true })).toBe(false);
+    expect(exceedsClockBound({ type: 'jump-clock', node: 'node1', byMs: 5 }, { ...bound, jumps: true })).toBe(
+      false,
+    );
   });
 });

@@ -11,9 +11,9 @@ import {
 import type { FaultAction, InjectedFault } from './actions.js';
 import type { FaultBudget } from './budget.js';
 import { sampleClockRate } from './clocks.js';
-import { sampleLogUniform, sampleExponential, sampleUniform, sampleFaultIntensity } from './draw.js';
 import { type ActionKind, actionKinds, type FaultKind } from './fault-kinds.js';
-import { samplePartition, partitionShapes } from './partitions.js';
+import { partitionShapes, samplePartition } from './partitions.js';
+import { sampleExponential, sampleFaultIntensity, sampleLogUniform, sampleUniform } from './sampling.js';
 
 /** Virtual time after which faults end even if steps remain. */
 export const maxFaultyMs = 60_000;
@@ -193,7 +193,10 @@ export function sampleFaultSchedule(
   return [...actions, ...sampleLosses(seed, budget, allowed)].sort((a, b) => a.atMs - b.atMs);
 }
 
-function sampleSwarmParameters(seed: number, allowed: ReadonlySet<FaultKind>): Omit<SwarmParameters, 'clockBound'> {
+function sampleSwarmParameters(
+  seed: number,
+  allowed: ReadonlySet<FaultKind>,
+): Omit<SwarmParameters, 'clockBound'> {
   const random = seedRandom(seed, 'nemesis');
   const tornChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
   const oneWayChance = nextChance(random, 0.5) ? sampleUniform(random, 0, 1) : 0;
@@ -201,7 +204,12 @@ function sampleSwarmParameters(seed: number, allowed: ReadonlySet<FaultKind>): O
   return { tornChance: allowed.has('torn') ? tornChance : 0, oneWayChance, downMs };
 }
 
-function sampleActions(seed: number, kind: ActionKind, nodes: readonly NodeId[], swarm: SwarmParameters): FaultAction[] {
+function sampleActions(
+  seed: number,
+  kind: ActionKind,
+  nodes: readonly NodeId[],
+  swarm: SwarmParameters,
+): FaultAction[] {
   const { chance, everyMs, sample } = faultProfiles[kind];
   const random = seedRandom(seed, kind);
   // These kinds keep their full probability in mild seeds, because a run without leader changes tests little.
@@ -209,7 +217,11 @@ function sampleActions(seed: number, kind: ActionKind, nodes: readonly NodeId[],
   if (!nextChance(random, chance * intensity)) return [];
   const meanMs = sampleLogUniform(random, ...everyMs);
   const actions: FaultAction[] = [];
-  for (let atMs = sampleExponential(random, meanMs); atMs < maxFaultyMs; atMs += sampleExponential(random, meanMs)) {
+  for (
+    let atMs = sampleExponential(random, meanMs);
+    atMs < maxFaultyMs;
+    atMs += sampleExponential(random, meanMs)
+  ) {
     actions.push({ id: `${kind}-${actions.length + 1}`, atMs, fault: sample(random, nodes, swarm) });
   }
   return actions;

@@ -1,5 +1,5 @@
 import { TimerQueue } from '../core/index.js';
-import type { Clock } from '../host/index.js';
+import type { Clock } from '../runtime/index.js';
 
 /** A discrete-event scheduler that runs callbacks in virtual time, without waiting. */
 export class Scheduler {

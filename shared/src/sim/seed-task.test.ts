@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { maxFaultyMs } from './schedule.js';
-import { parseSeedQuery, type SeedTask, formatSeedQuery } from './seed-task.js';
+import { formatSeedQuery, parseSeedQuery, type SeedTask } from './seed-task.js';
 
 const task: SeedTask = {
   protocol: 'raft',

@@ -26,7 +26,9 @@ export function seedOptions(task: SeedTask, seed: number): SeedOptions {
   const byzantineNodes = task.byzantineNodes === 'beyond' ? task.byzantineNodes : undefined;
   const protocol = findSimulatedProtocol(task.protocol);
   if (protocol === null)
-    throw new RangeError(`there is no protocol ${task.protocol}: write ${simulatedProtocolNames().join(' or ')}`);
+    throw new RangeError(
+      `there is no protocol ${task.protocol}: write ${simulatedProtocolNames().join(' or ')}`,
+    );
   return {
     protocol,
     nodes,

@@ -75,7 +75,8 @@ test('shrinking keeps a hostile client that the violation needs, although it has
   if (raft === null) throw new Error('there is no raft');
   const protocol = withProcess(raft, 'server', (server) => ({
     step: (state, event) => {
-      if (event.type === 'deliver' && event.from === 'guest') throw new Error('received a message from the guest');
+      if (event.type === 'deliver' && event.from === 'guest')
+        throw new Error('received a message from the guest');
       return server.step(state, event);
     },
   }));

@@ -1,7 +1,7 @@
 import type { AnyProtocol } from '../core/index.js';
-import { runnableProtocols } from '../facts.js';
+import { runnableProtocols } from '../manifest.js';
 import { findProtocol } from '../registry.js';
-import { standaloneDetector } from './detector/alone.js';
+import { standaloneDetector } from './detector/standalone.js';
 
 /** Components that protocols build on. They can be simulated alone but not started in a room. */
 const buildingBlocks: { readonly [name: string]: AnyProtocol } = { detector: standaloneDetector };

@@ -4,10 +4,10 @@ import { checkLinearizability, type OperationLine } from '../check/index.js';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import type { AnyProtocol } from '../core/index.js';
-import { decodeResult, encodeOperation, type Json, type BasicCommand } from '../store/index.js';
+import { type BasicCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, SimulatedCluster } from './world.js';
+import { nodeIds, SimulatedCluster, simulatedRun } from './world.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;

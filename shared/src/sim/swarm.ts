@@ -1,7 +1,7 @@
 import { nextChance, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
-import { sampleUniform, sampleFaultIntensity } from './draw.js';
 import type { BackgroundKind, FaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
+import { sampleFaultIntensity, sampleUniform } from './sampling.js';
 
 /**
  * A seed's background faults and client load. Each fault kind is randomly on or off and has a random strength

@@ -1,9 +1,9 @@
 import {
   type AnyProtocol,
+  type ClientNotification,
   type Effect,
   type InvariantChecker,
   type NodeId,
-  type ClientNotification,
   nextFloat,
   nextInt,
   type Observation,
@@ -13,23 +13,23 @@ import {
   serverInstance,
   type Violation,
 } from '../core/index.js';
-import type { EquivocationProof } from '../host/index.js';
+import type { EquivocationProof } from '../runtime/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import { formatFaultAction, type FaultAction } from './actions.js';
+import { type FaultAction, formatFaultAction } from './actions.js';
+import { type ByzantineNodes, noByzantineNodes } from './byzantine-nodes.js';
 import { SequentialConsistencyChecker } from './client-order.js';
 import { DurabilityChecker } from './durability.js';
-import { type ByzantineNodes, noByzantineNodes } from './liars.js';
 import { VirtualLinks } from './links.js';
 import { type NetworkConditions, VirtualNetwork } from './network.js';
 import { connectTimeoutMs, simulatedRunSpec, VirtualNode, type VirtualNodeOptions } from './node.js';
 import type { DirectedLink } from './partitions.js';
-import { ReadChecker } from './reads.js';
+import { ReadChecker } from './read-checker.js';
 import { Scheduler } from './scheduler.js';
 import { StoreDigestChecker } from './store-digests.js';
 import { TraceHash } from './trace-hash.js';
 import { transcriptLine } from './transcript.js';
 import { frameText, type TranscriptLog } from './transcript-log.js';
-import { type SeedOutcome, violated } from './trial.js';
+import { type SeedOutcome, violated } from './workload-types.js';
 
 export type SimulatedClusterOptions = {
   readonly protocol: AnyProtocol;
@@ -115,7 +115,9 @@ export class SimulatedCluster {
     this.transcript = transcript;
     this.#diskRandom = seedRandom(seed, 'disk');
     this.#checker = protocol.invariants.createChecker(voters, protocolOptions);
-    this.consistencyChecker = protocol.voters.allowsObservers?.(protocolOptions) ? new SequentialConsistencyChecker() : null;
+    this.consistencyChecker = protocol.voters.allowsObservers?.(protocolOptions)
+      ? new SequentialConsistencyChecker()
+      : null;
     // Reads may be stale if they are served locally or if clocks exceed their bound.
     const allowsStaleReads = this.consistencyChecker !== null || options.respectsClockBound === false;
     this.#reads = allowsStaleReads ? null : new ReadChecker(protocol, protocolOptions);
@@ -313,7 +315,8 @@ export class SimulatedCluster {
       onStartOrCrash: () => this.#links.update(),
       onNotice: (notice) => this.onNotice?.(this.node(id), notice),
       flushMs: () => 0.2 + nextFloat(this.#diskRandom) * diskLatencyMaxMs,
-      connectTimeoutMs: nextInt(seedRandom(seed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs,
+      connectTimeoutMs:
+        nextInt(seedRandom(seed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs,
       send: (to, frame) => this.#send(id, to, frame),
       expectsHostileFrames,
       servers: this.#options.nodes,
@@ -322,7 +325,8 @@ export class SimulatedCluster {
       onStep: (node, instance, state, event, effects) =>
         this.#afterStep(node, instance, state, event, effects),
       onDiskFailure: (node) => this.#crashed(node),
-      onFailure: (node, why, cause) => this.reportViolation({ rule: 'node-assertion', node, why: `${why}: ${cause.stack}` }),
+      onFailure: (node, why, cause) =>
+        this.reportViolation({ rule: 'node-assertion', node, why: `${why}: ${cause.stack}` }),
       onTrace:
         transcript === null && onTrace === undefined
           ? null
@@ -393,7 +397,11 @@ export class SimulatedCluster {
     const requester =
       event.type === 'deliver' ? this.#options.protocol.voters.changeRequestedBy?.(event.message) : null;
     if (typeof requester === 'string' && this.#isGuest(requester))
-      this.reportViolation({ rule: 'administrators', node, why: `it accepted a reconfiguration from ${requester}, which is not an administrator` });
+      this.reportViolation({
+        rule: 'administrators',
+        node,
+        why: `it accepted a reconfiguration from ${requester}, which is not an administrator`,
+      });
   }
 
   #isGuest(node: NodeId): boolean {

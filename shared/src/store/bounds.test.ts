@@ -1,21 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { maxNodeIdLength } from '../core/index.js';
-import { SessionResources, watchKey } from './belongings.js';
 import {
-  maxTotalAnswerBytes,
-  maxAnswerBytesPerSession,
   answerOverheadBytes,
+  maxAnswerBytesPerSession,
   maxCachedAnswers,
   maxExpiryClaims,
   maxSessions,
   maxStoreSnapshotBytes,
+  maxTotalAnswerBytes,
 } from './bounds.js';
 import { type Json, storeLimits } from './command.js';
+import { SessionResources, watchKey } from './session-resources.js';
 import { SessionTable } from './sessions.js';
 import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
 
-const snapshotOf = (tree: KeyValueTree, sessions = new SessionTable(), resources = new SessionResources()): Uint8Array =>
+const snapshotOf = (
+  tree: KeyValueTree,
+  sessions = new SessionTable(),
+  resources = new SessionResources(),
+): Uint8Array =>
   encodeSnapshot({
     appliedIndex: Number.MAX_SAFE_INTEGER,
     digest: new Uint8Array(digestBytes),
@@ -66,7 +70,9 @@ describe('size accounting', () => {
     const sessions = new SessionTable();
     for (let at = 0; at < maxSessions; at++) answer(sessions, Number.MAX_SAFE_INTEGER - at, 4, 9);
     expect(sessions.bytes).toBe(maxSessions * 4 * (9 + answerOverheadBytes));
-    expect(snapshotOf(new KeyValueTree(), sessions).length).toBeLessThanOrEqual(sessions.bytes + overheadBytes);
+    expect(snapshotOf(new KeyValueTree(), sessions).length).toBeLessThanOrEqual(
+      sessions.bytes + overheadBytes,
+    );
   });
 });
 
@@ -93,7 +99,10 @@ describe('session resources', () => {
 });
 
 describe('a session table, before and after a snapshot', () => {
-  const both = (sessions: SessionTable): readonly SessionTable[] => [sessions, SessionTable.from(sessions.state())];
+  const both = (sessions: SessionTable): readonly SessionTable[] => [
+    sessions,
+    SessionTable.from(sessions.state()),
+  ];
 
   it('evicts the largest session when the total answer size is exceeded', () => {
     const sessions = new SessionTable();

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { encodeChatCommand, chatMessageOfEntry } from './chat.js';
+import { chatMessageOfEntry, encodeChatCommand } from './chat.js';
 import { encodeRefusal } from './command.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
-
+import { sessionRenewal } from './session-operations.js';
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
-import { sessionRenewal } from './upkeep.js';
 
 /**
  * Creates a store with one session. Returns a function that applies an operation and returns its broadcast

@@ -41,7 +41,11 @@ export function encodeChatCommand(from: NodeId, value: Json): Uint8Array {
  * Returns the broadcast message in an applied entry, given the store's answer to it. Returns null for other
  * entries, and for a retry of a command that an earlier entry executed.
  */
-export function chatMessageOfEntry(index: Index, command: Uint8Array, answer: Uint8Array): ChatMessage | null {
+export function chatMessageOfEntry(
+  index: Index,
+  command: Uint8Array,
+  answer: Uint8Array,
+): ChatMessage | null {
   // Most entries are not broadcasts, and decoding them would cost more than applying them.
   if (!containsBytes(command, needle)) return null;
   // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
@@ -54,7 +58,9 @@ export function chatMessageOfEntry(index: Index, command: Uint8Array, answer: Ui
 }
 
 /** Returns the sender and value of a broadcast command, or null for any other command. */
-export function chatMessageOfCommand(command: Command): { readonly from: NodeId; readonly value: Json } | null {
+export function chatMessageOfCommand(
+  command: Command,
+): { readonly from: NodeId; readonly value: Json } | null {
   if (command.op !== 'put' || !command.path.startsWith(chatPrefix)) return null;
   const from = command.path.slice(chatPrefix.length);
   // Other nodes would reject a trace event with a longer name.

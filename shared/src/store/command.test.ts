@@ -87,7 +87,11 @@ describe('command validation', () => {
     ['a date', { op: 'put', path: '/a', value: new Date(0) }, 'value is JSON'],
     ['a lone surrogate', { op: 'put', path: '/a', value: 'x\ud83d' }, 'value is JSON'],
     ['long text with a byte-order mark', { op: 'put', path: '/a', value: [marked(201)] }, 'value is JSON'],
-    ['a long key with a byte-order mark', { op: 'put', path: '/a', value: { [marked(201)]: 1 } }, 'value is JSON'],
+    [
+      'a long key with a byte-order mark',
+      { op: 'put', path: '/a', value: { [marked(201)]: 1 } },
+      'value is JSON',
+    ],
     [
       'a key that would change the prototype',
       { op: 'put', path: '/a', value: JSON.parse('{"__proto__":1}') },
@@ -103,8 +107,16 @@ describe('command validation', () => {
     ],
     ['a cas without from', { op: 'cas', path: '/a', to: 1 }, 'from is missing'],
     ['a negative version', { op: 'put', path: '/a', value: 1, ifVersion: -1 }, 'ifVersion'],
-    ['a fractional version', { op: 'put', path: '/a', value: 1, ifVersion: 0.5 }, 'ifVersion is a whole number'],
-    ['a version that is a string', { op: 'put', path: '/a', value: 1, ifVersion: '1' }, 'ifVersion is a number'],
+    [
+      'a fractional version',
+      { op: 'put', path: '/a', value: 1, ifVersion: 0.5 },
+      'ifVersion is a whole number',
+    ],
+    [
+      'a version that is a string',
+      { op: 'put', path: '/a', value: 1, ifVersion: '1' },
+      'ifVersion is a number',
+    ],
     ['an extra field', { op: 'get', path: '/a', value: 1 }, 'does not belong to this command'],
   ])('rejects an invalid command with a helpful message: %s', (_, command, why) => {
     expect(() => encodeOperation(command)).toThrow(CommandError);
@@ -146,10 +158,7 @@ describe('result decoding', () => {
     ['a get without a value', { ok: true, op: 'get', path: '/a', version: 1 }],
     ['a get that failed', { ok: false, op: 'get', path: '/a', reason: 'full', value: null, version: 1 }],
     ['a list of numbers', { ok: true, op: 'list', path: '/', paths: [1] }],
-    [
-      'an unknown reason',
-      { ok: false, op: 'put', path: '/a', reason: 'why not', value: null, version: 0 },
-    ],
+    ['an unknown reason', { ok: false, op: 'put', path: '/a', reason: 'why not', value: null, version: 0 }],
   ])('rejects an invalid result: %s', (_, given) => {
     expect(() => decodeResult(encodeValue(given))).toThrow(WireError);
   });

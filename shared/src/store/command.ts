@@ -53,7 +53,11 @@ export type Command =
     };
 
 /** The session and client that own an ephemeral entry, and the session's timeout in cluster ms. */
-export type EphemeralOwner = { readonly session: number; readonly client: NodeId; readonly sessionMs: number };
+export type EphemeralOwner = {
+  readonly session: number;
+  readonly client: NodeId;
+  readonly sessionMs: number;
+};
 
 /**
  * The result of a store command. `ok: false` means that the command's condition failed and nothing changed.
@@ -157,7 +161,10 @@ const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathByte
  */
 export function isPath(path: string): boolean {
   return (
-    parts.test(path) && utf8Length(path) <= storeLimits.maxPathBytes && isEncodableText(path) && !hasControl(path)
+    parts.test(path) &&
+    utf8Length(path) <= storeLimits.maxPathBytes &&
+    isEncodableText(path) &&
+    !hasControl(path)
   );
 }
 

@@ -38,5 +38,7 @@ it('watches the value, but not the children, of a path with too many children to
 
 it('rejects a sequential path that has no space for its number', () => {
   const path = `/${'x'.repeat(storeLimits.maxPathBytes - 1)}`;
-  expect(() => run(new StoreContents(), { op: 'create', path, value: 0, sequential: true })).toThrow('too long');
+  expect(() => run(new StoreContents(), { op: 'create', path, value: 0, sequential: true })).toThrow(
+    'too long',
+  );
 });

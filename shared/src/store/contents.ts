@@ -1,20 +1,20 @@
 import { equalBytes, type Index, type NodeId } from '../core/index.js';
 import { encodeCanonical } from '../wire/index.js';
-import { SessionResources, type CommandOrigin, watchKey } from './belongings.js';
 import {
   type Command,
   CommandError,
   type CommandResult,
   encodeRefusal,
   encodeResult,
-  isReadCommand,
   isPath,
+  isReadCommand,
   type Json,
   type ReadCommand,
   sequenceDigits,
 } from './command.js';
-import { queueOf, checkWritePermission } from './reserved-paths.js';
-import { pathPrefix, failedResult, KeyValueTree } from './tree.js';
+import { checkWritePermission, queueOf } from './reserved-paths.js';
+import { type CommandOrigin, SessionResources, watchKey } from './session-resources.js';
+import { failedResult, KeyValueTree, pathPrefix } from './tree.js';
 
 type Change = Exclude<Command, ReadCommand | { op: 'watch' }>;
 type Of<Op extends Command['op']> = Extract<Command, { op: Op }>;
@@ -98,7 +98,9 @@ export class StoreContents {
       return failedResult(op, path, 'value-mismatch', current);
     const value = op === 'put' ? command.value : command.to;
     const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value));
-    return version === null ? failedResult(op, path, 'full', current) : { ok: true, op, path, version, index };
+    return version === null
+      ? failedResult(op, path, 'full', current)
+      : { ok: true, op, path, version, index };
   }
 
   #create(command: Of<'create'>, origin: CommandOrigin): CommandResult {
@@ -107,7 +109,8 @@ export class StoreContents {
     const path = sequential ? sequentialPath(command.path, index) : command.path;
     const current = this.tree.get(path);
     if (current.version > 0) return failedResult(op, path, 'exists', current);
-    if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs)) return failedResult(op, path, 'full', current);
+    if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs))
+      return failedResult(op, path, 'full', current);
     this.#leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
     const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value, owner));

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { maxNodeIdLength } from '../core/index.js';
 import { encodeValue, WireError } from '../wire/index.js';
 import {
-  type StoreAnswer,
   decodeAnswer,
   decodeLogCommand,
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
   isOwnCommand,
+  type StoreAnswer,
   tryDecodeAnswer,
 } from './index.js';
 
@@ -17,7 +17,11 @@ const name = 'x'.repeat(maxNodeIdLength);
 const envelope = { client: name, session: 1, sequence: 1, firstUnanswered: 1, operation };
 
 test('round-trips a command envelope and a session opening', () => {
-  expect(decodeLogCommand(encodeEnvelope(envelope))).toEqual({ kind: 'command', ...envelope, lastEventSeen: 0 });
+  expect(decodeLogCommand(encodeEnvelope(envelope))).toEqual({
+    kind: 'command',
+    ...envelope,
+    lastEventSeen: 0,
+  });
   const lastEventSeen = { ...envelope, lastEventSeen: 7 };
   expect(decodeLogCommand(encodeEnvelope(lastEventSeen))).toEqual({ kind: 'command', ...lastEventSeen });
   expect(decodeLogCommand(encodeOpenSession(name, name))).toEqual({

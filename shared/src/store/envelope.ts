@@ -1,8 +1,8 @@
-import { type NodeId, maxNodeIdLength } from '../core/index.js';
+import { maxNodeIdLength, type NodeId } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import type { SessionUpdate } from './belongings.js';
 import { isEncodableText } from './command.js';
-import { isExpiryClaim, tryDecodeValue } from './upkeep.js';
+import { isExpiryClaim, tryDecodeValue } from './session-operations.js';
+import type { SessionUpdate } from './session-resources.js';
 
 /**
  * A command within a session. `firstUnanswered` is the lowest sequence number for which the client still
@@ -37,7 +37,10 @@ export type StoreAnswer =
   | { readonly kind: 'bad-command'; readonly why: string };
 
 /** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
-export const resultDiscarded = { kind: 'bad-command', why: 'the client has already acknowledged this answer' } as const;
+export const resultDiscarded = {
+  kind: 'bad-command',
+  why: 'the client has already acknowledged this answer',
+} as const;
 
 export function isResultDiscarded(answer: StoreAnswer | null): boolean {
   return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
@@ -65,7 +68,8 @@ export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
 export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
   const fields = tryDecodeValue(bytes);
   if (!Array.isArray(fields)) return null;
-  const [tag, client, second, sequence, firstUnanswered, operation, lastEventSeen = 0] = fields as readonly unknown[];
+  const [tag, client, second, sequence, firstUnanswered, operation, lastEventSeen = 0] =
+    fields as readonly unknown[];
   if (!isName(client)) return null;
   if (tag === openTag) return isName(second) ? { kind: 'openSession', client, nonce: second } : null;
   if (tag !== commandTag || !isCount(second) || !isCount(sequence) || !isCount(firstUnanswered)) return null;

@@ -1,29 +1,28 @@
-export type { SessionUpdate, WatchEvent } from './belongings.js';
 export { maxCachedAnswers, maxStoreSnapshotBytes } from './bounds.js';
-export { encodeChatCommand, type ChatMessage, chatMessageOfEntry, type ValueTally } from './chat.js';
+export { type ChatMessage, chatMessageOfEntry, encodeChatCommand, type ValueTally } from './chat.js';
 export {
+  type BasicCommand,
   type Command,
   CommandError,
   type CommandResult,
   decodeOperation,
   decodeResult,
+  type EphemeralOwner,
   encodeRefusal,
   isJson,
   isReadCommand,
   isWatch,
   type Json,
   type ReadCommand,
-  type EphemeralOwner,
-  type BasicCommand,
-  tryDecodeOperation,
   storeLimits,
+  tryDecodeOperation,
   type WatchKind,
 } from './command.js';
+export { commandText, describeEntry, entryText, parseValueText, valueText } from './command-text.js';
 export {
-  type StoreAnswer,
+  type CommandEnvelope,
   decodeAnswer,
   decodeLogCommand,
-  type CommandEnvelope,
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
@@ -31,11 +30,12 @@ export {
   isOwnCommand,
   isResultDiscarded,
   type LogCommand,
+  type StoreAnswer,
   tryDecodeAnswer,
 } from './envelope.js';
 export { queueEntryPrefix, queuePaths } from './reserved-paths.js';
+export { type ExpiryClaim, encodeExpiryClaim, isExpiryClaim, sessionRenewal } from './session-operations.js';
+export type { SessionUpdate, WatchEvent } from './session-resources.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
 export { encodeOperation, isUserPath, parseCommand } from './submitted.js';
-export { type ExpiryClaim, encodeExpiryClaim, isExpiryClaim, sessionRenewal } from './upkeep.js';
-export { commandText, parseValueText, valueText, entryText, describeEntry } from './words.js';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  type BasicCommand,
   type CommandResult,
   createStore,
   decodeAnswer,
@@ -9,7 +10,6 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Json,
-  type BasicCommand,
   SnapshotError,
   type Store,
 } from './index.js';
@@ -192,25 +192,30 @@ describe('the store under random commands', () => {
 describe('a corrupted snapshot', () => {
   it('either restores or throws SnapshotError and leaves the store unchanged', () => {
     fc.assert(
-      fc.property(fc.array(commands, { maxLength: 10 }), fc.nat(), fc.nat({ max: 7 }), (submitted, at, bit) => {
-        const store = opened();
-        submitted.forEach((command, number) => {
-          store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
-        });
-        const bytes = store.snapshot();
-        const place = at % bytes.length;
-        const other = opened();
-        const before = other.digest();
-        expect(() => other.restore(bytes.subarray(0, place))).toThrow(SnapshotError);
-        bytes[place] = (bytes[place] ?? 0) ^ (1 << bit);
-        try {
-          other.restore(bytes);
-        } catch (error) {
-          expect(error).toBeInstanceOf(SnapshotError);
-          expect(other.digest()).toBe(before);
-          expect(other.appliedIndex).toBe(1);
-        }
-      }),
+      fc.property(
+        fc.array(commands, { maxLength: 10 }),
+        fc.nat(),
+        fc.nat({ max: 7 }),
+        (submitted, at, bit) => {
+          const store = opened();
+          submitted.forEach((command, number) => {
+            store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
+          });
+          const bytes = store.snapshot();
+          const place = at % bytes.length;
+          const other = opened();
+          const before = other.digest();
+          expect(() => other.restore(bytes.subarray(0, place))).toThrow(SnapshotError);
+          bytes[place] = (bytes[place] ?? 0) ^ (1 << bit);
+          try {
+            other.restore(bytes);
+          } catch (error) {
+            expect(error).toBeInstanceOf(SnapshotError);
+            expect(other.digest()).toBe(before);
+            expect(other.appliedIndex).toBe(1);
+          }
+        },
+      ),
       { numRuns: 300 },
     );
   });

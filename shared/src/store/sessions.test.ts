@@ -1,7 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { maxTotalAnswerBytes, maxAnswerBytesPerSession, maxCachedAnswers, maxSessions } from './bounds.js';
+import { maxAnswerBytesPerSession, maxCachedAnswers, maxSessions, maxTotalAnswerBytes } from './bounds.js';
 import {
-  type StoreAnswer,
   createStore,
   decodeAnswer,
   decodeResult,
@@ -9,6 +8,7 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Store,
+  type StoreAnswer,
 } from './index.js';
 
 let store: Store;
@@ -118,7 +118,9 @@ describe('a session', () => {
     const session = open();
     for (let sequence = 1; sequence <= maxCachedAnswers; sequence++) apply(entry(session, sequence));
     expect(apply(entry(session, maxCachedAnswers + 1))).toEqual({ kind: 'session-expired' });
-    expect(apply(entry(session, maxCachedAnswers + 1, maxCachedAnswers))).toEqual({ kind: 'session-expired' });
+    expect(apply(entry(session, maxCachedAnswers + 1, maxCachedAnswers))).toEqual({
+      kind: 'session-expired',
+    });
     expect(version()).toBe(maxCachedAnswers);
   });
 

@@ -1,11 +1,11 @@
 import type { NodeId } from '../core/index.js';
 import {
-  maxTotalAnswerBytes,
-  maxAnswerBytesPerSession,
   answerOverheadBytes,
+  maxAnswerBytesPerSession,
   maxCachedAnswers,
   maxSessions,
   maxSessionsPerClient,
+  maxTotalAnswerBytes,
 } from './bounds.js';
 import type { CommandEnvelope } from './envelope.js';
 
@@ -64,7 +64,12 @@ export class SessionTable {
    * unacknowledged answers loses its session. Rejecting only the command would be unsafe, because a duplicate
    * could be executed once there is space again.
    */
-  lookUp({ client, session: id, sequence, firstUnanswered }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
+  lookUp({
+    client,
+    session: id,
+    sequence,
+    firstUnanswered,
+  }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
     const session = this.#sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
     this.#sessions.delete(id);
@@ -73,7 +78,8 @@ export class SessionTable {
     if (sequence < session.firstUnanswered) return { kind: 'duplicate', answer: null };
     const answer = session.answers.get(sequence);
     if (answer !== undefined) return { kind: 'duplicate', answer };
-    if (session.answers.size < maxCachedAnswers && session.bytes <= maxAnswerBytesPerSession) return { kind: 'new' };
+    if (session.answers.size < maxCachedAnswers && session.bytes <= maxAnswerBytesPerSession)
+      return { kind: 'new' };
     this.#evict(id);
     return { kind: 'unknown' };
   }

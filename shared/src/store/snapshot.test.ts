@@ -85,23 +85,19 @@ describe('a store snapshot', () => {
     ['with a negative applied index', [3, -1, digest, [], [], []], 'invalid store snapshot'],
     ['with a truncated digest', [3, 9, digest.subarray(1), [], [], []], 'a digest'],
     ['with an entry twice', [3, 9, digest, [[entry('/a')], [entry('/a')]], [], []], 'one entry twice'],
-    [
-      'with an entry of version 0',
-      [3, 9, digest, [[entry('/a', 0)]], [], []],
-      'invalid store snapshot',
-    ],
+    ['with an entry of version 0', [3, 9, digest, [[entry('/a', 0)]], [], []], 'invalid store snapshot'],
     ['with an invalid path', [3, 9, digest, [[entry('a')]], [], []], 'a path'],
-    [
-      'with too many entries',
-      [3, 9, digest, Array.from({ length: 11 }, () => []), [], []],
-      'snapshot: 3',
-    ],
+    ['with too many entries', [3, 9, digest, Array.from({ length: 11 }, () => []), [], []], 'snapshot: 3'],
     [
       'with an entry of an unknown owner',
       [3, 9, digest, [[['/a', { value: 0, version: 1, owner: 4 }]]], [session(3)], [owner(3)]],
       'without an owning session',
     ],
-    ['with an owner that has no session', [3, 9, digest, [], [session(3)], [owner(4)]], 'without an owning session'],
+    [
+      'with an owner that has no session',
+      [3, 9, digest, [], [session(3)], [owner(4)]],
+      'without an owning session',
+    ],
     ['with an owner twice', [3, 9, digest, [], [session(3)], [owner(3), owner(3)]], 'one owner twice'],
     [
       'with a watch twice',

@@ -1,9 +1,15 @@
 import * as v from 'valibot';
 import { maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import { type SessionResourcesState, isWatchKey } from './belongings.js';
-import { maxCachedAnswers, maxExpiryClaims, maxSessions, maxWatchBytes, watchOverheadBytes } from './bounds.js';
+import {
+  maxCachedAnswers,
+  maxExpiryClaims,
+  maxSessions,
+  maxWatchBytes,
+  watchOverheadBytes,
+} from './bounds.js';
 import { isJson, isPath, storeLimits } from './command.js';
+import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
 import type { Entry } from './tree.js';
 
@@ -89,9 +95,7 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   const parsed = v.safeParse(SnapshotSchema, fields, { abortEarly: true });
   if (!parsed.success) {
     const [issue] = parsed.issues;
-    throw new SnapshotError(
-      `invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`,
-    );
+    throw new SnapshotError(`invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`);
   }
   const [, appliedIndex, digest, groups, sessions, resources] = parsed.output;
   const entries = groups.flat();

@@ -2,7 +2,6 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { utf8Length } from '../core/index.js';
 import { encodeValue, maxFrameBytes } from '../wire/index.js';
 import {
-  type StoreAnswer,
   type CommandResult,
   createStore,
   decodeAnswer,
@@ -11,6 +10,7 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Store,
+  type StoreAnswer,
   storeLimits,
 } from './index.js';
 import { decodeSnapshot, encodeSnapshot } from './snapshot.js';

@@ -2,22 +2,28 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
-import { SessionResources, type CommandOrigin, type SessionUpdate } from './belongings.js';
-import { chatPath, type ValueTally, tallyValues } from './chat.js';
-import { CommandError, decodeOperation, encodeRefusal, isReadCommand, type EphemeralOwner } from './command.js';
+import { chatPath, tallyValues, type ValueTally } from './chat.js';
+import {
+  CommandError,
+  decodeOperation,
+  type EphemeralOwner,
+  encodeRefusal,
+  isReadCommand,
+} from './command.js';
 import { StoreContents } from './contents.js';
 import {
-  type StoreAnswer,
-  decodeLogCommand,
   type CommandEnvelope,
+  decodeLogCommand,
   encodeAnswer,
   isEncodedList,
   resultDiscarded,
+  type StoreAnswer,
 } from './envelope.js';
+import { decodeExpiryClaim, type ExpiryClaim, isExpiryClaim, isRenewal } from './session-operations.js';
+import { type CommandOrigin, SessionResources, type SessionUpdate } from './session-resources.js';
 import { SessionTable } from './sessions.js';
 import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
 import { KeyValueTree } from './tree.js';
-import { decodeExpiryClaim, type ExpiryClaim, isExpiryClaim, isRenewal } from './upkeep.js';
 
 /**
  * The replicated state machine. Applying the same entries in the same order gives the same answers, digests

@@ -1,5 +1,5 @@
 import { encodeValue } from '../wire/index.js';
-import { type Command, CommandError, checkCommand, type BasicCommand, sequenceDigits } from './command.js';
+import { type BasicCommand, type Command, CommandError, checkCommand, sequenceDigits } from './command.js';
 
 /*
  * Validation that only the submitting tab performs. Replicas cannot, because it depends on each browser's

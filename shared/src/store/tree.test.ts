@@ -31,7 +31,10 @@ describe('KeyValueTree', () => {
       for (const path of order) tree.put(path, path);
       return tree;
     };
-    const expected = ['/a', '/a/b/d', '/a/c', '/b', '/c/a'].map((path) => [path, { value: path, version: 1 }]);
+    const expected = ['/a', '/a/b/d', '/a/c', '/b', '/c/a'].map((path) => [
+      path,
+      { value: path, version: 1 },
+    ]);
     expect(treeOf(paths).entries()).toEqual(expected);
     expect(treeOf(paths.toReversed()).entries()).toEqual(expected);
   });

@@ -1,4 +1,4 @@
+export * from './format-effects.js';
+export * from './malformed.js';
 export * from './options-table.js';
-export { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from './solo.js';
-export * from './spoilt.js';
-export * from './told.js';
+export { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from './process-harness.js';

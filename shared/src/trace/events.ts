@@ -1,4 +1,4 @@
-import type { Index, InstanceName, MessageInfo, NodeId, Observation, Epoch, RunId } from '../core/index.js';
+import type { Epoch, Index, InstanceName, MessageInfo, NodeId, Observation, RunId } from '../core/index.js';
 
 /** The reason why a sent message will not be delivered. */
 export type LossReason =
@@ -105,7 +105,12 @@ export type TraceBody =
       readonly to: NodeId;
       readonly reason: LossReason;
     }
-  | { readonly type: 'touched'; readonly message: MessageId; readonly by: MessageFaultKind; readonly fault: string }
+  | {
+      readonly type: 'touched';
+      readonly message: MessageId;
+      readonly by: MessageFaultKind;
+      readonly fault: string;
+    }
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**

@@ -1,5 +1,5 @@
-export { unlimitedTrace, type TraceLimits } from './allowance.js';
 export * from './events.js';
 export * from './kinds.js';
+export { type TraceLimits, unlimitedTrace } from './rate-limiter.js';
 export * from './recorder.js';
 export * from './schema.js';

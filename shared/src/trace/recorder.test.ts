@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { maxCounter, maxJump } from '../core/index.js';
 import {
-  unlimitedTrace,
   classifyEvent,
-  TraceRecorder,
-  type TraceRecorderOptions,
   type TraceBody,
   type TraceEvent,
+  TraceRecorder,
+  type TraceRecorderOptions,
+  unlimitedTrace,
 } from './index.js';
 
 const clock = { nowMs: 0 };
@@ -64,7 +64,11 @@ describe('TraceRecorder', () => {
     recorder.record('r', 'server', 1, keyframe);
     recorder.record('r', 'server', 2, { type: 'applied', first: 2, last: 2, digest: 'd2' });
     const emitted = recorder.flush(3);
-    expect(emitted.map((event) => ('digest' in event ? event.digest : event.type))).toEqual(['d1', 'd1', 'd2']);
+    expect(emitted.map((event) => ('digest' in event ? event.digest : event.type))).toEqual([
+      'd1',
+      'd1',
+      'd2',
+    ]);
   });
 
   it('rate-limits notes separately from other droppable events', () => {
@@ -154,7 +158,9 @@ describe('TraceRecorder', () => {
 
   it('also limits bytes per second', () => {
     const long: TraceBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
-    const recorder = makeRecorder({ limits: { ...unlimitedTrace, bytesPerSecond: 2_500, bytesBurst: 5_000 } });
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTrace, bytesPerSecond: 2_500, bytesBurst: 5_000 },
+    });
     for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, long);
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(4);
     clock.nowMs = 1_000;
@@ -296,6 +302,8 @@ describe('TraceRecorder', () => {
     ).toEqual(new Set(['noise']));
     expect(classifyEvent({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
     expect(classifyEvent({ type: 'note', code: 'vote-granted', data: {}, proves: true })).toBe('report');
-    expect(classifyEvent({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe('report');
+    expect(classifyEvent({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe(
+      'report',
+    );
   });
 });

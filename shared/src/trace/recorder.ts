@@ -6,9 +6,9 @@ import {
   nextCounter,
   type RunId,
 } from '../core/index.js';
-import { TraceRateLimiter, estimateEventBytes, type TraceLimits } from './allowance.js';
 import { maxMergedBatches, type TraceBody, type TraceEvent } from './events.js';
-import { isCountedEvent, classifyEvent } from './kinds.js';
+import { classifyEvent, isCountedEvent } from './kinds.js';
+import { estimateEventBytes, type TraceLimits, TraceRateLimiter } from './rate-limiter.js';
 
 /**
  * Maximum number of reports in one batch. Further reports wait for later batches. At normal speed this allows
@@ -173,7 +173,11 @@ export class TraceRecorder {
    * Merges an `applied` event into the last report if that report applied the immediately preceding entries.
    * Returns whether it did.
    */
-  #tryMergeApplied(run: RunId, instance: InstanceName, body: TraceBody & { readonly type: 'applied' }): boolean {
+  #tryMergeApplied(
+    run: RunId,
+    instance: InstanceName,
+    body: TraceBody & { readonly type: 'applied' },
+  ): boolean {
     const before = this.#buffer[this.#lastReportAt];
     if (before?.type !== 'applied' || before.run !== run || before.instance !== instance) return false;
     const earlier = [...(before.earlier ?? []), [before.last, before.digest] as const];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maxCounter, type MessageInfo, type Observation, type ObservedSlots } from '../core/index.js';
+import { type MessageInfo, maxCounter, type Observation, type ObservedSlots } from '../core/index.js';
 import { parseTraceEvent, type TraceBody, type TraceEvent } from './index.js';
 
 const envelope = {
@@ -88,9 +88,14 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
   role: { type: 'role', role: 'leader', epoch: 2, leader: null },
   snapshot: { type: 'snapshot', phase: 'taken', index: 1, peer: null, bytes: 9 },
   peer: { type: 'peer', peer: 'n2', up: true },
-  timeScale: { type: 'pace', timeScale: 0.5, paused: true },
+  pace: { type: 'pace', timeScale: 0.5, paused: true },
   cuts: { type: 'cuts', links: [['n1', 'n2']] },
-  note: { type: 'note', code: 'a-note', data: { term: 1, of: 'n1', yes: true, noDevices: null }, proves: true },
+  note: {
+    type: 'note',
+    code: 'a-note',
+    data: { term: 1, of: 'n1', yes: true, noDevices: null },
+    proves: true,
+  },
   evidence: {
     type: 'evidence',
     signer: 'n2',
@@ -179,7 +184,7 @@ describe('parseTraceEvent', () => {
     ['a text that is too long', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
     ['a name that is too long', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
     ['a message without info', { ...bodies.sent, ...envelope, info: null }],
-    ['a time scale of zero', { ...bodies.timeScale, ...envelope, timeScale: 0 }],
+    ['a time scale of zero', { ...bodies.pace, ...envelope, timeScale: 0 }],
     ['an unknown loss reason', { ...bodies.lost, ...envelope, reason: 'because' }],
   ])('rejects an event with %s', (_, value) => {
     expect(parseTraceEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });

@@ -1,25 +1,25 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
+  maxClaimLength,
   maxCounter,
   maxDetailLength,
-  maxClaimLength,
-  slotPhases,
   maxObservedSlots,
+  slotPhases,
 } from '../core/index.js';
 import {
+  maxClaimsPerEvent,
   maxCommandTextLength,
-  maxRecentCommands,
   maxEvidenceBytes,
   maxEvidenceSignatureBytes,
   maxMergedBatches,
   maxPreviewLength,
   maxProposedEntries,
-  maxClaimsPerEvent,
-  type TraceBody,
-  type TraceEvent,
+  maxRecentCommands,
   maxTallyEntries,
   maxWrittenEntries,
+  type TraceBody,
+  type TraceEvent,
 } from './events.js';
 
 /** Maximum length of ids, names, codes and digests. */
@@ -185,7 +185,9 @@ const schemas = {
     timers,
     applied: v.exactOptional(v.tuple([CounterSchema, name])),
     decided: v.exactOptional(v.pipe(v.array(commandText), v.maxLength(maxRecentCommands))),
-    tally: v.exactOptional(v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxTallyEntries))),
+    tally: v.exactOptional(
+      v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxTallyEntries)),
+    ),
   }),
   applied: event('applied', {
     first: CounterSchema,
@@ -194,7 +196,10 @@ const schemas = {
     earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedBatches))),
   }),
   written: event('written', {
-    entries: v.pipe(v.array(v.tuple([CounterSchema, epoch, name, commandText, name])), v.maxLength(maxWrittenEntries)),
+    entries: v.pipe(
+      v.array(v.tuple([CounterSchema, epoch, name, commandText, name])),
+      v.maxLength(maxWrittenEntries),
+    ),
   }),
   proposed: event('proposed', {
     sequence: CounterSchema,
@@ -272,7 +277,10 @@ function isKnown(type: string): type is TraceBody['type'] {
   return Object.hasOwn(schemas, type);
 }
 
-function bad(what: string, [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]]): ParsedTraceEvent {
+function bad(
+  what: string,
+  [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]],
+): ParsedTraceEvent {
   // Valibot's own messages are avoided because they quote the input, however long it is.
   return {
     kind: 'bad',

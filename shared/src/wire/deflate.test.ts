@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { deflate, inflate, compressionThresholdBytes } from './deflate.js';
+import { compressionThresholdBytes, deflate, inflate } from './deflate.js';
 
 const trace = new TextEncoder().encode('{"type":"delivered","node":"n1"}'.repeat(400));
 

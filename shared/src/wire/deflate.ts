@@ -24,7 +24,8 @@ const emptyDictionary = new Uint8Array();
  * needs the same one.
  */
 export function deflate(bytes: Uint8Array, dictionary = emptyDictionary): Uint8Array<ArrayBuffer> {
-  const smaller = bytes.length <= compressionThresholdBytes ? bytes : deflateSync(bytes, { ...fastOptions, dictionary });
+  const smaller =
+    bytes.length <= compressionThresholdBytes ? bytes : deflateSync(bytes, { ...fastOptions, dictionary });
   const isSmaller = smaller.length + lengthBytes < bytes.length;
   const body = isSmaller ? smaller : bytes;
   const head = isSmaller ? 1 + lengthBytes : 1;

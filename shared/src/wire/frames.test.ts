@@ -6,9 +6,9 @@ import {
   encodeFrame,
   encodeValue,
   type Frame,
-  maxFrameBytes,
   frameVersion,
   isRuntimeFrame,
+  maxFrameBytes,
   WireError,
 } from './index.js';
 
@@ -146,7 +146,10 @@ describe('decoding invalid frames', () => {
     ['a message number above the counter limit', [0, 'r', 'a', 'b', maxCounter + 1, 1, 1, null]],
     ['an incarnation above the counter limit', [0, 'r', 'a', 'b', 1, maxCounter + 1, 1, null]],
     ['a clock above the counter limit', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
-    ['a transfer number above the counter limit', [1, 'r', 'a', maxCounter + 1, 0, 1, new Uint8Array(1), null]],
+    [
+      'a transfer number above the counter limit',
+      [1, 'r', 'a', maxCounter + 1, 0, 1, new Uint8Array(1), null],
+    ],
     ['an offset above the counter limit', [1, 'r', 'a', 1, maxCounter + 1, 1, new Uint8Array(1), null]],
     ['a total above the counter limit', [1, 'r', 'a', 1, 0, maxCounter + 1, new Uint8Array(1), null]],
     ['a received count above the counter limit', [2, 'r', 'a', 1, maxCounter + 1, true]],

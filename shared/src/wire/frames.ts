@@ -1,4 +1,4 @@
-import { maxCounter, type InstanceName, type NodeId, type RunId } from '../core/index.js';
+import { type InstanceName, maxCounter, type NodeId, type RunId } from '../core/index.js';
 import { decodeValue, encodeValueWithPrefix } from './value.js';
 import { WireError } from './wire-error.js';
 

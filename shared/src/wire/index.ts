@@ -4,9 +4,9 @@ export {
   decodeFrame,
   encodeFrame,
   type Frame,
-  maxFrameBytes,
   frameVersion,
   isRuntimeFrame,
+  maxFrameBytes,
   maxStatementsPerFrame,
 } from './frames.js';
 export { base32, nodeIdOf } from './node-id.js';

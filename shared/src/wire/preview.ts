@@ -5,7 +5,10 @@ import { WireError } from './wire-error.js';
 /** Renders a user's payload, normally one encoded value, as text of at most `maxLength` characters. */
 export function previewPayload(payload: Uint8Array, maxLength: number): string {
   const value = readPayload(payload, maxLength);
-  return truncateText((typeof value === 'string' ? value : JSON.stringify(value, summariseBinary)) ?? '', maxLength);
+  return truncateText(
+    (typeof value === 'string' ? value : JSON.stringify(value, summariseBinary)) ?? '',
+    maxLength,
+  );
 }
 
 /** Truncates text to `maxLength` characters, ending it with an ellipsis if anything was removed. */

@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import { defaultServerLimits } from '../limits.js';
 import {
   eventually,
-  readMetric,
-  testNodeId,
+  flushServerEvents,
   openRoom,
   openTab,
-  flushServerEvents,
   pauseReading,
+  readMetric,
   startServer,
+  testNodeId,
 } from '../testing/tabs.js';
-import { RateMeter, relayPacketOverheadBytes, RelayLimiter } from './relay.js';
+import { RateMeter, RelayLimiter, relayPacketOverheadBytes } from './relay.js';
 
 const largest = Buffer.alloc(signalingLimits.maxRelayPacketBytes, 7);
 const unbounded = { maxRelayRatePerTab: 1e12, maxRelayRatePerRoom: 1e12, maxRelayRate: 1e12 };
@@ -49,7 +49,9 @@ describe('packet relay', () => {
     const { code, tabs } = await openRoom(server, 'ann', 'ben');
     const [ann, ben] = tabs;
     ann?.socket.emit('relay', testNodeId('ben'), largest);
-    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ relay: false });
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({
+      relay: false,
+    });
     expect(await (await fetch(`${server.url}/config.json`)).json()).toMatchObject({ relay: false });
     if (ben) await flushServerEvents(ben);
     expect(ben?.packets).toEqual([]);
@@ -141,7 +143,8 @@ describe('default relay rate limits', () => {
     for (let nowMs = 0; nowMs < 10_000; nowMs += 10)
       for (const account of accounts)
         for (let i = 0; i < account.perSecond / 100; i++)
-          if (relay.admit(account.tab, account.meter, account.bytes, nowMs) && nowMs >= 5000) account.passed += 1;
+          if (relay.admit(account.tab, account.meter, account.bytes, nowMs) && nowMs >= 5000)
+            account.passed += 1;
     return accounts.map(({ passed, perSecond }) => passed / (5 * perSecond));
   }
 
@@ -155,7 +158,10 @@ describe('default relay rate limits', () => {
     ['a room', tabs(20, greedy(0)), defaultServerLimits.maxRelayRatePerRoom],
     ['the server', Array.from({ length: 20 }, (_, room) => greedy(room)), defaultServerLimits.maxRelayRate],
   ])('cap the relay throughput of %s', (_, senders, maxRate) => {
-    const rate = shares(senders).reduce((sum, share) => sum + share * 1000 * (16_384 + relayPacketOverheadBytes), 0);
+    const rate = shares(senders).reduce(
+      (sum, share) => sum + share * 1000 * (16_384 + relayPacketOverheadBytes),
+      0,
+    );
     expect(rate / maxRate).toBeGreaterThan(0.8);
     expect(rate / maxRate).toBeLessThan(1.02);
   });

@@ -50,7 +50,8 @@ export class RelayLimiter {
   admit(tab: RateMeter, room: RateMeter, bytes: number, nowMs: number): boolean {
     const { maxRelayRatePerTab, maxRelayRatePerRoom, maxRelayRate } = this.limits;
     const cost = bytes + relayPacketOverheadBytes;
-    const roomHeadroom = Math.min(maxRelayRatePerRoom, maxRelayRate - this.#all.read(nowMs)) - room.read(nowMs);
+    const roomHeadroom =
+      Math.min(maxRelayRatePerRoom, maxRelayRate - this.#all.read(nowMs)) - room.read(nowMs);
     if (tab.read(nowMs) + cost > Math.min(maxRelayRatePerTab, roomHeadroom)) return false;
     tab.add(cost, nowMs);
     room.add(cost, nowMs);

@@ -18,7 +18,10 @@ function withErrorMessage<Result>(run: () => Result, message: string): Result {
 
 function read(option: string, file: string | undefined): string {
   if (file === undefined) throw new Error(`HTTPS requires a certificate and its private key. Add ${option}.`);
-  return withErrorMessage(() => readFileSync(file, 'utf8'), `${option} ${file} cannot be read. Check the path and permissions.`);
+  return withErrorMessage(
+    () => readFileSync(file, 'utf8'),
+    `${option} ${file} cannot be read. Check the path and permissions.`,
+  );
 }
 
 /**
@@ -28,7 +31,10 @@ function read(option: string, file: string | undefined): string {
 export function readCertificate(certFile: string | undefined, keyFile: string | undefined): Certificate {
   const cert = read('--cert', certFile);
   const key = read('--key', keyFile);
-  const certificate = withErrorMessage(() => new X509Certificate(cert), `${certFile} contains no certificate in PEM format.`);
+  const certificate = withErrorMessage(
+    () => new X509Certificate(cert),
+    `${certFile} contains no certificate in PEM format.`,
+  );
   const hint = `${keyFile} contains no private key in PEM format, or the key is encrypted. Provide an unencrypted key.`;
   const privateKey = withErrorMessage(() => createPrivateKey(key), hint);
   // Node would accept a key of a different type and then fail every TLS handshake.

@@ -8,8 +8,8 @@ import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../testing/tabs.js';
 import { certificateDnsNames, readCertificate } from './certificate.js';
-import { loadOrCreateCertificate } from './kept-certificate.js';
 import { createSelfSignedCertificate } from './self-signed.js';
+import { loadOrCreateCertificate } from './stored-certificate.js';
 
 /** Fetches a URL as text, trusting only the certificate `ca`. */
 function fetchText(url: string, ca: string): Promise<string> {
@@ -29,7 +29,9 @@ it('serves HTTPS to a client that trusts the certificate', async () => {
   const { url } = await startServer({ certificate });
   expect(url).toMatch(/^https:\/\/localhost:\d+$/);
   expect(await fetchText(`${url}/healthz`, certificate.cert)).toBe('ok\n');
-  await expect(fetchText(`${url}/healthz`, createSelfSignedCertificate().cert)).rejects.toThrow('self-signed');
+  await expect(fetchText(`${url}/healthz`, createSelfSignedCertificate().cert)).rejects.toThrow(
+    'self-signed',
+  );
 });
 
 it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport', async (transport) => {

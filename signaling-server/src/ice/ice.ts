@@ -1,5 +1,5 @@
 import { type IceServer, signalingLimits } from '@quorate/shared/wire';
-import type { ConnectedClient } from '../visitor.js';
+import type { ConnectedClient } from '../connected-client.js';
 import { createTurnCredentials, type TurnConfig } from './turn.js';
 
 /**
@@ -52,6 +52,7 @@ export class IceServerProvider {
 
   #refresh(client: ConnectedClient): void {
     const { socket, membership } = client;
-    if (membership) socket.emit('iceServers', this.serversFor(client, membership.room.code, membership.nodeId));
+    if (membership)
+      socket.emit('iceServers', this.serversFor(client, membership.room.code, membership.nodeId));
   }
 }

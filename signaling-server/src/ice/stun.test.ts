@@ -15,11 +15,14 @@ it.each([
   ['::ffff:192.0.2.1', 'IPv6', '002000080001a147e112a643'],
   ['2001:db8:1234:5678:11:2233:4455:6677', 'IPv6', '002000140002a1470113a9faa5d3f179bc25f4b5bed2b9d9'],
   ['2001:db8::6677%eth0', 'IPv6', '002000140002a1470113a9fab7e7a701bc34d686fa87b9d9'],
-] as const)('responds to a binding request from %s with the XOR-mapped address', (address, family, attribute) => {
-  const answer = createBindingResponse(request, { address, family, port })?.toString('hex');
-  const length = (attribute.length / 2).toString(16).padStart(4, '0');
-  expect(answer).toBe(`0101${length}2112a442b7e7a701bc34d686fa87dfae${attribute}`);
-});
+] as const)(
+  'responds to a binding request from %s with the XOR-mapped address',
+  (address, family, attribute) => {
+    const answer = createBindingResponse(request, { address, family, port })?.toString('hex');
+    const length = (attribute.length / 2).toString(16).padStart(4, '0');
+    expect(answer).toBe(`0101${length}2112a442b7e7a701bc34d686fa87dfae${attribute}`);
+  },
+);
 
 it.each([
   ['no content', ''],
@@ -78,7 +81,8 @@ it('fails if an explicit STUN port is in use, and otherwise falls back to a free
   const logger = pino({ level: 'warn' }, { write: (line: string) => lines.push(line) });
   const second = await startServer({ port, host: '0.0.0.0', logger });
   expect(second.port).toBe(port);
-  const [, other] = /^STUN is listening on UDP port (\d+), not \d+:/.exec(JSON.parse(lines.join('')).msg) ?? [];
+  const [, other] =
+    /^STUN is listening on UDP port (\d+), not \d+:/.exec(JSON.parse(lines.join('')).msg) ?? [];
   expect(other).not.toBe(String(port));
   const probe = createSocket('udp4');
   onTestFinished(() => {

@@ -3,13 +3,13 @@ import { expect, it } from 'vitest';
 import {
   eventually,
   fetchIceServers,
+  flushServerEvents,
   openRoom,
   openTab,
-  flushServerEvents,
   startServer,
   type TestTab,
 } from '../testing/tabs.js';
-import { createTurnCredentials, createTurnConfig, parseTurnUrls } from './turn.js';
+import { createTurnConfig, createTurnCredentials, parseTurnUrls } from './turn.js';
 
 const turn = { urls: ['turn:10.0.0.1'], secret: '0123456789abcdef0123456789abcdef' };
 

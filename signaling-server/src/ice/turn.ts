@@ -55,7 +55,11 @@ export function createTurnConfig(urls: readonly string[], secret = ''): TurnConf
  * Creates time-limited credentials for one member, which the TURN server verifies with the shared secret
  * (draft-uberti-behave-turn-rest-00, section 2.2). `expiresAtMs` is a Unix time in milliseconds.
  */
-export function createTurnCredentials({ urls, secret }: TurnConfig, member: string, expiresAtMs: number): IceServer {
+export function createTurnCredentials(
+  { urls, secret }: TurnConfig,
+  member: string,
+  expiresAtMs: number,
+): IceServer {
   // coturn applies quotas to the part after the colon. The username is sent in plain text, so it contains a
   // hash instead of the node id.
   const user = createHmac('sha256', secret).update(member).digest('hex').slice(0, 16);

@@ -1,7 +1,7 @@
 import { normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
-import { unusedRoomCode, randomRoomCode } from './codes.js';
+import { randomRoomCode, unusedRoomCode } from './codes.js';
 import { firstCodeWords, secondCodeWords } from './words.js';
 
 /** Whether two words differ by at most one changed, added or removed letter. */

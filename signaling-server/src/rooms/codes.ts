@@ -18,7 +18,10 @@ export function randomRoomCode(): string {
  * Generates room codes until `isTaken` returns false. This terminates quickly, because the room limit is far
  * below the number of codes.
  */
-export function unusedRoomCode(isTaken: (code: string) => boolean, generate: () => string = randomRoomCode): string {
+export function unusedRoomCode(
+  isTaken: (code: string) => boolean,
+  generate: () => string = randomRoomCode,
+): string {
   let code = generate();
   while (isTaken(code)) code = generate();
   return code;

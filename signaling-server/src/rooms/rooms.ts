@@ -1,7 +1,7 @@
 import type { Member, MemberLeft } from '@quorate/shared/wire';
 import { RateMeter } from '../bounds/relay.js';
+import type { ConnectedClient } from '../connected-client.js';
 import type { ServerLimits } from '../limits.js';
-import type { ConnectedClient } from '../visitor.js';
 import { unusedRoomCode } from './codes.js';
 
 /** A record that a member has joined a room, in the form that servers replicate to each other. */
@@ -80,7 +80,9 @@ export class RoomRegistry {
 
   /** Returns the claims of the clients connected to this server. */
   localClaims(): MembershipClaim[] {
-    return this.#allMemberships().flatMap(({ claim: createClaim, location }) => (typeof location === 'string' ? [] : [createClaim]));
+    return this.#allMemberships().flatMap(({ claim: createClaim, location }) =>
+      typeof location === 'string' ? [] : [createClaim],
+    );
   }
 
   /**
@@ -105,7 +107,12 @@ export class RoomRegistry {
     room.latestClaimTime = Math.max(room.latestClaimTime, createClaim.takenAt);
     // A claim from the same location always replaces the previous one, because each server is the authority
     // on its own clients.
-    if (existing && (existing.location === location ? existing.claim.takenAt === createClaim.takenAt : !outranks(createClaim, existing.claim)))
+    if (
+      existing &&
+      (existing.location === location
+        ? existing.claim.takenAt === createClaim.takenAt
+        : !outranks(createClaim, existing.claim))
+    )
       return room;
     clearTimeout(this.#empty.get(room.code));
     this.#empty.delete(room.code);
@@ -142,7 +149,11 @@ export class RoomRegistry {
     const current = new Set(claims.map(keyOf));
     for (const { claim: createClaim, location } of this.#allMemberships()) {
       if (location === server && !current.has(keyOf(createClaim)))
-        this.removeMember(createClaim.code, { nodeId: createClaim.member.nodeId, reason: 'disconnected' }, server);
+        this.removeMember(
+          createClaim.code,
+          { nodeId: createClaim.member.nodeId, reason: 'disconnected' },
+          server,
+        );
     }
     for (const createClaim of claims) this.applyClaim(createClaim, server);
   }
@@ -158,7 +169,8 @@ export class RoomRegistry {
 
   #create(code: string): Room {
     const [longestEmpty] = this.#empty.keys();
-    if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms) this.#deleteRoom(longestEmpty);
+    if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms)
+      this.#deleteRoom(longestEmpty);
     const room: Room = { code, memberships: new Map(), relayRate: new RateMeter(), latestClaimTime: 0 };
     this.#rooms.set(code, room);
     return room;

@@ -4,7 +4,11 @@ import { connect } from 'node:net';
  * Opens a WebSocket over raw TCP, sends each packet as a text frame, and then sends `garbage` without any
  * framing.
  */
-export function sendRawWebSocketData(port: number, packets: readonly Uint8Array[], garbage: Uint8Array): Promise<void> {
+export function sendRawWebSocketData(
+  port: number,
+  packets: readonly Uint8Array[],
+  garbage: Uint8Array,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1');
     let begun = false;

@@ -61,7 +61,10 @@ async function checkRemoteServer(url: string): Promise<SignalingServerInfo> {
     throw new QuorateError('no-server', `${url} must be started with --origin ${location.origin}.`);
   const config = parseConfig(response?.json);
   if (config !== null && config.version !== signalingVersion)
-    throw new QuorateError('no-server', `${url} runs a different version of Quorate. Copy the client files from it again.`);
+    throw new QuorateError(
+      'no-server',
+      `${url} runs a different version of Quorate. Copy the client files from it again.`,
+    );
   return { url, config };
 }
 

@@ -1,8 +1,8 @@
 import { computed, signal } from '@preact/signals';
 import type { ServerConfig } from '@quorate/shared/wire';
-import { isLoopback } from '../../check/index.js';
-import { loadPreference, savePreference } from '../../choices.js';
 import type { SignalingClient } from '../../mesh/index.js';
+import { isLoopback } from '../../network-check/index.js';
+import { loadPreference, savePreference } from '../../preferences.js';
 import { fetchConfig, findServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';

@@ -1,7 +1,12 @@
 import { expect } from 'vitest';
-import { waitForAgreement, waitForLeader, tabAt, tabsExcept } from '../../solo/testing/lesson.js';
-import { type SimulatedRoom, createSimulatedRoom } from '../../solo/virtual-class.js';
-import type { VirtualTab } from '../../solo/virtual-tab.js';
+import { createSimulatedRoom, type SimulatedRoom } from '../../simulated-room/simulated-room.js';
+import {
+  tabAt,
+  tabsExcept,
+  waitForAgreement,
+  waitForLeader,
+} from '../../simulated-room/testing/room-helpers.js';
+import type { VirtualTab } from '../../simulated-room/virtual-tab.js';
 
 type Interlude = 'nothing' | 'commit' | 'view-change' | 'reload-host' | 'reload-colluders';
 

@@ -1,6 +1,6 @@
 import type { IdentityPort } from '../identity.js';
 import { createMesh, type MeshPorts } from '../mesh.js';
-import { MultipathMesh } from '../paths/paths.js';
+import { MultipathMesh } from '../paths/multipath-mesh.js';
 import type { Mesh } from '../types.js';
 import type { SignalingClient } from './signaling.js';
 
@@ -21,7 +21,8 @@ export function createPageMesh(signaling: SignalingClient, identity: IdentityPor
   import('./browser-relay.js').then(
     ({ createBrowserRelay }) =>
       paths.addRelay(createBrowserRelay({ ...shared, packets: signaling.packets(self) })),
-    (error: unknown) => console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
+    (error: unknown) =>
+      console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
   );
   return paths;
 }

@@ -51,7 +51,10 @@ export function toSignalingError({ code, message, retryAfterMs }: Refusal): Sign
 }
 
 export function unreachableError(): SignalingError {
-  return new SignalingError('unreachable', 'The server is not responding. Check that it is running and try again.');
+  return new SignalingError(
+    'unreachable',
+    'The server is not responding. Check that it is running and try again.',
+  );
 }
 
 export function closedError(): SignalingError {

@@ -9,11 +9,11 @@ import {
   type Member,
   MemberJoinedSchema,
   MemberLeftSchema,
+  type MembershipProof,
   OpenRequestSchema,
   type RoomResponse,
   RoomResponseSchema,
   refusalForIssues,
-  type MembershipProof,
   SignalEventSchema,
   SignalRequestSchema,
 } from '@quorate/shared/wire';
@@ -23,15 +23,15 @@ import type { PacketPort } from '../relay/ports.js';
 import type { SignalPort } from '../types.js';
 import { RelaySocket } from './relay-socket.js';
 import {
-  closedError,
   badResponseError,
-  toSignalingError,
+  closedError,
   isOversize,
   packetTooLargeError,
-  transientErrorCodes,
   parseHandshakeRefusal,
   SignalingError,
   type SignalingErrorCode,
+  toSignalingError,
+  transientErrorCodes,
   undeliveredErrorCodes,
   unreachableError,
 } from './signaling-error.js';

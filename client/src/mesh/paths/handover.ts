@@ -1,7 +1,7 @@
-import { MAX_FRAME_BYTES, type Lane, MeshViolation } from '../../framing/index.js';
+import { type Lane, MAX_FRAME_BYTES, MeshViolation } from '../../framing/index.js';
 import type { DownReason, Scheduler, SendOutcome } from '../types.js';
-import { decodeMarker, encodeMarker, isMarker, type PathMarker } from './marks.js';
-import { ResendBuffer } from './unacknowledged.js';
+import { decodeMarker, encodeMarker, isMarker, type PathMarker } from './markers.js';
+import { ResendBuffer } from './resend-buffer.js';
 
 /** The available paths, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
@@ -155,7 +155,9 @@ export class MultipathLink {
     if (isMarker(frame)) return this.#onMarker(path, open, lane, decodeMarker(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a frame before the first marker'));
+      return this.#context.onViolation(
+        new MeshViolation('out-of-sequence', 'received a frame before the first marker'),
+      );
     const number = open.next[lane];
     open.next[lane] += 1;
     if (number !== exchange.received[lane]) return;
@@ -173,7 +175,9 @@ export class MultipathLink {
   #onMarker(path: PathName, open: OpenPath, lane: Lane, mark: PathMarker | MeshViolation): void {
     if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'received a second epoch on one path'));
+      return this.#context.onViolation(
+        new MeshViolation('out-of-sequence', 'received a second epoch on one path'),
+      );
     if (mark.kind === 'next') open.next[lane] = mark.number;
     else if (mark.yours === this.#epoch && mark.epoch === this.#exchange?.peerEpoch)
       for (const each of LANES) this.#exchange.sent[each].acknowledge(mark.counts[each]);

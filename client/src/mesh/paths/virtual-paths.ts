@@ -6,7 +6,7 @@ import { createRelayMesh } from '../relay/relay-mesh.js';
 import type { Mesh } from '../types.js';
 import { virtualIdentity } from '../virtual-identity.js';
 import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual-network.js';
-import { MultipathMesh } from './paths.js';
+import { MultipathMesh } from './multipath-mesh.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 

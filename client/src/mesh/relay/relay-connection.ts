@@ -19,7 +19,11 @@ export type RelayConnectionOptions = {
   readonly onDestroy: () => void;
 };
 
-type SecureSession = { readonly keys: Fingerprints; readonly inbound: PacketCipher; readonly stream: ReliableStream };
+type SecureSession = {
+  readonly keys: Fingerprints;
+  readonly inbound: PacketCipher;
+  readonly stream: ReliableStream;
+};
 
 /**
  * An end-to-end encrypted connection through the signaling server. The offer and answer are ephemeral X25519

@@ -4,7 +4,7 @@ import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/s
 import * as v from 'valibot';
 import type { ConnectionFactory } from '../connection.js';
 import { createMesh, type MeshOptions } from '../mesh.js';
-import type { SinglePathMesh, SignalPort } from '../types.js';
+import type { SignalPort, SinglePathMesh } from '../types.js';
 import { SIGNAL_PACKET } from './packets.js';
 import type { KeyShareFactory, PacketPort } from './ports.js';
 import { RelayConnection } from './relay-connection.js';

@@ -7,7 +7,7 @@ import { createMultipathPair, keyShareOf, type Packet, range } from '../paths/vi
 import { SEALED_PACKET } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
 import { WINDOW_BYTES } from './send-window.js';
-import { PROBE_INTERVAL_MS, MAX_PROBES } from './stream.js';
+import { MAX_PROBES, PROBE_INTERVAL_MS } from './stream.js';
 
 const bytesIn = (packets: readonly Packet[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);

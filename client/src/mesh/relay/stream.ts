@@ -1,7 +1,7 @@
 import type { ChannelName } from '../../framing/index.js';
 import type { ConnectionEvents } from '../connection.js';
 import type { Scheduler } from '../types.js';
-import { type PacketCipher, MAX_PACKET_NUMBER } from './packets.js';
+import { MAX_PACKET_NUMBER, type PacketCipher } from './packets.js';
 import { SendWindow } from './send-window.js';
 
 /*
@@ -135,7 +135,11 @@ export class ReliableStream {
     const acknowledge = (): void => {
       if (pendingAck === this.#pendingAck) this.#emit('acknowledgement');
     };
-    if (isUrgent || pendingAck.bytes >= ACKNOWLEDGE_AFTER.bytes || pendingAck.messages >= ACKNOWLEDGE_AFTER.messages)
+    if (
+      isUrgent ||
+      pendingAck.bytes >= ACKNOWLEDGE_AFTER.bytes ||
+      pendingAck.messages >= ACKNOWLEDGE_AFTER.messages
+    )
       this.#context.scheduler.soon(acknowledge);
     else this.#cancelAcknowledgement ??= this.#context.scheduler.after(ACKNOWLEDGE_WITHIN_MS, acknowledge);
   }

@@ -1,4 +1,4 @@
-import { type DiskBatch, DiskError } from '@quorate/shared/host';
+import { type DiskBatch, DiskError } from '@quorate/shared/runtime';
 import { decodeTrustedValue } from '@quorate/shared/wire';
 
 /**

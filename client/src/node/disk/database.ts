@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { retryOnce } from '../../browser/index.js';
 

@@ -1,5 +1,5 @@
 export { openIndexedDbDisk } from './indexeddb.js';
-export { hasDisk, removeDisk } from './kept.js';
 export { openDisk } from './open.js';
 export type { DiskFence, OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 export { openOpfsDisk } from './opfs.js';
+export { hasDisk, removeDisk } from './stored-disks.js';

@@ -6,11 +6,11 @@ import {
   type DiskState,
   GroupCommitDisk,
   replayBatch,
-} from '@quorate/shared/host';
+} from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { type IDBPDatabase, unwrap } from 'idb';
 import { decodeBatches } from './batch-codec.js';
-import { type DiskHolder, openDatabase, type DiskSchema } from './database.js';
+import { type DiskHolder, type DiskSchema, openDatabase } from './database.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
 import { isWorthRewriting } from './wal.js';
@@ -37,7 +37,11 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
       bytes += group.length;
     }
     const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
-    return { disk: new GroupCommitDisk({ device, areas, defer, defersCommit: true }), kind: 'indexeddb', created };
+    return {
+      disk: new GroupCommitDisk({ device, areas, defer, defersCommit: true }),
+      kind: 'indexeddb',
+      created,
+    };
   } catch (error) {
     database.close();
     throw toDiskError(error, 'the disk could not be read');

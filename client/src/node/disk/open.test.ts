@@ -1,7 +1,7 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { hasDisk } from './kept.js';
 import { openDisk } from './open.js';
+import { hasDisk } from './stored-disks.js';
 
 const indexedDb = vi.hoisted(() => ({ hasDisk: false }));
 vi.mock('./database.js', () => ({ hasIndexedDbDisk: async () => indexedDb.hasDisk }));

@@ -1,4 +1,4 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { hasIndexedDbDisk } from './database.js';
 import { openIndexedDbDisk } from './indexeddb.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';

@@ -1,5 +1,5 @@
-import { DiskError } from '@quorate/shared/host';
-import { walHeaderBytes, readHeader } from './wal-header.js';
+import { DiskError } from '@quorate/shared/runtime';
+import { readHeader, walHeaderBytes } from './wal-header.js';
 
 /* The location of this origin's OPFS disks, and the operations that do not open them. */
 

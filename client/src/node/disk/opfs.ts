@@ -1,8 +1,8 @@
-import { DiskError, GroupCommitDisk } from '@quorate/shared/host';
+import { DiskError, GroupCommitDisk } from '@quorate/shared/runtime';
 import { retryOnce, withTimeout } from '../../browser/index.js';
 import { defer } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { logFileNames, domExceptionName, opfsRootName, nullIfNotFound } from './opfs-folder.js';
+import { domExceptionName, logFileNames, nullIfNotFound, opfsRootName } from './opfs-folder.js';
 import { openWal, type WalFile, type WalFiles } from './wal.js';
 
 /**
@@ -100,7 +100,10 @@ async function openHandle(
       const handle = file.createSyncAccessHandle();
       return await (mustExist ? handle : withTimeout(handle, opfsTimeoutMs));
     } catch (error) {
-      if (domExceptionName(error) !== 'NoModificationAllowedError' && domExceptionName(error) !== 'InvalidStateError') {
+      if (
+        domExceptionName(error) !== 'NoModificationAllowedError' &&
+        domExceptionName(error) !== 'InvalidStateError'
+      ) {
         throw new DiskError('io', 'the disk could not be opened', error);
       }
       if (performance.now() > deadlineMs) {

@@ -24,7 +24,8 @@ const maxOwnerBytes = checksumOffset - ownerOffset;
 
 export function encodeHeader({ generation, salt, owner }: WalHeader): Uint8Array<ArrayBuffer> {
   const name = new TextEncoder().encode(owner);
-  if (name.length > maxOwnerBytes) throw new RangeError(`a disk's owner id must be at most ${maxOwnerBytes} bytes`);
+  if (name.length > maxOwnerBytes)
+    throw new RangeError(`a disk's owner id must be at most ${maxOwnerBytes} bytes`);
   const bytes = new Uint8Array(walHeaderBytes);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, magic, true);
@@ -43,7 +44,10 @@ export function readHeader(bytes: Uint8Array): WalHeader | null {
   const view = new DataView(bytes.buffer, bytes.byteOffset, walHeaderBytes);
   if (view.getUint32(0, true) !== magic || view.getUint32(4, true) !== version) return null;
   if (view.getUint32(checksumOffset, true) !== crc32c(bytes.subarray(0, checksumOffset))) return null;
-  const owner = bytes.subarray(ownerOffset, ownerOffset + Math.min(view.getUint8(ownerOffset - 1), maxOwnerBytes));
+  const owner = bytes.subarray(
+    ownerOffset,
+    ownerOffset + Math.min(view.getUint8(ownerOffset - 1), maxOwnerBytes),
+  );
   return {
     generation: view.getFloat64(8, true),
     salt: view.getUint32(16, true),

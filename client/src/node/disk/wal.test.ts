@@ -1,4 +1,4 @@
-import { DiskArea, type DiskBatch, DiskError, type DiskState, type StoredOp } from '@quorate/shared/host';
+import { DiskArea, type DiskBatch, DiskError, type DiskState, type StoredOp } from '@quorate/shared/runtime';
 import { encodeValue, valueLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { decodeBatches } from './batch-codec.js';

@@ -1,8 +1,14 @@
-import { type DiskArea, type DiskBatch, DiskError, type DiskState, replayBatch } from '@quorate/shared/host';
+import {
+  type DiskArea,
+  type DiskBatch,
+  DiskError,
+  type DiskState,
+  replayBatch,
+} from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { decodeBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
-import { encodeHeader, walHeaderBytes, readHeader, type WalHeader } from './wal-header.js';
+import { encodeHeader, readHeader, type WalHeader, walHeaderBytes } from './wal-header.js';
 
 /*
  * A write-ahead log stored in two files, one of which is current. Each file is a header followed by frames:

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { retryOnce } from '../../browser/index.js';
 import { hasDisk, removeDisk } from '../disk/index.js';
 import { generateKeys, generateSeedKeys, nodeIdOf, type StoredKeys, signWith } from '../keys/index.js';
-import { type IdentityLock, acquireIdentityLock } from './hold.js';
+import { acquireIdentityLock, type IdentityLock } from './identity-lock.js';
 import { nextName } from './names.js';
 import { canStoreKeys, identities } from './store.js';
 
@@ -107,7 +107,11 @@ export async function claimIdentity(options: ClaimOptions): Promise<IdentityClai
   throw new TooManyTabsError(`all names up to ${name} are taken by tabs of this browser`);
 }
 
-async function loadOrCreateIdentity(name: string, lock: IdentityLock, options: ClaimOptions): Promise<IdentityClaim> {
+async function loadOrCreateIdentity(
+  name: string,
+  lock: IdentityLock,
+  options: ClaimOptions,
+): Promise<IdentityClaim> {
   const { room, fresh } = options;
   const stored = await identities.use((database) => database.get('identities', [room, name]));
   if (stored !== undefined && fresh !== undefined && stored.nodeId !== fresh.nodeId)

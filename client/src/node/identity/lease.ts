@@ -1,6 +1,6 @@
-import { loadPreference, savePreference } from '../../choices.js';
-import { respondToPings, isHolderAlive } from './doorbell.js';
-import type { IdentityLock, IdentityLockOptions } from './hold.js';
+import { loadPreference, savePreference } from '../../preferences.js';
+import { isHolderAlive, respondToPings } from './holder-ping.js';
+import type { IdentityLock, IdentityLockOptions } from './identity-lock.js';
 import { identities, type Lease } from './store.js';
 
 /**

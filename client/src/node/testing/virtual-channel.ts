@@ -1,5 +1,5 @@
 import type { Scheduler } from '../../mesh/index.js';
-import type { ChannelPort } from '../worker/lab-channels.js';
+import type { ChannelPort } from '../worker/worker-channels.js';
 
 /** One end of a data channel in virtual time. Messages that arrive before it is open are lost, as in browsers. */
 export class VirtualChannel extends EventTarget implements ChannelPort {
@@ -38,7 +38,9 @@ export class VirtualChannel extends EventTarget implements ChannelPort {
 }
 
 /** Returns both ends of a channel that is not open yet. */
-export function createChannelPair(clock: Pick<Scheduler, 'after'>): readonly [VirtualChannel, VirtualChannel] {
+export function createChannelPair(
+  clock: Pick<Scheduler, 'after'>,
+): readonly [VirtualChannel, VirtualChannel] {
   const ends = [new VirtualChannel(clock), new VirtualChannel(clock)] as const;
   [ends[0].other, ends[1].other] = [ends[1], ends[0]];
   return ends;

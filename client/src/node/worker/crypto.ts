@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Crypto } from '@quorate/shared/host';
+import type { Crypto } from '@quorate/shared/runtime';
 import { nodeIdOf } from '@quorate/shared/wire';
 import type { StoredKeys } from '../keys/index.js';
 import type { NodeWorkerPorts } from './ports.js';

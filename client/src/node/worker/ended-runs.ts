@@ -1,5 +1,5 @@
 import { evictOldest, type RunId } from '@quorate/shared/core';
-import type { Disk } from '@quorate/shared/host';
+import type { Disk } from '@quorate/shared/runtime';
 
 /** The disk area for this list. It cannot collide with a run's areas, whose names contain a slash. */
 const area = 'ended';

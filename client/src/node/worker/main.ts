@@ -1,8 +1,8 @@
 import { encodeEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
 import { signWith, verify } from '../keys/index.js';
-import { NodeWorker } from './lab-worker.js';
 import type { ToWorkerMessage } from './messages.js';
+import { NodeWorker } from './node-worker.js';
 
 /** The entry point of the node worker, which the browser runs on its own thread. */
 

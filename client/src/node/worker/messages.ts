@@ -1,20 +1,20 @@
-import type { ControlAction, InstanceName, NodeId, ClientNotification, RunId } from '@quorate/shared/core';
-import type { FaultEntry, ByzantineSpec } from '@quorate/shared/faults';
+import type { ClientNotification, ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultEntry } from '@quorate/shared/faults';
 import type {
   InputRecording,
   ManualStep,
   Membership,
+  PauseCondition,
   Priority,
   RequestResult,
   StepError,
-  PauseCondition,
-} from '@quorate/shared/host';
+} from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
-import type { ChannelPort } from './lab-channels.js';
 import type { TraceChunk } from './trace-writer.js';
+import type { ChannelPort } from './worker-channels.js';
 
 /**
  * The configuration of a run as sent to the node worker. The protocol is given by name, because functions

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import { virtualWorkerClock } from '../virtual-ports.js';
-import { WorkerChannels } from './lab-channels.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerNetwork } from './page-network.js';
+import { WorkerChannels } from './worker-channels.js';
 
 /** Creates a worker network and records the messages that it posts and the results of its link requests. */
 function pageNetwork() {

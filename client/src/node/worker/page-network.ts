@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
-import { LinkRequests, type Network } from '@quorate/shared/host';
-import type { WorkerChannels } from './lab-channels.js';
+import { LinkRequests, type Network } from '@quorate/shared/runtime';
 import type { OutgoingFrame } from './messages.js';
 import type { NodeWorkerPorts } from './ports.js';
+import type { WorkerChannels } from './worker-channels.js';
 
 /**
  * Maximum number of frames queued for the page in one event loop turn. The page has its own queues after this

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Clock } from '@quorate/shared/host';
+import type { Clock } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';

@@ -58,7 +58,11 @@ export class TraceWriter {
       this.#lastWrittenIndex = event.entries.at(-1)?.[0] ?? this.#lastWrittenIndex;
       return true;
     }
-    if (event.type !== 'state' || this.#lastWrittenIndex === 0 || event.observation.commitIndex < this.#lastWrittenIndex)
+    if (
+      event.type !== 'state' ||
+      this.#lastWrittenIndex === 0 ||
+      event.observation.commitIndex < this.#lastWrittenIndex
+    )
       return false;
     this.#lastWrittenIndex = 0;
     return true;
@@ -84,5 +88,7 @@ function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
   const isCheckerInput =
     event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
-  return classifyEvent(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isCheckerInput;
+  return (
+    classifyEvent(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isCheckerInput
+  );
 }

@@ -4,7 +4,7 @@ import { CommandError, decodeResult } from '@quorate/shared/store';
 import { describeIssues, NameSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { CommandResult, QuorateErrorCode, StartOptions, PresetValues } from '../../api/types.js';
+import type { CommandResult, PresetValues, QuorateErrorCode, StartOptions } from '../../api/types.js';
 import { maxVoters } from '../document/document.js';
 import type { Room } from '../room.js';
 
@@ -68,7 +68,10 @@ export function checkPresetInput<Given extends PresetValues | string>(
 ): Given {
   const words = v.safeParse(schema, given);
   if (words.success) return words.output;
-  throw new QuorateError('bad-options', `Invalid preset values or hidden word: ${describeIssues(words.issues)}.`);
+  throw new QuorateError(
+    'bad-options',
+    `Invalid preset values or hidden word: ${describeIssues(words.issues)}.`,
+  );
 }
 
 /**
@@ -87,7 +90,8 @@ export function checkVoters(room: Room, given: StartOptions['voters'], min: numb
     if (!known.has(voter))
       throw new QuorateError('unknown-node', `There is no tab ${String(voter)} in this room.`);
   }
-  if (new Set(voters).size !== voters.length) throw new QuorateError('bad-voters', 'A voter is listed twice.');
+  if (new Set(voters).size !== voters.length)
+    throw new QuorateError('bad-voters', 'A voter is listed twice.');
   if (voters.length !== 1 && (voters.length < min || voters.length > max)) {
     throw new QuorateError(
       'bad-voters',

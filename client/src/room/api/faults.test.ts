@@ -5,8 +5,8 @@ import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { createVirtualPage } from '../testing/virtual-page.js';
 import type { Done } from '../tools/done.js';
+import { RoomByzantine } from './byzantine.js';
 import { RoomFaults } from './faults.js';
-import { RoomByzantine } from './lies.js';
 import { RoomAccess } from './room-access.js';
 
 const nodes = ['a', 'b', 'c'].map((name) => name.padEnd(26, 'x'));

@@ -1,7 +1,7 @@
 import { anyNode, type ByzantineFaultInput, type Fault, type FaultEntry } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
-import type { Fault as FaultInput, FaultsApi, ByzantineApi } from '../../api/types.js';
-import { maxFaults, activeRuns } from '../document/document.js';
+import type { ByzantineApi, Fault as FaultInput, FaultsApi } from '../../api/types.js';
+import { activeRuns, maxFaults } from '../document/document.js';
 import type { Room } from '../room.js';
 import { checkFault } from './checks.js';
 import type { RoomAccess } from './room-access.js';

@@ -1,7 +1,13 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { TabInfo } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
-import { createDocument, type RoomDocument, type RunEntry, runInView, runOfNode } from '../document/document.js';
+import {
+  createDocument,
+  type RoomDocument,
+  type RunEntry,
+  runInView,
+  runOfNode,
+} from '../document/document.js';
 import type { Room } from '../room.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { createVirtualPage } from '../testing/virtual-page.js';

@@ -1,7 +1,7 @@
 import { QuorateError } from '../../api/error.js';
 import { maxGroups, planGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
-import { type RoomDocument, findActiveRun, activeRuns } from '../document/document.js';
+import { activeRuns, findActiveRun, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { ObservedRuns } from '../trace/observed-runs.js';
 import { checkVoters } from './checks.js';
@@ -82,7 +82,8 @@ export class RoomGroups implements GroupsApi {
     }
     const { room, document } = this.#access.requireControl();
     const runs = activeRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
-    if (runs.length === 0) throw new QuorateError('not-running', 'No groups are running. Split the room first.');
+    if (runs.length === 0)
+      throw new QuorateError('not-running', 'No groups are running. Split the room first.');
     return changeRoom(room, { kind: 'stopGroups', runs });
   }
 
@@ -114,7 +115,10 @@ function resolveGroups(
   const free = freeTabs(room, document);
   const { groups } = planGroups(free, how);
   if (groups.length > 0) return groups;
-  throw new QuorateError('bad-voters', `A group of ${how} needs more tabs than the ${free.length} that are free.`);
+  throw new QuorateError(
+    'bad-voters',
+    `A group of ${how} needs more tabs than the ${free.length} that are free.`,
+  );
 }
 
 /** Returns the tabs that are in no group, in join order. */

@@ -1,4 +1,4 @@
-import { findManifest, runnableProtocols } from '@quorate/shared/facts';
+import { findManifest, runnableProtocols } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
@@ -13,10 +13,7 @@ export function requireProtocol(name: string | undefined): FoundManifest {
   const found = findManifest(name ?? '');
   if (found !== null) return found;
   const known = runnableProtocols().join(', ');
-  throw new QuorateError(
-    'unknown-protocol',
-    `Unknown protocol ${String(name)}. Use one of: ${known}.`,
-  );
+  throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
 }
 
 export function newRunId({ document, page }: Room, protocol: string): string {

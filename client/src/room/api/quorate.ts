@@ -7,14 +7,15 @@ import {
   type ProtocolKind,
   serverInstance,
 } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
-import type { InputRecording } from '@quorate/shared/host';
-import { encodeOperation, encodeChatCommand, isJson, isReadCommand } from '@quorate/shared/store';
+import { findManifest } from '@quorate/shared/manifest';
+import type { InputRecording } from '@quorate/shared/runtime';
+import { encodeChatCommand, encodeOperation, isJson, isReadCommand } from '@quorate/shared/store';
 import { maxPreviewLength, type TraceEvent } from '@quorate/shared/trace';
 import { encodeValue, readPayload } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import { votersWithoutMajority } from '../../api/majorities.js';
 import type {
+  ByzantineApi,
   ChosenValue,
   Command,
   CommandResult,
@@ -22,54 +23,60 @@ import type {
   FaultsApi,
   GroupsApi,
   Json,
-  ByzantineApi,
   MembersApi,
   PauseReason,
+  PresetValues,
   QuorateApi,
   RoomInfo,
   SafetyReport,
-  UnsafeRecoveryResult,
   StartOptions,
   Status,
   StepInput,
   StudentPermissions,
+  UnsafeRecoveryResult,
   WatchEvent,
   WatchOptions,
-  PresetValues,
 } from '../../api/types.js';
 import type { InputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
+  activeRuns,
   hasServer,
+  isRunMember,
   minPace,
   pauseReasons,
   type RunEntry,
-  activeRuns,
   studentPermissionLevels,
-  isRunMember,
 } from '../document/document.js';
 import { assertNoneRunning } from '../document/group-changes.js';
-import { HiddenWordSchema, PresetValuesSchema } from '../document/words.js';
-import type { NodeAction } from '../news/order.js';
-import { resultOrError } from '../orders/failures.js';
+import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import { resultOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
 import { nameKey } from '../tabs/unique-names.js';
-import { emptyObservedStatus } from '../trace/observed.js';
+import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { SafetyMonitor } from '../trace/safety-runs.js';
-import { checkName, checkVoters, checkPresetInput, encodeOrThrow, readResult, broadcastIdOf } from './checks.js';
+import { SafetyMonitor } from '../trace/safety-monitor.js';
+import { RoomByzantine } from './byzantine.js';
+import {
+  broadcastIdOf,
+  checkName,
+  checkPresetInput,
+  checkVoters,
+  encodeOrThrow,
+  readResult,
+} from './checks.js';
 import { RoomFaults } from './faults.js';
 import { groupName, RoomGroups } from './groups.js';
-import { toPlainCommand, OperationHistory } from './history.js';
-import { RoomByzantine } from './lies.js';
+import { OperationHistory, toPlainCommand } from './history.js';
 import { newRun, newRunId, requireProtocol } from './new-run.js';
-import { onReconfigurationStalled } from './once-gone.js';
-import { RoomPolls } from './questions.js';
+import { RoomPolls } from './polls.js';
 import { RoomAccess } from './room-access.js';
 import { withServerRights } from './server-rights.js';
-import { waitForLeader } from './spokesman.js';
+import { onReconfigurationStalled } from './stalled-reconfiguration.js';
 import { checkStep } from './step-input.js';
-import { changeRoom, sendNodeCommand, restartCrashed, restartForNewRun, promisify } from './when-done.js';
+import { waitForLeader } from './wait-for-leader.js';
+import { changeRoom, promisify, restartCrashed, restartForNewRun, sendNodeCommand } from './when-done.js';
 
 /** The hint to show when a method is called that does not fit the protocol's kind. */
 const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
@@ -92,7 +99,9 @@ async function sendRequest(
   operation: Uint8Array,
 ): Promise<Uint8Array | QuorateError> {
   room.links.ensureServerLinks();
-  return resultOrError(await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)));
+  return resultOrError(
+    await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)),
+  );
 }
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
@@ -256,7 +265,9 @@ export class Quorate implements QuorateApi {
     const { room, run } = this.#access.requireRunControl(runId);
     const observed = this.#observed?.of(run.id) ?? null;
     const complete = observed?.membership(run.voters) ?? { voters: run.voters, incoming: [], learners: [] };
-    const surviving = room.info().tabs.filter((tab) => tab.presence === 'here' && tab.nodeState === 'running');
+    const surviving = room
+      .info()
+      .tabs.filter((tab) => tab.presence === 'here' && tab.nodeState === 'running');
     const survives = (id: string): boolean => surviving.some((tab) => tab.id === id);
     if (votersWithoutMajority(complete, survives) === null) {
       throw new QuorateError(
@@ -265,7 +276,9 @@ export class Quorate implements QuorateApi {
       );
     }
     // Any node that has the log may have the best copy, including learners.
-    const holders = [...new Set([...complete.voters, ...complete.incoming, ...complete.learners])].filter(survives);
+    const holders = [...new Set([...complete.voters, ...complete.incoming, ...complete.learners])].filter(
+      survives,
+    );
     const best = observed?.mostAdvanced(holders) ?? null;
     if (best === null) throw new QuorateError('unreachable', 'No surviving voter has a known log.');
     const survivors = [...new Set([best.node, ...holders])].slice(0, findManifest(run.protocol)?.voters.max);
@@ -501,7 +514,8 @@ export class Quorate implements QuorateApi {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
       return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: step.until, committed });
     }
-    if (!run.paused) throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
+    if (!run.paused)
+      throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
     if (!isRunMember(run, step.node))
       throw new QuorateError('unknown-node', `${step.node} is not part of that run.`);
     await sendNodeCommand(room, step.node, step.step);
@@ -521,7 +535,9 @@ export class Quorate implements QuorateApi {
     }
     room.links.ensureServerLinks();
     const { nodeHandle: handle } = room;
-    const result = resultOrError(await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)));
+    const result = resultOrError(
+      await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)),
+    );
     if (result instanceof QuorateError) throw result;
   }
 

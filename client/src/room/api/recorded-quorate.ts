@@ -1,9 +1,9 @@
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { RoomInfo, SafetyReport, Status, TabInfo } from '../../api/types.js';
-import { emptyObservedStatus } from '../trace/observed.js';
+import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { type CheckedRun, SafetyMonitor } from '../trace/safety-runs.js';
+import { type CheckedRun, SafetyMonitor } from '../trace/safety-monitor.js';
 import { Quorate } from './quorate.js';
 
 /** The data of a finished run that `RecordedQuorate` exposes. */
@@ -55,7 +55,9 @@ export class RecordedQuorate extends Quorate {
   }
 
   override safety(): SafetyReport | null {
-    return findManifest(this.#run.protocol) === null ? null : this.#safety.verdict(this.#run, this.#run.byzantineNodes);
+    return findManifest(this.#run.protocol) === null
+      ? null
+      : this.#safety.verdict(this.#run, this.#run.byzantineNodes);
   }
 
   override trace(since = 0): readonly TraceEvent[] {

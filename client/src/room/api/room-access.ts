@@ -1,6 +1,6 @@
 import { QuorateError } from '../../api/error.js';
-import { type RoomDocument, type RunEntry, findActiveRun } from '../document/document.js';
-import { notHostError } from '../document/rights.js';
+import { findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
+import { notHostError } from '../document/permissions.js';
 import type { Room } from '../room.js';
 
 export type ControlledRoom = { readonly room: Room; readonly document: RoomDocument };
@@ -39,7 +39,10 @@ export class RoomAccess {
     const { document } = room;
     const run = runId === undefined ? room.runInView : findActiveRun(document, runId);
     if (document !== null && run !== null) return { room, document, run };
-    const message = runId === undefined ? 'No protocol is running. Start one first.' : `Run ${String(runId)} is not active.`;
+    const message =
+      runId === undefined
+        ? 'No protocol is running. Start one first.'
+        : `Run ${String(runId)} is not active.`;
     throw new QuorateError('not-running', message);
   }
 

@@ -1,10 +1,12 @@
 import { serverInstance } from '@quorate/shared/core';
-import { type ManualStep, type Milestone, milestones } from '@quorate/shared/host';
+import { type ManualStep, type Milestone, milestones } from '@quorate/shared/runtime';
 import { QuorateError } from '../../api/error.js';
 import type { StepInput } from '../../api/types.js';
 
 /** A validated `step` argument: an event to execute at one node, or a milestone to run until. */
-export type CheckedStep = { readonly node: string; readonly step: ManualStep } | { readonly until: Milestone };
+export type CheckedStep =
+  | { readonly node: string; readonly step: ManualStep }
+  | { readonly until: Milestone };
 
 /** Validates the argument of `step`. Throws a `bad-step` `QuorateError` if it is invalid. */
 export function checkStep(given: StepInput): CheckedStep {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
-import type { NodeAction } from '../news/order.js';
 import type { Room } from '../room.js';
 import type { Done } from '../tools/done.js';
 
@@ -29,7 +29,9 @@ export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): P
 export async function restartCrashed(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
-    .tabs.filter(({ id, presence, nodeState }) => presence === 'here' && nodeState === 'crashed' && isSelected(id));
+    .tabs.filter(
+      ({ id, presence, nodeState }) => presence === 'here' && nodeState === 'crashed' && isSelected(id),
+    );
   const restarts = await Promise.allSettled(crashed.map(({ id }) => sendNodeCommand(room, id, 'restart')));
   for (const restart of restarts) if (restart.status === 'rejected') throw restart.reason;
 }

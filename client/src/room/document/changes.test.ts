@@ -1,11 +1,18 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { maxGroups } from '../../api/plan-groups.js';
-import { signChange, openTestRoom, createSigner } from '../testing/cast.js';
+import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import { applyChange, type DocumentChange } from './changes.js';
-import { maxRenamedTabs, type RoomDocument, type RunEntry, maxRemovedTabs, runOfNode, maxSigners } from './document.js';
+import {
+  maxRemovedTabs,
+  maxRenamedTabs,
+  maxSigners,
+  type RoomDocument,
+  type RunEntry,
+  runOfNode,
+} from './document.js';
+import { maxHiddenWords } from './presets.js';
 import { maxCoHosts, type RoomVersion, type Signer } from './signed.js';
-import { maxHiddenWords } from './words.js';
 
 let host: Signer;
 let version: RoomVersion;
@@ -289,7 +296,12 @@ describe('groups', () => {
       { node: node(1), strategy: 'random', ended: false },
       { node: node(1), strategy: 'replay', ended: false },
     ]);
-    const recant: DocumentChange = { kind: 'endByzantine', run: 'a', node: node(1), strategies: ['random', 'silent'] };
+    const recant: DocumentChange = {
+      kind: 'endByzantine',
+      run: 'a',
+      node: node(1),
+      strategies: ['random', 'silent'],
+    };
     expect(currentRun((await after([recant], revealed)).document)?.revealed).toEqual([
       { node: node(1), strategy: 'random', ended: true },
       { node: node(1), strategy: 'replay', ended: false },

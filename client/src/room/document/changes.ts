@@ -1,44 +1,48 @@
 import { CounterSchema, type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
 import { byzantineSpecSchema } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/host';
+import { milestones } from '@quorate/shared/runtime';
 import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroups } from '../../api/plan-groups.js';
 import {
-  updateRun,
+  activeRuns,
   changeCountOf,
   FaultEntrySchema,
+  findActiveRun,
   maxFaults,
+  maxRemovedTabs,
   maxRenamedTabs,
+  maxSigners,
   PaceSchema,
   pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,
-  maxRemovedTabs,
-  findActiveRun,
-  activeRuns,
   ServersSchema,
-  maxSigners,
   studentPermissionLevels,
+  updateRun,
   withRun,
 } from './document.js';
-import { removeGroupMembers, assertNoneRunning, assertNotInOtherGroup, startGroups, stopGroups } from './group-changes.js';
-import { PollContentSchema, PollOutcomeSchema, pollPhases, acceptsAnswers } from './question.js';
 import {
-  openPoll,
-  advancePoll,
-  pollIfRunActive,
-  recountPoll,
-  withdrawPoll,
-} from './question-changes.js';
+  assertNoneRunning,
+  assertNotInOtherGroup,
+  removeGroupMembers,
+  startGroups,
+  stopGroups,
+} from './group-changes.js';
+import { acceptsAnswers, PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
+import { advancePoll, openPoll, pollIfRunActive, recountPoll, withdrawPoll } from './poll-changes.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
 import { maxCoHosts, type RoomVersion } from './signed.js';
-import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './words.js';
 
 /** The fields that identify a node's Byzantine strategies in a run. */
-const byzantineFields = { run: RunIdSchema, node: NodeIdSchema, strategies: byzantineSpecSchema.entries.strategies };
+const byzantineFields = {
+  run: RunIdSchema,
+  node: NodeIdSchema,
+  strategies: byzantineSpecSchema.entries.strategies,
+};
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
@@ -106,7 +110,7 @@ export const DocumentChangeSchema = v.variant('kind', [
   v.object({
     kind: v.literal('recount'),
     question: CounterSchema,
-    ...v.omit(PollOutcomeSchema, ['right']).entries,
+    ...v.omit(PollOutcomeSchema, ['correctChoice']).entries,
   }),
   v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
   v.object({ kind: v.literal('permit'), permissions: v.picklist(studentPermissionLevels) }),
@@ -133,7 +137,12 @@ type Applied = { readonly document: RoomDocument; readonly coHosts: readonly Nod
  * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
  * `QuorateError` if the change no longer applies.
  */
-export function applyChange(version: RoomVersion, change: DocumentChange, signer: NodeId, nowMs: number): Applied {
+export function applyChange(
+  version: RoomVersion,
+  change: DocumentChange,
+  signer: NodeId,
+  nowMs: number,
+): Applied {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = fieldsAfter(version, change, signer);
@@ -267,10 +276,7 @@ function pausedAfter(
 ): Runs {
   const { question: poll } = document;
   if (!paused && poll?.run === id && acceptsAnswers(poll))
-    throw new QuorateError(
-      'poll-open',
-      'A poll is open. Close it first.',
-    );
+    throw new QuorateError('poll-open', 'A poll is open. Close it first.');
   const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
   return updateRun(document.runs, requireRun(document, id).id, { paused, until: stopCondition, stoppedAt });
@@ -302,17 +308,17 @@ function faultsAfter(document: RoomDocument, { run: id, end, add }: ChangeOf<'fa
 function revealedAfter(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'reveal'>): Runs {
   const { revealed, servers } = requireRun(document, id);
   if (!servers.includes(node))
-    throw new QuorateError(
-      'unknown-node',
-      `${node} has no server in that run, so it cannot be Byzantine.`,
-    );
+    throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
   const others = revealed.filter((entry) => entry.node !== node);
   return updateRun(document.runs, id, {
     revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))],
   });
 }
 
-function byzantineEndedAfter(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'endByzantine'>): Runs {
+function byzantineEndedAfter(
+  document: RoomDocument,
+  { run: id, node, strategies }: ChangeOf<'endByzantine'>,
+): Runs {
   const revealed = requireRun(document, id).revealed.map((entry) =>
     entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
   );

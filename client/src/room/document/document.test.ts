@@ -2,14 +2,14 @@ import { describe, expect, test } from 'vitest';
 import { maxGroups } from '../../api/plan-groups.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import {
-  updateRun,
+  activeRuns,
   createDocument,
+  findActiveRun,
+  maxRuns,
   type RunEntry,
   runInView,
   runOfNode,
-  findActiveRun,
-  maxRuns,
-  activeRuns,
+  updateRun,
   withRun,
 } from './document.js';
 

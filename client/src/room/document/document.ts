@@ -1,12 +1,12 @@
-import { CounterSchema, type NodeId, protocolNames, type RunId, minSpeed } from '@quorate/shared/core';
-import { faultSchema, byzantineStrategies } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/host';
+import { CounterSchema, minSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
+import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
+import { milestones } from '@quorate/shared/runtime';
 import { NameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import type { RoomInfo, PresetValues } from '../../api/types.js';
-import { PollSchema } from './question.js';
+import type { PresetValues, RoomInfo } from '../../api/types.js';
+import { PollSchema } from './poll.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
-import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './words.js';
 
 /** The slowest speed, at which one millisecond of cluster time takes a second. */
 export const minPace = minSpeed;
@@ -94,7 +94,10 @@ export const RunEntrySchema = v.object({
   /**
    * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
    */
-  revealed: v.optional(v.pipe(v.array(RevealedByzantineSchema), v.maxLength(maxServers * byzantineStrategies.length)), []),
+  revealed: v.optional(
+    v.pipe(v.array(RevealedByzantineSchema), v.maxLength(maxServers * byzantineStrategies.length)),
+    [],
+  ),
 });
 
 /**
@@ -177,7 +180,10 @@ export function createDocument(
 /** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
 export function roomSettingsOf(
   document: RoomDocument | null,
-): Pick<RoomInfo, 'studentPermissions' | 'presets' | 'hiddenWords' | 'version' | 'signalingEnabled' | 'lastProtocol'> {
+): Pick<
+  RoomInfo,
+  'studentPermissions' | 'presets' | 'hiddenWords' | 'version' | 'signalingEnabled' | 'lastProtocol'
+> {
   return {
     studentPermissions: document?.students ?? 'own-node',
     presets: document?.words ?? null,

@@ -1,7 +1,7 @@
 import { type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { maxGroups } from '../../api/plan-groups.js';
-import { updateRun, type RoomDocument, type RunEntry, activeRuns, withRun } from './document.js';
+import { activeRuns, type RoomDocument, type RunEntry, updateRun, withRun } from './document.js';
 
 type Runs = RoomDocument['runs'];
 
@@ -41,7 +41,11 @@ export function removeGroupMembers({ runs }: RoomDocument, group: RunEntry, node
 }
 
 /** Throws a `QuorateError` if any of these nodes belongs to a group other than `group`. */
-export function assertNotInOtherGroup(document: RoomDocument, group: RunEntry, nodes: readonly NodeId[]): void {
+export function assertNotInOtherGroup(
+  document: RoomDocument,
+  group: RunEntry,
+  nodes: readonly NodeId[],
+): void {
   const others = activeRuns(document).filter(({ id }) => id !== group.id);
   assertNotMembers(others, nodes);
 }
@@ -60,7 +64,10 @@ function assertNotMembers(active: readonly RunEntry[], nodes: readonly NodeId[])
 /** Throws an `already-running` `QuorateError` unless the list of active runs is empty. */
 export function assertNoneRunning([run]: readonly RunEntry[]): void {
   if (run === undefined) return;
-  throw new QuorateError('already-running', `${run.protocol} is already running. Stop it first: quorate.stop().`);
+  throw new QuorateError(
+    'already-running',
+    `${run.protocol} is already running. Stop it first: quorate.stop().`,
+  );
 }
 
 /** Returns a group's preferred number, or the next free one. */

@@ -1,12 +1,19 @@
 import * as fc from 'fast-check';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { promisify } from '../api/when-done.js';
-import { signChange, testRoomCode, signSync, openTestRoom, createSigner, verify } from '../testing/cast.js';
+import {
+  createSigner,
+  openTestRoom,
+  signChange,
+  signSync,
+  testRoomCode,
+  verify,
+} from '../testing/fixtures.js';
 import { createRunEntry } from '../testing/run-entry.js';
 import type { DocumentChange } from './changes.js';
 import { hostKeyOf } from './host-key.js';
 import { SharedDocument } from './shared-document.js';
-import { compareVersions, signFirstVersion, type RoomVersion, type Signer } from './signed.js';
+import { compareVersions, type RoomVersion, type Signer, signFirstVersion } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
@@ -224,7 +231,9 @@ describe('arbitrary delivery order', () => {
       await signChange(two, host, { kind: 'dismiss', node: ada.node }),
       await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
-    const other = signSync((done) => signFirstVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done));
+    const other = signSync((done) =>
+      signFirstVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done),
+    );
     const bad = [
       ...good.map(({ signed }) => ({ ...signed, signature: signed.signature.map((byte) => byte ^ 1) })),
       ...good.map(({ signed }) => ({
@@ -252,8 +261,7 @@ describe('arbitrary delivery order', () => {
           student.plane.offer(from, signed);
           await new Promise<void>((done) => student.plane.whenSettled(done));
           const valid: RoomVersion | undefined = good.find((version) => version.signed === signed);
-          if (valid !== undefined && (newest === null || compareVersions(valid, newest) > 0))
-            newest = valid;
+          if (valid !== undefined && (newest === null || compareVersions(valid, newest) > 0)) newest = valid;
           const after = student.plane.version;
           if (before !== null && after !== null)
             expect(compareVersions(after, before)).toBeGreaterThanOrEqual(0);
@@ -356,7 +364,9 @@ describe('making a document change', () => {
         ['two', 2],
       ]);
     const [, clash] = await beginBoth(split('one', host, jun), split('two', ada, jun));
-    await expect.poll(() => clash.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await expect
+      .poll(() => clash.plane.rejectedUpdates)
+      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
     expect(groupsOf(clash)).toEqual([['one', 1]]);
   });
 
@@ -391,11 +401,15 @@ describe('making a document change', () => {
     const byAda = tab(ada, base);
     await change(byAda, slower);
     await deliver(byAda, host.node, await signChange(base, host, { kind: 'end' }));
-    await expect.poll(() => byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await expect
+      .poll(() => byAda.plane.rejectedUpdates)
+      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
     const dismissed = tab(ada, base);
     await change(dismissed, slower);
     await deliver(dismissed, host.node, await signChange(base, host, { kind: 'dismiss', node: ada.node }));
-    await expect.poll(() => dismissed.plane.rejectedUpdates).toMatchObject([{ kind: 'overtaken', from: host.node }]);
+    await expect
+      .poll(() => dismissed.plane.rejectedUpdates)
+      .toMatchObject([{ kind: 'overtaken', from: host.node }]);
   });
 
   test('records a change from an earlier page load that the room has lost', async () => {

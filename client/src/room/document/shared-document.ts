@@ -3,12 +3,12 @@ import { QuorateError } from '../../api/error.js';
 import type { RejectedUpdate } from '../../api/types.js';
 import { PeerRateLimiter } from '../../mesh/index.js';
 import { CountedLog } from '../tools/counted-log.js';
-import { type Done, catchQuorateError } from '../tools/done.js';
-import { FairTaskQueue } from '../tools/in-order.js';
+import { catchQuorateError, type Done } from '../tools/done.js';
+import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { refusalLimits } from '../tools/refusals.js';
 import { applyChange, type DocumentChange } from './changes.js';
 import { changeCountOf } from './document.js';
-import { checkChangePermission, notHostError, roleOf } from './rights.js';
+import { checkChangePermission, notHostError, roleOf } from './permissions.js';
 import {
   compareVersions,
   InvalidVersionError,
@@ -222,7 +222,10 @@ export class SharedDocument {
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
       if (compareVersions(version, base) <= 0)
         return done(
-          new QuorateError('not-allowed', 'This co-host has run out of version numbers. The host must appoint another.'),
+          new QuorateError(
+            'not-allowed',
+            'This co-host has run out of version numbers. The host must appoint another.',
+          ),
         );
       this.#own = [...this.#own, { number: changeCountOf(document, self), change }].slice(-maxOwnChanges);
       this.#adopt(version, true, true);
@@ -239,7 +242,9 @@ export class SharedDocument {
   }
 
   #check(from: NodeId, incoming: Incoming, { signed, mustBroadcast }: Offer, checked: () => void): void {
-    const version = this.#failures.isExhausted(from, this.#options.dateMs()) ? null : this.#read(from, signed);
+    const version = this.#failures.isExhausted(from, this.#options.dateMs())
+      ? null
+      : this.#read(from, signed);
     if (version === null) return checked();
     const current = this.#version;
     if (current !== null && isSameVersion(version, current)) {

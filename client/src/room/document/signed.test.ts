@@ -2,16 +2,24 @@ import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { signChange, testRoomCode, signSync, openTestRoom, createSigner, fakeSignature, verify } from '../testing/cast.js';
+import {
+  createSigner,
+  fakeSignature,
+  openTestRoom,
+  signChange,
+  signSync,
+  testRoomCode,
+  verify,
+} from '../testing/fixtures.js';
 import type { RoomDocument } from './document.js';
 import {
   compareVersions,
   InvalidVersionError,
-  signFirstVersion,
   type RoomVersion,
   readVersion,
   type SignedDocument,
   type Signer,
+  signFirstVersion,
   signNext,
   verifyVersion,
 } from './signed.js';
@@ -84,7 +92,12 @@ describe('version verification', () => {
   });
 
   test('rejects a mix of parts from several versions unless it equals one of them', async () => {
-    const others = [first, appointed, byAda, await signChange(byAda, host, { kind: 'dismiss', node: ada.node })];
+    const others = [
+      first,
+      appointed,
+      byAda,
+      await signChange(byAda, host, { kind: 'dismiss', node: ada.node }),
+    ];
     const part = fc.constantFrom(...others);
     const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
     await fc.assert(
@@ -117,7 +130,9 @@ describe('version verification', () => {
     expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
     // The same charter is rejected if its document names the real host.
-    expect(() => signSync((done) => signFirstVersion(eve, first.document, done))).toThrow(InvalidVersionError);
+    expect(() => signSync((done) => signFirstVersion(eve, first.document, done))).toThrow(
+      InvalidVersionError,
+    );
   });
 
   test('accepts a version that ends the room only from the host', async () => {

@@ -2,8 +2,8 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import {
   CounterSchema,
   compareIds,
-  maxCounter,
   equalBytes,
+  maxCounter,
   type NodeId,
   nextCounter,
 } from '@quorate/shared/core';
@@ -109,7 +109,8 @@ export function readVersion(signed: SignedDocument, code: string): RoomVersion {
   const { document } = body;
   const signer = nodeIdOf(signed.key);
   const host = nodeIdOf(charter.key);
-  if (document.code !== code || charter.code !== code) throw new InvalidVersionError('it belongs to another room');
+  if (document.code !== code || charter.code !== code)
+    throw new InvalidVersionError('it belongs to another room');
   if (document.host !== host) throw new InvalidVersionError('its charter belongs to another host');
   if (!equalBytes(body.charter, digestOf(signed.charter)))
     throw new InvalidVersionError('it is bound to another charter');
@@ -222,7 +223,8 @@ function decoded(bytes: Uint8Array, what: string): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {
-    if (error instanceof WireError) throw new InvalidVersionError(`its ${what} cannot be decoded: ${error.message}`);
+    if (error instanceof WireError)
+      throw new InvalidVersionError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
 }

@@ -2,9 +2,9 @@ import { equalBytes, type NodeId, nextCounter } from '@quorate/shared/core';
 import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../mesh/index.js';
 import { activeRuns } from '../document/document.js';
-import { isRemoved, roleOf } from '../document/rights.js';
+import { isRemoved, roleOf } from '../document/permissions.js';
 import type { RoomVersion, SignedDocument } from '../document/signed.js';
-import { Roster, type TabRecord, maxTabs } from './roster.js';
+import { maxTabs, Roster, type TabRecord } from './roster.js';
 import { uniqueNames } from './unique-names.js';
 
 /** Changes to this tab's record within this many real ms are broadcast together. */
@@ -69,9 +69,15 @@ export class Presence {
 
   /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
   info(): Pick<RoomInfo, 'tabs' | 'removed' | 'projectorReplay' | 'projectorOverlay'> {
-    const projectorOverlay = this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
+    const projectorOverlay =
+      this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
     const names = this.#displayNames();
-    return { tabs: this.#tabs(names), removed: this.#removed(names), projectorReplay: this.#projectorReplay(), projectorOverlay };
+    return {
+      tabs: this.#tabs(names),
+      removed: this.#removed(names),
+      projectorReplay: this.#projectorReplay(),
+      projectorOverlay,
+    };
   }
 
   /** Returns all tabs except those that were removed from the room. */
@@ -188,12 +194,15 @@ export class Presence {
   /** Marks a tab as having left the room permanently. */
   markLeft(node: NodeId): void {
     const record = this.roster.get(node);
-    if (record !== undefined) this.roster.merge({ ...record, markLeft: true, stamp: nextCounter(record.stamp) });
+    if (record !== undefined)
+      this.roster.merge({ ...record, markLeft: true, stamp: nextCounter(record.stamp) });
   }
 
   /** Updates this tab's own record and schedules a broadcast of it. */
   write(
-    change: Partial<Pick<TabRecord, 'markLeft' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>>,
+    change: Partial<
+      Pick<TabRecord, 'markLeft' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>
+    >,
     stampAbove = 0,
   ): void {
     const { self, name, publicKey, browser, scheduler, peers, canTakePart, tabCount } = this.#context;
@@ -211,8 +220,10 @@ export class Presence {
       nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
       browser,
       answered: change.answered ?? before?.answered ?? 0,
-      projectorReplay: change.projectorReplay === undefined ? (before?.projectorReplay ?? null) : change.projectorReplay,
-      projectorOverlay: change.projectorOverlay === undefined ? (before?.projectorOverlay ?? null) : change.projectorOverlay,
+      projectorReplay:
+        change.projectorReplay === undefined ? (before?.projectorReplay ?? null) : change.projectorReplay,
+      projectorOverlay:
+        change.projectorOverlay === undefined ? (before?.projectorOverlay ?? null) : change.projectorOverlay,
       links: [...peers].sort(),
       ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });

@@ -2,9 +2,9 @@ import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
 import type { Done } from '../tools/done.js';
+import { lingerMs } from './link-request-set.js';
 import { RoomTopology } from './overlay-links.js';
 import { RoomLinks } from './room-links.js';
-import { lingerMs } from './wishes.js';
 
 const id = (name: string | number): NodeId => `tab${name}`.padEnd(26, 'a');
 const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });
@@ -41,7 +41,9 @@ function roomLinks() {
     scheduler: clock,
   });
   const of = (owner: string) =>
-    [...wanted].filter((request) => request.startsWith(`${owner} `)).map((request) => request.slice(owner.length + 1));
+    [...wanted]
+      .filter((request) => request.startsWith(`${owner} `))
+      .map((request) => request.slice(owner.length + 1));
   return { links, linked, removed, reportedLinks, looks, clock, self, of };
 }
 

@@ -3,9 +3,9 @@ import type { Member } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type { LinkInfo, Mesh, Scheduler } from '../../mesh/index.js';
 import type { Done } from '../tools/done.js';
+import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './overlay-links.js';
 import { SpareLinks } from './spare-links.js';
-import { LinkRequestSet } from './wishes.js';
 
 /** How long a tab keeps its links to the run's servers after sending them a request, in real ms. */
 const serverLinkHoldMs = 60_000;
@@ -163,7 +163,11 @@ export class RoomLinks {
     const servers = new Set(this.#runServers.filter((node) => node !== self && this.#present.has(node)));
     const none: ReadonlySet<NodeId> = new Set();
     this.#overlay.set(overlay.neighbours(this.#present, joined), isUp, now);
-    this.#spare.set(this.#spareLinks.choose({ present: this.#present, linked, countOf, nowMs: now }), isUp, now);
+    this.#spare.set(
+      this.#spareLinks.choose({ present: this.#present, linked, countOf, nowMs: now }),
+      isUp,
+      now,
+    );
     this.#servers.set(this.#hasServer ? servers : none, isUp, now);
     this.#clientLinks.set(now < this.#needsServersUntilMs ? servers : none, isUp, now);
   }

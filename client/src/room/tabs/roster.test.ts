@@ -1,6 +1,6 @@
 import { maxCounter } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { Roster, type TabRecord, maxTabs } from './roster.js';
+import { maxTabs, Roster, type TabRecord } from './roster.js';
 
 function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
   return {

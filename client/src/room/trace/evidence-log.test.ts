@@ -241,7 +241,9 @@ describe('docs/evidence.md', () => {
     log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
     const reported = await check(log.entries);
-    expect(reported).toContain(`${byzantineNode} pre-prepare 0/1: it has signed both, and they exclude each other`);
+    expect(reported).toContain(
+      `${byzantineNode} pre-prepare 0/1: it has signed both, and they exclude each other`,
+    );
     expect(reported).toContain(`"view":0,"sequence":1} {"digest":"${'0'.repeat(64)}"}`);
     const [entry] = log.entries;
     expect(await check([{ ...entry, sender: 'b' }])).toContain('NOT PROVEN');
@@ -273,6 +275,8 @@ describe('docs/evidence.md', () => {
       statements: [first, second],
     });
     expect(await check([evidenceOf(await newView('0', 1), await newView('0', 2))])).toContain('NOT PROVEN');
-    expect(await check([evidenceOf(await newView('0', 1), await newView('1', 1))])).toContain('exclude each other');
+    expect(await check([evidenceOf(await newView('0', 1), await newView('1', 1))])).toContain(
+      'exclude each other',
+    );
   });
 });

@@ -1,17 +1,17 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { type AnyManifest, evictOldest, type NodeId, type RunId, serverInstance } from '@quorate/shared/core';
 import {
-  type UnverifiedEvidence,
-  UnsignedClaims,
   type DecodedStatement,
   parseEvidence,
+  UnsignedClaims,
+  type UnverifiedEvidence,
 } from '@quorate/shared/evidence';
 import type { Json } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { Evidence, SignedStatement } from '../../api/evidence.js';
 import { nodeIdOf } from '../../node/index.js';
+import { maxProofs } from '../control-plane/messages.js';
 import type { Verify } from '../document/signed.js';
-import { maxProofs } from '../news/messages.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**
@@ -32,7 +32,9 @@ export type EvidenceLogContext = {
   readonly room: string;
   readonly verify: Verify;
   /** Returns a run's protocol and voters, or null if the room document does not list the run yet. */
-  readonly runOf: (run: RunId) => { readonly protocol: AnyManifest; readonly voters: readonly NodeId[] } | null;
+  readonly runOf: (
+    run: RunId,
+  ) => { readonly protocol: AnyManifest; readonly voters: readonly NodeId[] } | null;
 };
 
 /**
@@ -140,9 +142,7 @@ export class EvidenceLog {
   #onVerified(event: EvidenceEvent, claimed: UnverifiedEvidence | null): void {
     if (claimed === null) {
       // The forwarding tab may have fabricated it in that node's name, so the node is not penalised.
-      console.warn(
-        `${event.node} reported invalid evidence against ${event.signer} (${event.slot})`,
-      );
+      console.warn(`${event.node} reported invalid evidence against ${event.signer} (${event.slot})`);
       return;
     }
     const [first, second] = claimed.statements;

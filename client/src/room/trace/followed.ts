@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceScope } from '../../api/types.js';
-import { type RoomDocument, type RunEntry, activeRuns } from '../document/document.js';
+import { activeRuns, type RoomDocument, type RunEntry } from '../document/document.js';
 
 /** In rooms larger than this, clients' traces are not followed, because each would be sent to every tab. */
 const maxRoomSizeForClientTraces = 12;

@@ -1,6 +1,6 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { ObservedRun } from './observed.js';
+import { ObservedRun } from './observed-run.js';
 
 /** Tracks the latest observed state of each active run, keeping different runs' events separate. */
 export class ObservedRuns {

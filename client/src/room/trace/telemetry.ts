@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
-import { TraceAdmissionFilter, type RunMembership } from './admission.js';
+import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
 
 export type TraceListener = (events: readonly TraceEvent[]) => void;
 

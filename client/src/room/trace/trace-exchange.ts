@@ -1,21 +1,21 @@
-import { Throttle, type NodeId, type RunId } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
+import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
 import { parseTraceEvent } from '@quorate/shared/trace';
 import type { TraceScope } from '../../api/types.js';
 import type { Scheduler } from '../../mesh/index.js';
 import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
-import { type RunEntry, findActiveRun } from '../document/document.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { ControlMessage } from '../control-plane/messages.js';
+import { findActiveRun, type RunEntry } from '../document/document.js';
 import type { RoomVersion } from '../document/signed.js';
-import type { ControlMessage } from '../news/messages.js';
-import type { ControlPlane } from '../news/system-plane.js';
 import { EvidenceLog, type EvidenceLogContext } from './evidence-log.js';
 import { FaultCounts } from './fault-counts.js';
-import { followedNodes, type FollowScope } from './followed.js';
-import { TraceStore } from './kept-traces.js';
+import { type FollowScope, followedNodes } from './followed.js';
+import { nextHopTo } from './next-hop.js';
 import { Telemetry } from './telemetry.js';
 import { TraceFollower } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
-import { nextHopTo } from './way-to.js';
+import { TraceStore } from './trace-store.js';
 
 /** Maximum number of decoded events to keep: a few minutes in slow motion, or a few seconds at full speed. */
 const maxEvents = 20_000;
@@ -101,12 +101,15 @@ export class TraceExchange {
       nextHopTo: (node) => {
         // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
         const source = context.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
-        return source === null || source === self ? null : nextHopTo(source, controlPlane.peers, context.linksOf);
+        return source === null || source === self
+          ? null
+          : nextHopTo(source, controlPlane.peers, context.linksOf);
       },
       traces: this.#traces,
       followed: () => this.#followed(),
       pollDelayMs: () => {
-        if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own') return backgroundPollDelayMs;
+        if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')
+          return backgroundPollDelayMs;
         return tabCount() <= pollDelayFromTabs ? 0 : pollDelayMsPerTab * tabCount();
       },
       onChunks: (chunks) => {
@@ -257,7 +260,9 @@ export class TraceExchange {
   /** Informs this tab's node whether its trace has a live reader. */
   #updateTraceLive(): void {
     const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
-    this.#context.nodeHandle()?.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
+    this.#context
+      .nodeHandle()
+      ?.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
   }
 
   get #effectiveScope(): FollowScope {
@@ -266,7 +271,9 @@ export class TraceExchange {
     return isHidden() ? 'nothing' : this.#scope;
   }
 
-  #followed(isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self): ReadonlySet<NodeId> {
+  #followed(
+    isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
+  ): ReadonlySet<NodeId> {
     const { self, version, runInView, tabs } = this.#context;
     return followedNodes({
       document: version()?.document ?? null,

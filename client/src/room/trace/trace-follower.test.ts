@@ -1,11 +1,11 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { controlPlaneVersion } from '../news/messages.js';
-import { startCursor, TraceStore } from './kept-traces.js';
+import { controlPlaneVersion } from '../control-plane/messages.js';
+import { nextHopTo } from './next-hop.js';
 import { TraceFollower } from './trace-follower.js';
 import { maxResponses } from './trace-messages.js';
-import { nextHopTo } from './way-to.js';
+import { startCursor, TraceStore } from './trace-store.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
 
@@ -219,7 +219,10 @@ test('ignores chunks that were not requested from their sender and reports malfo
 test('rate-limits responses to a tab that floods requests', () => {
   const { clock, tab, frames } = room([[1, 2]]);
   tab(1).emitChunk(1_000);
-  const request = encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs: 1, after: [[idOf(1), 0, 0]] }]);
+  const request = encodeValue([
+    controlPlaneVersion,
+    { type: 'follow', pollDelayMs: 1, after: [[idOf(1), 0, 0]] },
+  ]);
   for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), request);
   const answers = (): number => frames.filter((frame) => frame.startsWith(idOf(1))).length;
   expect(answers()).toBe(400);

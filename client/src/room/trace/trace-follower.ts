@@ -1,14 +1,14 @@
-import { Throttle, type NodeId } from '@quorate/shared/core';
+import { type NodeId, Throttle } from '@quorate/shared/core';
 import { PeerRateLimiter, type Scheduler } from '../../mesh/index.js';
-import { startCursor, type TraceCursor, isAfter, type TraceStore } from './kept-traces.js';
 import {
-  maxResponses,
-  encodeFollow,
   encodeChunksAfter,
-  type TraceCursors,
-  readTraceMessage,
+  encodeFollow,
+  maxResponses,
   type NodeChunk,
+  readTraceMessage,
+  type TraceCursors,
 } from './trace-messages.js';
+import { isAfter, startCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
  * A request is repeated after this many real ms, because it may have been lost and the peer expires it after
@@ -43,9 +43,18 @@ export type TraceFollowerContext = {
 };
 
 /** A neighbour's request for traces, with the number of responses that it may still receive. */
-type Subscription = { after: TraceCursors; readonly pollDelayMs: number; readonly requestedAtMs: number; credit: number };
+type Subscription = {
+  after: TraceCursors;
+  readonly pollDelayMs: number;
+  readonly requestedAtMs: number;
+  credit: number;
+};
 /** This tab's request to a neighbour, with the number of responses to expect before it is renewed. */
-type OutgoingRequest = { readonly nodes: ReadonlySet<NodeId>; readonly requestedAtMs: number; credit: number };
+type OutgoingRequest = {
+  readonly nodes: ReadonlySet<NodeId>;
+  readonly requestedAtMs: number;
+  credit: number;
+};
 
 /**
  * Fetches other nodes' traces for this tab and its neighbours, using credit-based flow control. A request
@@ -138,7 +147,12 @@ export class TraceFollower {
         .map(([node, cursor]) => [node, earlier(cursor, sent?.get(node) ?? cursor)]),
     );
     const { pollDelayMs } = message;
-    this.#subscriptions.set(from, { after, pollDelayMs, requestedAtMs: scheduler.now(), credit: creditFor(pollDelayMs) });
+    this.#subscriptions.set(from, {
+      after,
+      pollDelayMs,
+      requestedAtMs: scheduler.now(),
+      credit: creditFor(pollDelayMs),
+    });
     this.#respond(from);
     if ([...after.keys()].some((node) => node !== this.#context.self)) this.follow();
   }
@@ -146,11 +160,13 @@ export class TraceFollower {
   #respond(peer: NodeId): void {
     const { traces, scheduler, send } = this.#context;
     const subscription = this.#subscriptions.get(peer);
-    if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs) return;
+    if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs)
+      return;
     while (subscription !== undefined && subscription.credit > 0) {
       const update = encodeChunksAfter(traces, subscription.after);
       // Chunks that cannot be sent now go out with the next response.
-      if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame)) return;
+      if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
+        return;
       subscription.credit -= 1;
       subscription.after = update.upTo;
     }
@@ -169,7 +185,9 @@ export class TraceFollower {
       else this.#historyCursor = [chunk.incarnation, chunk.number];
     }
     // Ignore chunks that were not requested from this peer.
-    const update = sent.filter(({ node, chunk }) => request?.nodes.has(node) === true && traces.add(node, chunk));
+    const update = sent.filter(
+      ({ node, chunk }) => request?.nodes.has(node) === true && traces.add(node, chunk),
+    );
     for (const each of update) this.#rewindSubscribers(each);
     for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
     if (update.length > 0) onChunks(update);
@@ -181,7 +199,8 @@ export class TraceFollower {
     const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
     for (const subscription of this.#subscriptions.values()) {
       const sent = subscription.after.get(node);
-      if (sent !== undefined) subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
+      if (sent !== undefined)
+        subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
     }
   }
 

@@ -2,8 +2,8 @@ import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
-import { controlPlaneVersion } from '../news/messages.js';
-import type { TraceCursor, TraceStore } from './kept-traces.js';
+import { controlPlaneVersion } from '../control-plane/messages.js';
+import type { TraceCursor, TraceStore } from './trace-store.js';
 
 const maxNodes = 512;
 /** The number of responses that one request allows for a live reader. */
@@ -49,7 +49,9 @@ export type TraceMessage =
   | { readonly type: 'chunks'; readonly chunks: readonly NodeChunk[] };
 
 export function encodeFollow(after: TraceCursors, pollDelayMs: number): Uint8Array {
-  const places = [...after].slice(0, maxNodes).map(([node, [incarnation, number]]) => [node, incarnation, number]);
+  const places = [...after]
+    .slice(0, maxNodes)
+    .map(([node, [incarnation, number]]) => [node, incarnation, number]);
   return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places }]);
 }
 

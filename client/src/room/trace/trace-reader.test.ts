@@ -1,8 +1,8 @@
 import { encodeEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { TraceStore } from './kept-traces.js';
 import { TraceReader } from './trace-reader.js';
+import { TraceStore } from './trace-store.js';
 
 test("reads each late chunk exactly once, whether or not the node's trace was read before", () => {
   const traces = new TraceStore();

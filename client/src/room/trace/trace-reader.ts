@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../mesh/index.js';
-import { startCursor, type TraceCursor, isAfter, type TraceStore } from './kept-traces.js';
 import type { NodeChunk } from './trace-messages.js';
+import { isAfter, startCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 const maxInflatedBytes = 4 * 1024 * 1024;
 /**
@@ -80,7 +80,8 @@ export class TraceReader {
     this.#context.scheduler.after(ms, () => {
       this.#isDue = false;
       const now = this.#context.scheduler.now();
-      const isComing = now - this.#backlogArrivedMs < pauseMs && now - (this.#waitsSinceMs ?? now) < maxWaitMs;
+      const isComing =
+        now - this.#backlogArrivedMs < pauseMs && now - (this.#waitsSinceMs ?? now) < maxWaitMs;
       if (isComing) return this.#later(pauseMs);
       this.#waitsSinceMs = null;
       this.#readSome();

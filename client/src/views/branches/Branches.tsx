@@ -1,11 +1,11 @@
-import { timeAtPosition } from '../../story/index.js';
+import { timeAtPosition } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { Tabs } from '../parts/Tabs.js';
 import { useScreen } from '../screen.js';
-import { BranchButtons } from './OtherWays.js';
-import { branchLabel } from './say-done.js';
-import type { BranchComparison } from './standing.js';
+import { BranchButtons } from './BranchButtons.js';
+import type { BranchComparison } from './branch-comparison.js';
+import { branchLabel } from './describe-action.js';
 
 /**
  * The playground's branch controls: buttons that create a branch, a tab for each branch once there are two,
@@ -46,7 +46,9 @@ function ComparisonLine({ description, position }: BranchComparison) {
       {description}{' '}
       <Button
         kind="quiet"
-        onClick={() => screen.showTime(timeAtPosition(store.now.value.narration.events, position, store.liveMs()))}
+        onClick={() =>
+          screen.showTime(timeAtPosition(store.now.value.narration.events, position, store.liveMs()))
+        }
       >
         {runStrings.value.branches.see}
       </Button>

@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { markName, runStrings } from '../../strings/index.js';
-import type { DrawnMessage } from '../draw/marks.js';
+import type { DrawnMessage } from '../draw/message-markers.js';
 import { isNextOnLink } from '../model/reduce.js';
 import { Button } from '../parts/Button.js';
-import { useProtocolTerms } from '../parts/protocol-words.js';
+import { useProtocolTerms } from '../parts/protocol-terms.js';
 import type { Size } from '../parts/useSize.js';
 import { useScreen } from '../screen.js';
-import { findMessageAt, dropOrDeliverMessage } from './pressed-message.js';
+import { dropOrDeliverMessage, findMessageAt } from './pressed-message.js';
 
 type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
 
@@ -64,7 +64,9 @@ function MessageChoice({ message, height, close }: Props) {
   const kind = useProtocolTerms().kinds?.[flight.info.kind] ?? flight.info.kind;
   const name = (node: string): string => markName(screen.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
-  const disabledReason = isNextOnLink(screen.store.panels.value, flight) ? null : runStrings.value.errors['not-first'];
+  const disabledReason = isNextOnLink(screen.store.panels.value, flight)
+    ? null
+    : runStrings.value.errors['not-first'];
   const choose = (how: 'lose' | 'deliver') => (): void => {
     close();
     screen.act(() => dropOrDeliverMessage(screen, message, how));
@@ -72,7 +74,10 @@ function MessageChoice({ message, height, close }: Props) {
   return (
     <>
       <span class="message-pressed" style={{ left: `${at.x}px`, top: `${at.y}px` }} />
-      <fieldset class={`panel message-choice ${at.y < height / 2 ? 'below' : 'above'}`} aria-label={description}>
+      <fieldset
+        class={`panel message-choice ${at.y < height / 2 ? 'below' : 'above'}`}
+        aria-label={description}
+      >
         <strong>{description}</strong>
         <Button kind="fault" disabledReason={disabledReason} onClick={choose('lose')}>
           {text.lose}

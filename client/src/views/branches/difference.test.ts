@@ -1,13 +1,18 @@
 import { expect, test } from 'vitest';
-import { firstBranchDifference, type BranchHistory } from './difference.js';
+import { type BranchHistory, firstBranchDifference } from './difference.js';
 
 /** Builds a branch history with one event every 100 ms. */
 function history(nowMs: number, ...descriptions: readonly (string | null)[]): BranchHistory {
-  return { nowMs, steps: descriptions.map((each, position) => ({ description: each, position, clusterMs: position * 100 })) };
+  return {
+    nowMs,
+    steps: descriptions.map((each, position) => ({ description: each, position, clusterMs: position * 100 })),
+  };
 }
 
 test('finds the first position at which two branches have different events', () => {
-  expect(firstBranchDifference(history(300, 'a leads', 'tea', 'x'), history(300, 'a leads', 'milk', 'y'))).toMatchObject({
+  expect(
+    firstBranchDifference(history(300, 'a leads', 'tea', 'x'), history(300, 'a leads', 'milk', 'y')),
+  ).toMatchObject({
     kind: 'other',
     position: 1,
     here: { description: 'tea' },
@@ -19,12 +24,18 @@ test('finds the first position at which two branches have different events', () 
 test('reports an event that only the other branch has once this branch has passed its time', () => {
   const there = history(900, 'a leads', 'a crashed');
   expect(firstBranchDifference(history(99, 'a leads'), there)).toBeNull();
-  expect(firstBranchDifference(history(400, 'a leads'), there)).toMatchObject({ kind: 'only-there', position: 0.25 });
+  expect(firstBranchDifference(history(400, 'a leads'), there)).toMatchObject({
+    kind: 'only-there',
+    position: 0.25,
+  });
 });
 
 test('distinguishes an event that the other branch lacks from one that it has not reached yet', () => {
   const here = history(400, 'a leads', 'a crashed');
-  expect(firstBranchDifference(here, history(900, 'a leads'))).toMatchObject({ kind: 'only-here', position: 1 });
+  expect(firstBranchDifference(here, history(900, 'a leads'))).toMatchObject({
+    kind: 'only-here',
+    position: 1,
+  });
   expect(firstBranchDifference(here, history(50, 'a leads'))).toMatchObject({ kind: 'beyond', position: 1 });
 });
 

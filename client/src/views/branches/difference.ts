@@ -40,5 +40,8 @@ export function firstBranchDifference(here: BranchHistory, there: BranchHistory)
 }
 
 function isAlike({ description }: BranchEvent, other: BranchEvent | undefined): boolean {
-  return other !== undefined && (description === null || other.description === null || description === other.description);
+  return (
+    other !== undefined &&
+    (description === null || other.description === null || description === other.description)
+  );
 }

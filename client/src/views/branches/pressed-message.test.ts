@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DrawnMessage } from '../draw/marks.js';
+import type { DrawnMessage } from '../draw/message-markers.js';
 import { findMessageAt } from './pressed-message.js';
 
 function drawn(x: number, sentMs: number): DrawnMessage {

@@ -1,4 +1,4 @@
-import type { DrawnMessage } from '../draw/marks.js';
+import type { DrawnMessage } from '../draw/message-markers.js';
 import type { Point } from '../model/geometry.js';
 import type { Screen } from '../screen.js';
 import { screenOf } from '../screens.js';
@@ -9,7 +9,11 @@ const hitRadiusPx = 24;
 const markerRadiusPx = 10;
 
 /** Returns the nearest message within the hit radius of a point, or null if there is none. */
-export function findMessageAt(drawn: readonly DrawnMessage[], point: Point, isOnNode: boolean): DrawnMessage | null {
+export function findMessageAt(
+  drawn: readonly DrawnMessage[],
+  point: Point,
+  isOnNode: boolean,
+): DrawnMessage | null {
   const distanceTo = ({ at }: DrawnMessage): number => Math.hypot(at.x - point.x, at.y - point.y);
   const near = drawn.filter((each) => distanceTo(each) <= (isOnNode ? markerRadiusPx : hitRadiusPx));
   // Among overlapping messages pick the oldest, because it must be delivered first.
@@ -19,7 +23,11 @@ export function findMessageAt(drawn: readonly DrawnMessage[], point: Point, isOn
 /**
  * Drops or delivers an in-flight message. If an earlier time is displayed, it first creates a branch there.
  */
-export async function dropOrDeliverMessage(screen: Screen, { flight }: DrawnMessage, how: 'lose' | 'deliver'): Promise<void> {
+export async function dropOrDeliverMessage(
+  screen: Screen,
+  { flight }: DrawnMessage,
+  how: 'lose' | 'deliver',
+): Promise<void> {
   const { playground } = screen.app;
   if (playground?.challenge !== null) return;
   const past = screen.store.past.shown.peek();

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TrackedMessage } from '../model/state.js';
-import { profileOf } from '../protocols.js';
-import { isSampled, CompletedLinesCache, lineThinningFor } from './lines.js';
-import type { SpaceTimeAxes, SpaceTimeScene } from './timeline.js';
+import { profileOf } from '../protocol-profiles.js';
+import { CompletedLinesCache, isSampled, lineThinningFor } from './lines.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** The number of calls to each canvas method, across all contexts. */
 let calls: { [method: string]: number } = {};

@@ -1,7 +1,7 @@
 import type { TrackedMessage } from '../model/state.js';
-import { messageColourIndex, messageShapeOf } from '../protocols.js';
+import { messageColourIndex, messageShapeOf } from '../protocol-profiles.js';
 import { epochColour } from '../theme.js';
-import type { SpaceTimeAxes, SpaceTimeScene } from './timeline.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** Above this number of message lines, the lines fade, down to `minOpacity`. */
 const maxOpaqueLines = 60;
@@ -107,7 +107,10 @@ type Line = { readonly x0: number; readonly y0: number; readonly x1: number; rea
  * Returns the part of a message's line up to the displayed time, or null if its end time is unknown. A
  * dropped message's line stops part of the way.
  */
-function lineOf({ from, to, sentMs, endMs, end }: TrackedMessage, axes: SpaceTimeAxes): (Line & { isWhole: boolean }) | null {
+function lineOf(
+  { from, to, sentMs, endMs, end }: TrackedMessage,
+  axes: SpaceTimeAxes,
+): (Line & { isWhole: boolean }) | null {
   const [x0, x1] = [axes.x.get(from), axes.x.get(to)];
   if (x0 === undefined || x1 === undefined || endMs === null) return null;
   const progress = Math.min(1, Math.max(0, (axes.toMs - sentMs) / Math.max(endMs - sentMs, 0.001)));

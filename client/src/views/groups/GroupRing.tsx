@@ -1,7 +1,14 @@
 import { affectsLink, type FaultEntry } from '@quorate/shared/faults';
 import { useMemo } from 'preact/hooks';
 import { type ClusterMember, memberStateText } from '../members.js';
-import { labelAnchors, labelOffset, type NodePlacement, type RingLayout, layOutRing, pointTowards } from '../model/geometry.js';
+import {
+  labelAnchors,
+  labelOffset,
+  layOutRing,
+  type NodePlacement,
+  pointTowards,
+  type RingLayout,
+} from '../model/geometry.js';
 import { DiscFace } from '../parts/DiscFace.js';
 import { fitTextParts } from '../parts/fit-text.js';
 import { rootFontPx } from '../parts/font.js';
@@ -45,7 +52,9 @@ export function GroupRing(props: Props) {
 
 function Links({ members, faults, ring }: Props & { readonly ring: RingLayout }) {
   const isCut = (a: string, b: string): boolean =>
-    faults.some(({ fault }) => fault.kind === 'cut' && (affectsLink(fault, a, b) || affectsLink(fault, b, a)));
+    faults.some(
+      ({ fault }) => fault.kind === 'cut' && (affectsLink(fault, a, b) || affectsLink(fault, b, a)),
+    );
   return (
     <g class="links">
       {members.flatMap((a, i) =>

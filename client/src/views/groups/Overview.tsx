@@ -1,19 +1,19 @@
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
-import { paxosStatesOf } from '../../story/index.js';
+import { paxosStatesOf } from '../../narration/index.js';
 import { markName, runStrings } from '../../strings/index.js';
-import { redact } from '../cover/written.js';
 import { type ClusterMember, groupMembersOf } from '../members.js';
-import { findFirstDivergence } from '../model/contents.js';
-import { isUp } from '../model/looks.js';
+import { findFirstDivergence } from '../model/digests.js';
+import { isUp } from '../model/node-appearance.js';
 import { Button } from '../parts/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../parts/icons.js';
-import { PaxosOutcome } from '../parts/Outcome.js';
-import { formatSpeed } from '../parts/PaceSlider.js';
+import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { protocolTermsOf } from '../parts/protocol-words.js';
+import { protocolTermsOf } from '../parts/protocol-terms.js';
 import { Sentence } from '../parts/Sentence.js';
-import { profileOf } from '../protocols.js';
+import { formatSpeed } from '../parts/SpeedSlider.js';
+import { profileOf } from '../protocol-profiles.js';
+import { redact } from '../redaction/redact.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupRing } from './GroupRing.js';
 

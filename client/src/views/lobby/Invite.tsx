@@ -4,10 +4,10 @@ import { Button } from '../parts/Button.js';
 import { CopyField } from '../parts/CopyField.js';
 import { copyText } from '../parts/copy-text.js';
 import { HostKey } from '../parts/HostKey.js';
-import { SignalingButton } from '../parts/IntroductionsButton.js';
-import { mayShowCertificateWarning, formatRoomCode, useInvite } from '../parts/invite.js';
+import { formatRoomCode, mayShowCertificateWarning, useInvite } from '../parts/invite.js';
 import { QrCode } from '../parts/Qr.js';
-import { useTransientText } from '../parts/useBriefly.js';
+import { SignalingButton } from '../parts/SignalingButton.js';
+import { useTransientText } from '../parts/useTransientText.js';
 import { useScreen } from '../screen.js';
 import { ServerStatusLine } from './ServerLine.js';
 

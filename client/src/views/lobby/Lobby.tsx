@@ -1,10 +1,10 @@
 import { RunScreen } from '../RunScreen.js';
 import { useScreen } from '../screen.js';
 import { InvitePanel } from './Invite.js';
-import { PermissionsPanel } from './RulesPanel.js';
+import { PermissionsPanel } from './PermissionsPanel.js';
 import { TabList } from './TabList.js';
 import { chooseVoters, voterChoice } from './voter-choice.js';
-import { WaitingPanel } from './YouAreIn.js';
+import { WaitingPanel } from './WaitingPanel.js';
 
 /**
  * The lobby screen, with the invitation, the mesh diagram, the choice of voters and the settings for the next

@@ -1,18 +1,18 @@
 import { signal } from '@preact/signals';
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import type { GroupPlan } from '../../api/plan-groups.js';
 import { strings } from '../../strings/index.js';
-import { faultToleranceOf, minVotersFor, withOwnTabLast, findVotersProblem } from '../model/voters.js';
+import { faultToleranceOf, findVotersProblem, minVotersFor, withOwnTabLast } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
-import { SpeedSlider } from '../parts/PaceSlider.js';
-import { protocolName, protocolDescription } from '../parts/protocol-names.js';
-import { offeredProtocols, profileOf } from '../protocols.js';
+import { protocolDescription, protocolName } from '../parts/protocol-names.js';
+import { SpeedSlider } from '../parts/SpeedSlider.js';
+import { offeredProtocols, profileOf } from '../protocol-profiles.js';
 import { type Screen, useScreen } from '../screen.js';
 import { GroupChoice, GroupMemberNames } from './GroupChoice.js';
 import { findPlanProblem } from './group-choice.js';
 import { chooseProtocol, chosenProtocol } from './protocol-choice.js';
 import { chooseVoters, type VoterChoice, voterChoice } from './voter-choice.js';
-import { LeaveButton } from './YouAreIn.js';
+import { LeaveButton } from './WaitingPanel.js';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;
@@ -31,7 +31,9 @@ export function StartPanel() {
   // Before a run starts, only the tab that controls it knows the selected protocol.
   const isKnown = screen.isRunActive || screen.canControlCluster;
   const disabledReason =
-    choice.plan === null ? startDisabledReason(screen, choice.voters, protocol) : splitDisabledReason(choice.plan, protocol);
+    choice.plan === null
+      ? startDisabledReason(screen, choice.voters, protocol)
+      : splitDisabledReason(choice.plan, protocol);
   return (
     <section class="panel start" aria-label={text.lobby.chooseProtocol}>
       <header>
@@ -45,7 +47,12 @@ export function StartPanel() {
         {screen.isRunActive ? (
           <RunningButtons />
         ) : (
-          <StartButton plan={choice.plan} voters={choice.voters} protocol={protocol} disabledReason={disabledReason} />
+          <StartButton
+            plan={choice.plan}
+            voters={choice.voters}
+            protocol={protocol}
+            disabledReason={disabledReason}
+          />
         )}
         {!screen.app.watching && <LeaveButton />}
       </div>
@@ -90,14 +97,18 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
   const { voters, plan, next } = props;
   const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
   const kind = findManifest(props.protocol)?.kind ?? 'log';
-  const toleratesNoByzantine = voters.length > 1 && faultToleranceOf(props.protocol, voters.length).byzantineNodes === 0;
+  const toleratesNoByzantine =
+    voters.length > 1 && faultToleranceOf(props.protocol, voters.length).byzantineNodes === 0;
   return (
     <div class="choices">
       <p>
         {text.lobby.voters} <strong>{voters.length}</strong>
         {kind !== 'broadcast' && (
           // Emphasise the text if there are too few voters to tolerate a Byzantine node.
-          <span class={toleratesNoByzantine ? '' : 'soft'}> — {faultToleranceText(voters, plan, props.protocol)}</span>
+          <span class={toleratesNoByzantine ? '' : 'soft'}>
+            {' '}
+            — {faultToleranceText(voters, plan, props.protocol)}
+          </span>
         )}
       </p>
       {screen.canControlCluster && !screen.isRunActive && plan === null && !props.isSuggested && (
@@ -135,7 +146,10 @@ function faultToleranceText(voters: readonly string[], plan: GroupPlan | null, p
   if (voters.length === 0) return text.lobby.crashTolerance(null);
   const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
   const { byzantineNodes, crashes } = faultToleranceOf(protocol, least);
-  const description = byzantineNodes === null ? text.lobby.crashTolerance(crashes) : text.lobby.byzantineTolerance(byzantineNodes, crashes);
+  const description =
+    byzantineNodes === null
+      ? text.lobby.crashTolerance(crashes)
+      : text.lobby.byzantineTolerance(byzantineNodes, crashes);
   return plan === null ? description : text.groups.each(description);
 }
 

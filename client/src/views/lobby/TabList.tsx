@@ -7,7 +7,7 @@ import { countTabs, tabRoleOf } from '../model/tab-counts.js';
 import { eligibleTabs } from '../model/voters.js';
 import { Button } from '../parts/Button.js';
 import { initialOf } from '../parts/initial.js';
-import { browserText, tabName } from '../parts/tab-words.js';
+import { browserText, tabName } from '../parts/tab-text.js';
 import { useScreen } from '../screen.js';
 import { GroupSelect } from './GroupSelect.js';
 import { TabActions } from './TabActions.js';

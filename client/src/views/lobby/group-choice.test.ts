@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { TabInfo } from '../../api/types.js';
-import { groupChoice, findPlanProblem } from './group-choice.js';
+import { findPlanProblem, groupChoice } from './group-choice.js';
 
 const tabs = (...ids: string[]): TabInfo[] => ids.map((id) => fakeTabInfo(id));
 const seven = tabs('a', 'b', 'c', 'd', 'e', 'f', 'g');

@@ -23,7 +23,9 @@ export const groupChoice = {
   /** Returns the planned groups for the given tabs, or null for a single cluster. */
   plan(tabs: readonly TabInfo[]): GroupPlan | null {
     if (size.value === null) return null;
-    return manualPlan.value === null ? planGroups(tabs, size.value) : restrictToPresentTabs(manualPlan.value, tabs);
+    return manualPlan.value === null
+      ? planGroups(tabs, size.value)
+      : restrictToPresentTabs(manualPlan.value, tabs);
   },
   choose(next: GroupSize | null): void {
     size.value = next;

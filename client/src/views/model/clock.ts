@@ -135,11 +135,22 @@ export function startClock(clock: ViewClock, localMs: number): ViewClock {
 }
 
 /** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
-export function withTimeScale(clock: ViewClock, localMs: number, timeScale: number, paused: boolean): ViewClock {
+export function withTimeScale(
+  clock: ViewClock,
+  localMs: number,
+  timeScale: number,
+  paused: boolean,
+): ViewClock {
   const last = clock.segments.at(-1);
   if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
   const segment = { localMs, clusterMs: clusterTimeAt(clock, localMs), rate: paused ? 0 : timeScale };
   const before = clock.isGuessed ? [] : clock.segments;
-  return { ...clock, timeScale, paused, isGuessed: false, segments: [...before, segment].slice(-maxSegments) };
+  return {
+    ...clock,
+    timeScale,
+    paused,
+    isGuessed: false,
+    segments: [...before, segment].slice(-maxSegments),
+  };
 }

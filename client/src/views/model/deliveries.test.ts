@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareDeliveryOrders, type DeliveredMessage, maxDeliveries, referenceOrderOf, withDelivery } from './deliveries.js';
+import {
+  compareDeliveryOrders,
+  type DeliveredMessage,
+  maxDeliveries,
+  referenceOrderOf,
+  withDelivery,
+} from './deliveries.js';
 
 const column = (...ids: readonly (string | number)[]): DeliveredMessage[] =>
   ids.map((id) => ({ id: String(id), origin: 'a', preview: `text ${id}`, incarnation: 1 }));
@@ -23,7 +29,10 @@ function delivery(sequence: number, isRecovered = false) {
 
 describe('compareDeliveryOrders', () => {
   it('reports nothing moved or missing for equal orders', () => {
-    expect(compareDeliveryOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
+    expect(compareDeliveryOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({
+      moved: new Set(),
+      missing: [],
+    });
   });
 
   it('ignores messages that a node delivers again after a restart', () => {

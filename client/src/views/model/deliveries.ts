@@ -23,11 +23,15 @@ export const maxDeliveries = 200;
  * Adds a delivery. A restarted node reports its recovered deliveries again, and these are ignored as
  * duplicates. A late report from an earlier incarnation is inserted before the newer deliveries.
  */
-export function withDelivery(all: DeliveriesByNode, event: TraceEvent & { readonly type: 'delivery' }): DeliveriesByNode {
+export function withDelivery(
+  all: DeliveriesByNode,
+  event: TraceEvent & { readonly type: 'delivery' },
+): DeliveriesByNode {
   const { node, origin, preview, incarnation } = event;
   const known = all.get(node) ?? { before: 0, shown: [] };
   const id = formatBroadcastId(event);
-  if (event.isRecovered && known.shown.some((each) => each.id === id && each.incarnation <= incarnation)) return all;
+  if (event.isRecovered && known.shown.some((each) => each.id === id && each.incarnation <= incarnation))
+    return all;
   const shown = known.shown.filter((each) => each.id !== id || each.incarnation <= incarnation);
   const later = shown.findIndex((each) => each.incarnation > incarnation);
   shown.splice(later < 0 ? shown.length : later, 0, { id, origin, preview, incarnation });
@@ -52,7 +56,10 @@ export function firstDeliveries(column: readonly DeliveredMessage[]): readonly D
 }
 
 /** Compares a node's first deliveries with those of `reference`. What only this node has is neither moved nor missing. */
-export function compareDeliveryOrders(own: readonly DeliveredMessage[], reference: readonly DeliveredMessage[]): OrderComparison {
+export function compareDeliveryOrders(
+  own: readonly DeliveredMessage[],
+  reference: readonly DeliveredMessage[],
+): OrderComparison {
   const referencePositions = new Map(reference.map(({ id }, position) => [id, position]));
   const common = firstDeliveries(own).flatMap(({ id }) => {
     const position = referencePositions.get(id);
@@ -81,7 +88,9 @@ function longestIncreasingSubsequence(numbers: readonly number[]): ReadonlySet<n
 }
 
 /** Returns the column to compare the others with: the longest one and, among several, the order that most nodes share. */
-export function referenceOrderOf(columns: readonly (readonly DeliveredMessage[])[]): readonly DeliveredMessage[] {
+export function referenceOrderOf(
+  columns: readonly (readonly DeliveredMessage[])[],
+): readonly DeliveredMessage[] {
   const orders = columns.map(firstDeliveries);
   const keys = orders.map((order) => order.map(({ id }) => id).join());
   const ranked = orders

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SignedEvidence } from '../../api/types.js';
-import { accusedNodesOf, parseEvidenceSlot, evidenceRowsOf } from './evidence.js';
+import { accusedNodesOf, evidenceRowsOf, parseEvidenceSlot } from './evidence.js';
 
 const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => ({
   bytes: '',

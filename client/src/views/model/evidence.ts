@@ -35,7 +35,11 @@ export function evidenceRowsOf(evidence: Evidence): readonly EvidenceRow[] {
 }
 
 /** Parses an evidence slot of the form `kind a/b` into its kind and numbers. A missing number is 0. */
-export function parseEvidenceSlot(slot: string): { readonly kind: string; readonly a: number; readonly b: number } {
+export function parseEvidenceSlot(slot: string): {
+  readonly kind: string;
+  readonly a: number;
+  readonly b: number;
+} {
   const [kind = slot, numbers = ''] = slot.split(' ');
   const [a = 0, b = 0] = numbers.split('/').map(Number);
   return { kind, a, b };

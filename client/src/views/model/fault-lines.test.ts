@@ -1,13 +1,14 @@
 import { type FaultInput, parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { partitionFaults } from '../../story/index.js';
+import { partitionFaults } from '../../narration/index.js';
 import { groupFaultsForDisplay } from './fault-lines.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
-  groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map((line) =>
-    'from' in line
-      ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
-      : `clock ${line.fault.node}`,
+  groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map(
+    (line) =>
+      'from' in line
+        ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
+        : `clock ${line.fault.node}`,
   );
 
 test('groups a partition into one line for the voters and one for each side’s clients', () => {

@@ -19,15 +19,23 @@ export type ClockFaultLine = { readonly ids: readonly string[]; readonly fault: 
  * Groups the active faults into lines for display, so that a partition is one line although it cuts many
  * links.
  */
-export function groupFaultsForDisplay(faults: readonly ActiveFault[]): readonly (LinkFaultLine | ClockFaultLine)[] {
+export function groupFaultsForDisplay(
+  faults: readonly ActiveFault[],
+): readonly (LinkFaultLine | ClockFaultLine)[] {
   const clocks: ClockFaultLine[] = [];
   let lines: readonly LinkFaultLine[] = [];
   for (const { id, fault, touched } of faults) {
     if (fault.kind === 'clock') clocks.push({ ids: [id], fault });
-    else lines = [...lines, { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, touched }];
+    else
+      lines = [
+        ...lines,
+        { ids: [id], fault, from: [fault.from], to: [fault.to], isBidirectional: false, touched },
+      ];
   }
   lines = mergeLines(lines, (a, b) =>
-    !a.isBidirectional && !b.isBidirectional && isEqual(a.from, b.to) && isEqual(a.to, b.from) ? { ...a, isBidirectional: true } : null,
+    !a.isBidirectional && !b.isBidirectional && isEqual(a.from, b.to) && isEqual(a.to, b.from)
+      ? { ...a, isBidirectional: true }
+      : null,
   );
   lines = mergeLines(lines, (a, b) => (isEqual(a.from, b.from) ? { ...a, to: [...a.to, ...b.to] } : null));
   lines = mergeLines(lines, (a, b) => (isEqual(a.to, b.to) ? { ...a, from: [...a.from, ...b.from] } : null));

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { LossReason, MessageId, MessageFaultKind, TraceEvent } from '@quorate/shared/trace';
-import { type TrackedMessage, maxInFlight, maxCompleted, type ViewState } from './state.js';
+import type { LossReason, MessageFaultKind, MessageId, TraceEvent } from '@quorate/shared/trace';
+import { maxCompleted, maxInFlight, type TrackedMessage, type ViewState } from './state.js';
 
 /**
  * A message with no trace events for this many ms is discarded, on the assumption that its final event was
@@ -99,7 +99,9 @@ export class FlightTracker {
       if (tooMany || isDue) this.#flights.delete(id);
     }
     const completed =
-      this.#completed.length === 0 ? this.#before : [...this.#before, ...this.#completed].slice(-maxCompleted);
+      this.#completed.length === 0
+        ? this.#before
+        : [...this.#before, ...this.#completed].slice(-maxCompleted);
     return { flights: this.#flights, completed };
   }
 }

@@ -164,7 +164,11 @@ function isClear(
     };
     const isFar = distanceTo(box, other) > disc * outerRadiusRatio + 2;
     const isUncrowned = crowned !== null && !crowned.has(i);
-    return isFar && (isUncrowned || !boxesOverlap(box, crown)) && !boxesOverlap(box, labelBox(other, disc, area.fontPx));
+    return (
+      isFar &&
+      (isUncrowned || !boxesOverlap(box, crown)) &&
+      !boxesOverlap(box, labelBox(other, disc, area.fontPx))
+    );
   });
 }
 
@@ -174,7 +178,12 @@ export function labelBox(place: NodePlacement, disc: number, fontPx: number): Bo
   const tall = labelHeightEm * fontPx;
   if (place.label === 'below' || place.label === 'above') {
     const top = place.label === 'below' ? place.y + outer : place.y - outer - tall;
-    return { left: place.x - place.labelWidth / 2, right: place.x + place.labelWidth / 2, top, bottom: top + tall };
+    return {
+      left: place.x - place.labelWidth / 2,
+      right: place.x + place.labelWidth / 2,
+      top,
+      bottom: top + tall,
+    };
   }
   const left = place.label === 'right' ? place.x + outer : place.x - outer - place.labelWidth;
   return { left, right: left + place.labelWidth, top: place.y - tall / 2, bottom: place.y + tall / 2 };
@@ -184,7 +193,11 @@ export function labelBox(place: NodePlacement, disc: number, fontPx: number): Bo
 export function isClearOfNodes(ring: RingLayout, box: Box): boolean {
   const least = labelWidthEm * ring.fontPx;
   return ring.places.every((place) => {
-    const label = labelBox({ ...place, labelWidth: Math.min(place.labelWidth, least) }, ring.disc, ring.fontPx);
+    const label = labelBox(
+      { ...place, labelWidth: Math.min(place.labelWidth, least) },
+      ring.disc,
+      ring.fontPx,
+    );
     return distanceTo(box, place) > ring.disc * outerRadiusRatio && !boxesOverlap(box, label);
   });
 }
@@ -221,7 +234,11 @@ export function layOutCompactRing(count: number, width: number, height: number, 
   const centre = { x: width / 2, y: above + most * 1.1 + radiusY };
   const places = anglesOf(count).map((angle): NodePlacement => {
     const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-    const place = { x: centre.x + radiusX * cos, y: centre.y + radiusY * sin, labelWidth: labelWidthEm * fontPx };
+    const place = {
+      x: centre.x + radiusX * cos,
+      y: centre.y + radiusY * sin,
+      labelWidth: labelWidthEm * fontPx,
+    };
     if (Math.abs(cos) < 0.25) return { ...place, label: sin > 0 ? 'below' : 'above' };
     return { ...place, label: cos < 0 ? 'left' : 'right' };
   });
@@ -230,7 +247,12 @@ export function layOutCompactRing(count: number, width: number, height: number, 
 }
 
 /** Returns the centres of unlabelled discs on the largest ellipse that fits. */
-export function layOutUnlabelledRing(count: number, width: number, height: number, disc: number): readonly Point[] {
+export function layOutUnlabelledRing(
+  count: number,
+  width: number,
+  height: number,
+  disc: number,
+): readonly Point[] {
   const [radiusX, radiusY] = [Math.max(0, width / 2 - disc * 1.3), Math.max(0, height / 2 - disc * 1.3)];
   const [centreX, centreY] = [width / 2, height / 2];
   if (count === 1) return [{ x: centreX, y: centreY }];

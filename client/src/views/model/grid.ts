@@ -1,10 +1,10 @@
 import {
   crownHeightRatio,
-  maxDiscEm,
   gapPx,
   labelWidthEm,
-  outerRadiusRatio,
+  maxDiscEm,
   type NodePlacement,
+  outerRadiusRatio,
   type RingLayout,
 } from './geometry.js';
 

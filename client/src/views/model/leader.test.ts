@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { leaderOf } from './looks.js';
+import { leaderOf } from './node-appearance.js';
 import { emptyViewState, type NodeView, type ViewState } from './state.js';
 
 function viewOf(

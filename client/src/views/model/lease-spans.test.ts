@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { endLeases, noLeases, findLeaseOverlaps, withLease } from './lease-spans.js';
+import { endLeases, findLeaseOverlaps, noLeases, withLease } from './lease-spans.js';
 
 const held = (heldUntilMs: number | null) => ({ heldUntilMs, grantedUntilMs: null });
 

@@ -1,13 +1,13 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
-import { parseRoomCode } from '../front/code.js';
+import { parseRoomCode } from '../home/invitation.js';
 import { labelBox, layOutRing } from './geometry.js';
-import { isIsolated, appearanceOf } from './looks.js';
-import { speedAtSliderPosition, speedSteps, sliderPositionOfSpeed, slowdownFactor } from './pace.js';
+import { logCellAt, logColumnsOf } from './log-strip.js';
+import { appearanceOf, isIsolated } from './node-appearance.js';
 import { newNodeView } from './reduce.js';
-import { logCellAt, logColumnsOf } from './strip.js';
-import { faultToleranceOf, withOwnTabLast, nextVoters, suggestVoters, findVotersProblem } from './voters.js';
+import { sliderPositionOfSpeed, slowdownFactor, speedAtSliderPosition, speedSteps } from './speed.js';
+import { faultToleranceOf, findVotersProblem, nextVoters, suggestVoters, withOwnTabLast } from './voters.js';
 
 const observation: Observation = {
   role: 'follower',
@@ -57,11 +57,21 @@ describe('node appearance', () => {
 
   it('distinguishes crashed, departed, silent and partitioned nodes', () => {
     const follower = node('follower', 3);
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) })).toBe('crashed');
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) })).toBe('crashed');
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe('left');
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe('silent');
-    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe('running');
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) })).toBe(
+      'crashed',
+    );
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) })).toBe(
+      'crashed',
+    );
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
+      'left',
+    );
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
+      'silent',
+    );
+    expect(appearanceOf({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
+      'running',
+    );
     expect(appearanceOf({ ...known, node: follower, isCut: true })).toBe('cut');
     expect(appearanceOf({ ...known, node: follower })).toBe('running');
   });
@@ -102,7 +112,11 @@ describe('voter selection', () => {
   });
 
   it('suggests tabs that are reachable only indirectly', () => {
-    const tabs = [fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b', { link: 'indirect' }), fakeTabInfo('c')];
+    const tabs = [
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b', { link: 'indirect' }),
+      fakeTabInfo('c'),
+    ];
     expect(suggestVoters(tabs, 'raft')).toEqual(['a', 'b', 'c']);
   });
 
@@ -124,7 +138,9 @@ describe('voter selection', () => {
       fakeTabInfo('x', { presence: 'left' }),
       fakeTabInfo('y', { presence: 'crashed' }),
     ];
-    expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual(['a']);
+    expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual([
+      'a',
+    ]);
     expect(findVotersProblem(['a', 'b'], 'raft')).toBe('few');
     expect(findVotersProblem(['a'], 'raft')).toBeNull();
   });

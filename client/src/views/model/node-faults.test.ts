@@ -1,7 +1,7 @@
 import { leaseMs } from '@quorate/shared/consensus/log';
 import { expect, test } from 'vitest';
 import { leaseBreakingClockFault } from './node-faults.js';
-import { speedSteps } from './pace.js';
+import { speedSteps } from './speed.js';
 
 test('slows the clock enough that a leader partitioned late in its lease keeps it for a minute of real time', () => {
   // These are the default options. Lease rounds start one heartbeat apart, and the responses to the last

@@ -1,12 +1,16 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import type { ClusterMember } from '../members.js';
+import { countReceivedCopy, type GossipStatsByMessage, relativeMessageRedundancy } from './gossip-stats.js';
 import { linkKey, overlayLinksOf, passiveViewOf } from './overlay.js';
-import { relativeMessageRedundancy, type GossipStatsByMessage, countReceivedCopy } from './spreads.js';
 
 const none = (): number => 0;
 
-function member(id: string, detail: { readonly [name: string]: string }, look: ClusterMember['look'] = 'running') {
+function member(
+  id: string,
+  detail: { readonly [name: string]: string },
+  look: ClusterMember['look'] = 'running',
+) {
   return { id, look, node: { observation: { detail } } } as unknown as ClusterMember;
 }
 

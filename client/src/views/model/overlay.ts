@@ -16,7 +16,9 @@ export function overlayLinksOf(members: readonly ClusterMember[]): ReadonlyMap<s
     const eager = node?.observation?.detail['eager'];
     const lazy = node?.observation?.detail['lazy'];
     if (typeof eager !== 'string' || typeof lazy !== 'string') return [];
-    return look === 'crashed' || look === 'left' ? [] : [{ id, eager: splitIds(eager), lazy: splitIds(lazy) }];
+    return look === 'crashed' || look === 'left'
+      ? []
+      : [{ id, eager: splitIds(eager), lazy: splitIds(lazy) }];
   });
   if (views.length === 0) return null;
   const links = new Map<string, OverlayLink>();
@@ -31,7 +33,9 @@ export function overlayLinksOf(members: readonly ClusterMember[]): ReadonlyMap<s
  */
 export function passiveViewOf({ node, look }: ClusterMember): ReadonlySet<NodeId> {
   const passive = node?.observation?.detail['passive'];
-  return new Set(typeof passive !== 'string' || look === 'crashed' || look === 'left' ? [] : splitIds(passive));
+  return new Set(
+    typeof passive !== 'string' || look === 'crashed' || look === 'left' ? [] : splitIds(passive),
+  );
 }
 
 export function linkKey(a: NodeId, b: NodeId): string {

@@ -84,7 +84,9 @@ test('dates a crash at the node’s last event even if the crash is reported bef
   ])
     recording.add(clock, half.filter(isBefore));
   const { events: timelineEvents } = recording.viewAt(clock, endMs + 1).narration;
-  const gone = timelineEvents.findLast((timelineEvent) => timelineEvent.kind === 'crashed' && timelineEvent.nodes.includes(node));
+  const gone = timelineEvents.findLast(
+    (timelineEvent) => timelineEvent.kind === 'crashed' && timelineEvent.nodes.includes(node),
+  );
   expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
 });
 
@@ -118,7 +120,8 @@ test('dates the crash of a quiet node at the time a peer lost its link, not at i
   recording.add(clock, events);
   const last = events.at(-1);
   const other = events.findLast((event) => event.node !== last?.node);
-  if (last === undefined || other === undefined) throw new Error('The simulation produced no events from two different nodes.');
+  if (last === undefined || other === undefined)
+    throw new Error('The simulation produced no events from two different nodes.');
   const { node: peer, wallMs } = last;
   recording.addDown(clock, wallMs + 2_000, new Set([peer]));
   recording.add(clock, [{ ...other, type: 'peer', peer, up: false, wallMs: wallMs + 1_000 }]);

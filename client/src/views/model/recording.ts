@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { localTimeOfEvent, type ViewClock, refineOffsetsFromMessages } from './clock.js';
+import { localTimeOfEvent, refineOffsetsFromMessages, type ViewClock } from './clock.js';
 import { reduceView } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
 
@@ -164,7 +164,12 @@ export class TraceRecording {
   ): { readonly localMs: number; readonly incarnation: number } | null {
     for (let i = end - 1; i >= 0; i--) {
       const { what, localMs = 0 } = this.#items[i] ?? {};
-      if (what !== undefined && 'event' in what && what.event.node === node && what.event.incarnation <= maxIncarnation)
+      if (
+        what !== undefined &&
+        'event' in what &&
+        what.event.node === node &&
+        what.event.incarnation <= maxIncarnation
+      )
         return { localMs, incarnation: what.event.incarnation };
     }
     return null;

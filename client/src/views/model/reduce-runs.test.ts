@@ -56,7 +56,11 @@ describe('reduceRuns', () => {
           const at = { nowMs: 2000 + i, down: [] };
           views = reduceRuns(views, { ...at, activeRuns: ['one', 'two'], events: batch });
           for (const run of ['one', 'two'] as const)
-            alone[run] = reduceView(alone[run], { ...at, run, events: batch.filter((each) => each.run === run) });
+            alone[run] = reduceView(alone[run], {
+              ...at,
+              run,
+              events: batch.filter((each) => each.run === run),
+            });
         }
         expect(views.get('one')).toEqual(alone.one);
         expect(views.get('two')).toEqual(alone.two);

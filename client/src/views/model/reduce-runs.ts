@@ -1,6 +1,6 @@
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { reduceView, type ReduceInput } from './reduce.js';
+import { type ReduceInput, reduceView } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
 /**
@@ -24,7 +24,10 @@ export type ReduceRunsInput = Required<Pick<ReduceInput, 'events' | 'nowMs' | 'd
  */
 export function reduceRuns(before: RunViews, { activeRuns, events, ...input }: ReduceRunsInput): RunViews {
   const eventsByRun = byRun(events);
-  const ids = evictUnlistedRuns([...new Set([...before.keys(), ...activeRuns, ...eventsByRun.keys()])], activeRuns);
+  const ids = evictUnlistedRuns(
+    [...new Set([...before.keys(), ...activeRuns, ...eventsByRun.keys()])],
+    activeRuns,
+  );
   const after = new Map<RunId, ViewState>();
   for (const run of ids) {
     const view = before.get(run) ?? emptyViewState(run);

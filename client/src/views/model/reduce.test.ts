@@ -2,10 +2,10 @@ import type { Observation, ObservedSlot } from '@quorate/shared/core';
 import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
 import { clusterTimeAt } from './clock.js';
-import { findFirstDivergence } from './contents.js';
+import { findFirstDivergence } from './digests.js';
 import { inboxOf, reduceView } from './reduce.js';
-import { emptyViewState, maxInFlight, maxEventLogItems, maxCompleted, type ViewState } from './state.js';
-import { countMissingEvents } from './tallies.js';
+import { emptyViewState, maxCompleted, maxEventLogItems, maxInFlight, type ViewState } from './state.js';
+import { countMissingEvents } from './trace-counts.js';
 
 const observation: Observation = {
   role: 'follower',

@@ -1,32 +1,39 @@
 import {
   type NodeId,
   type Observation,
-  type RunId,
   type ObservedSlot,
+  type RunId,
   serverInstance,
 } from '@quorate/shared/core';
 import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
-import { applyTraceEvent, applyNodeDown, applyNodeReturn } from '../../story/index.js';
-import { isAuxiliaryInstance } from './aside.js';
-import { clusterTimeAt, localTimeOfEvent, startClock, type ViewClock, estimateOffsets, withTimeScale } from './clock.js';
-import { withDigests, withoutDigests } from './contents.js';
-import { withDelivery } from './deliveries.js';
-import { FlightTracker, hasExpiredFlights } from './flights.js';
-import { toEventLogItem, slotEventLogItem, addEventLogItem } from './happened.js';
-import { endLeases, noLeases, withLease } from './lease-spans.js';
-import { detectSlotProgress } from './slot-news.js';
-import { countReceivedCopy } from './spreads.js';
+import { applyNodeDown, applyNodeReturn, applyTraceEvent } from '../../narration/index.js';
+import { isAuxiliaryInstance } from './auxiliary.js';
 import {
-  emptyViewState,
-  type TrackedMessage,
-  type NodeView,
+  clusterTimeAt,
+  estimateOffsets,
+  localTimeOfEvent,
+  startClock,
+  type ViewClock,
+  withTimeScale,
+} from './clock.js';
+import { withDelivery } from './deliveries.js';
+import { withDigests, withoutDigests } from './digests.js';
+import { addEventLogItem, slotEventLogItem, toEventLogItem } from './event-log.js';
+import { FlightTracker, hasExpiredFlights } from './flights.js';
+import { countReceivedCopy } from './gossip-stats.js';
+import { endLeases, noLeases, withLease } from './lease-spans.js';
+import { detectSlotProgress } from './slot-progress.js';
+import {
   type EpochSpan,
+  emptyViewState,
   maxEpochSpans,
+  type NodeView,
+  type TrackedMessage,
   type TrafficRate,
   type ViewState,
   type ViewTimer,
 } from './state.js';
-import { countTraceEvent, countMissingEvents, type TraceCounts } from './tallies.js';
+import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
 
 /**
  * A batch of trace events that reached this tab at `nowMs` on its own clock. `run` is the room's current run,
@@ -197,7 +204,11 @@ class ViewStateDraft {
         if (event.observation !== null && event.instance === serverInstance) {
           const { observation, digest } = event;
           this.#takeBatches(event.node, observation);
-          this.#observe(event, atMs, { observation, digest, timers: toViewTimers(event.timers, event.atMs, atMs) });
+          this.#observe(event, atMs, {
+            observation,
+            digest,
+            timers: toViewTimers(event.timers, event.atMs, atMs),
+          });
         }
         return;
       case 'state':
@@ -213,7 +224,8 @@ class ViewStateDraft {
         if (event.instance === serverInstance) this.#takeRole(event, atMs);
         return;
       case 'snapshot':
-        if (event.phase === 'installed' && event.instance === serverInstance) this.#discardSkippedBatches(event.node);
+        if (event.phase === 'installed' && event.instance === serverInstance)
+          this.#discardSkippedBatches(event.node);
         return;
       case 'delivery':
         this.#state = { ...this.#state, deliveries: withDelivery(this.#state.deliveries, event) };
@@ -252,7 +264,8 @@ class ViewStateDraft {
     const node = this.#node(event.node);
     const before = node?.incarnation === event.incarnation ? node.observation : null;
     const progress = detectSlotProgress(before, event.observation);
-    if (progress !== null) this.#state = addEventLogItem(this.#state, slotEventLogItem(event.node, atMs, progress));
+    if (progress !== null)
+      this.#state = addEventLogItem(this.#state, slotEventLogItem(event.node, atMs, progress));
   }
 
   #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
@@ -267,7 +280,8 @@ class ViewStateDraft {
   #takeBatches(node: NodeId, { slots }: Observation): void {
     if (slots === undefined) return;
     // A state transfer can skip batches that the node holds but that never got a quorum of commits.
-    const isOwn = ({ phase, commits }: ObservedSlot): boolean => phase !== 'executed' || commits >= slots.quorum;
+    const isOwn = ({ phase, commits }: ObservedSlot): boolean =>
+      phase !== 'executed' || commits >= slots.quorum;
     const reported = slots.shown.filter(isOwn).map(({ sequence, digest }) => [sequence, digest] as const);
     const batches = withDigests(this.#state.batches, node, reported);
     if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
@@ -287,7 +301,10 @@ class ViewStateDraft {
    * Returns a node's state after a `started` event. A late event does not revive a node that has gone down
    * since.
    */
-  #startStateOf(node: NodeView, { node: id, incarnation }: NodeIncarnation): Pick<NodeView, 'nodeState' | 'incarnation'> {
+  #startStateOf(
+    node: NodeView,
+    { node: id, incarnation }: NodeIncarnation,
+  ): Pick<NodeView, 'nodeState' | 'incarnation'> {
     const isGone = this.#state.down.has(id) && incarnation === node.incarnation;
     return { nodeState: isGone ? node.nodeState : 'running', incarnation };
   }

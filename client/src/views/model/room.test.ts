@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../api/testing/tab.js';
 import type { Status, TabInfo } from '../../api/types.js';
-import { closedVoters } from './calm.js';
+import { closedVoters } from './closed-voters.js';
 import { countTabs } from './tab-counts.js';
 import { commandWaitReason } from './waiting.js';
 
@@ -41,16 +41,26 @@ it('lists voters whose tab is closed, but not those crashed with the Crash butto
 
 describe('countTabs', () => {
   it('counts absent voters as voters and does not count departed tabs as present', () => {
-    const tabs = [a, closed('b'), fakeTabInfo('c', { presence: 'left' }), fakeTabInfo('d'), fakeTabInfo('e', { presence: 'left' })];
+    const tabs = [
+      a,
+      closed('b'),
+      fakeTabInfo('c', { presence: 'left' }),
+      fakeTabInfo('d'),
+      fakeTabInfo('e', { presence: 'left' }),
+    ];
     expect(countTabs(tabs, status.voters)).toEqual({ here: 2, vote: 3, watch: 1, closed: 1 });
   });
 });
 
 describe('commandWaitReason', () => {
   it('reports a missing majority in preference to a missing leader', () => {
-    expect(commandWaitReason({ ...status, leader: null }, [a, closed('b'), fakeTabInfo('c', { nodeState: 'crashed' })])).toBe(
-      'no-majority',
-    );
+    expect(
+      commandWaitReason({ ...status, leader: null }, [
+        a,
+        closed('b'),
+        fakeTabInfo('c', { nodeState: 'crashed' }),
+      ]),
+    ).toBe('no-majority');
     expect(commandWaitReason({ ...status, leader: null }, [closed('a'), b, c])).toBe('no-leader');
     expect(commandWaitReason({ ...status, leader: 'a' }, [closed('a'), b, c])).toBe('no-leader');
     expect(commandWaitReason({ ...status, leader: 'a' }, [a, b, closed('c')])).toBe('on-its-way');

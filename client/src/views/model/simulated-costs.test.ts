@@ -1,4 +1,4 @@
-import { runnableProtocols } from '@quorate/shared/facts';
+import { runnableProtocols } from '@quorate/shared/manifest';
 import { measureCost } from '@quorate/shared/sim';
 import { describe, expect, test } from 'vitest';
 import { simulatedCost } from './simulated-costs.js';
@@ -6,19 +6,19 @@ import { simulatedCost } from './simulated-costs.js';
 /** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */
 const byteTolerance = 0.03;
 
-describe.each(runnableProtocols('log'))(
-  'the table of simulated costs for %s',
-  (protocol) => {
-    test.each([
-      [4, 'leader'],
-      [4, 'other'],
-      [9, 'leader'],
-      [9, 'other'],
-    ] as const)('matches the simulator’s measurement with %i nodes and the client at the %s node', async (nodes, client) => {
+describe.each(runnableProtocols('log'))('the table of simulated costs for %s', (protocol) => {
+  test.each([
+    [4, 'leader'],
+    [4, 'other'],
+    [9, 'leader'],
+    [9, 'other'],
+  ] as const)(
+    'matches the simulator’s measurement with %i nodes and the client at the %s node',
+    async (nodes, client) => {
       const { messages, bytes, writes, delays } = await measureCost(protocol, nodes, client);
       const tabulated = simulatedCost(protocol, nodes, client === 'other');
       expect(tabulated).toMatchObject({ messages, writes, delays });
       expect(Math.abs((tabulated?.bytes ?? 0) / bytes - 1)).toBeLessThan(byteTolerance);
-    });
-  },
-);
+    },
+  );
+});

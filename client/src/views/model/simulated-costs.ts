@@ -12,7 +12,9 @@ const cost = (messages: number, bytes: number, writes: number, delays: number): 
  * gives the cost when submitted at the leader and at another node.
  */
 const counted: {
-  readonly [protocol: string]: { readonly [voters: number]: readonly [atLeader: CommandCost, viaFollower: CommandCost] };
+  readonly [protocol: string]: {
+    readonly [voters: number]: readonly [atLeader: CommandCost, viaFollower: CommandCost];
+  };
 } = {
   raft: {
     3: [cost(4, 538, 3, 2), cost(6, 872, 3, 4)],
@@ -55,6 +57,10 @@ const counted: {
  * Returns the simulator's cost of one command, for comparison with a room's measurement. Returns undefined if
  * there is no data for the configuration.
  */
-export function simulatedCost(protocol: string, voters: number, isViaFollower: boolean): CommandCost | undefined {
+export function simulatedCost(
+  protocol: string,
+  voters: number,
+  isViaFollower: boolean,
+): CommandCost | undefined {
   return counted[protocol]?.[voters]?.[isViaFollower ? 1 : 0];
 }

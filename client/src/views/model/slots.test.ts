@@ -2,7 +2,12 @@ import type { ObservedSlot, ObservedSlots } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { missingSequenceOf, slotCellAt, slotRange } from './slots.js';
 
-const slot = (sequence: number, phase: ObservedSlot['phase'], prepares: number, commits: number): ObservedSlot => ({
+const slot = (
+  sequence: number,
+  phase: ObservedSlot['phase'],
+  prepares: number,
+  commits: number,
+): ObservedSlot => ({
   sequence,
   phase,
   epoch: 3,

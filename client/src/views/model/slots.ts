@@ -1,4 +1,4 @@
-import type { SlotPhase, ObservedSlot, ObservedSlots } from '@quorate/shared/core';
+import type { ObservedSlot, ObservedSlots, SlotPhase } from '@quorate/shared/core';
 
 /** The display state of one PBFT sequence number at one replica. */
 export type SlotCell =

@@ -1,12 +1,12 @@
 import type { InstanceName, MessageInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
-import type { LossReason, MessageId, MessageFaultKind } from '@quorate/shared/trace';
-import { emptyNarration, type Narration } from '../../story/index.js';
+import type { LossReason, MessageFaultKind, MessageId } from '@quorate/shared/trace';
+import { emptyNarration, type Narration } from '../../narration/index.js';
 import { newViewClock, type ViewClock } from './clock.js';
-import type { NodeDigests } from './contents.js';
 import type { DeliveriesByNode } from './deliveries.js';
+import type { NodeDigests } from './digests.js';
+import type { GossipStatsByMessage } from './gossip-stats.js';
 import type { LeaseSpans } from './lease-spans.js';
-import type { GossipStatsByMessage } from './spreads.js';
-import type { TraceCounts } from './tallies.js';
+import type { TraceCounts } from './trace-counts.js';
 
 /** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };

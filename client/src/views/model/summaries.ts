@@ -1,6 +1,6 @@
-import { type Index, epochAt } from '@quorate/shared/core';
+import { epochAt, type Index } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
-import { hasEntry } from '../../story/index.js';
+import { hasEntry } from '../../narration/index.js';
 
 /** The latest summary that each node has sent to the room. */
 type Summaries = { readonly [node: string]: NodeSummary };

@@ -1,8 +1,8 @@
 import { emptyLogObservation, type Observation, type SlotPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
-import { messageColourIndex, profileOf, epochColourIndex } from '../protocols.js';
-import { leaderOf, appearanceOf, nextTimer } from './looks.js';
+import { epochColourIndex, messageColourIndex, profileOf } from '../protocol-profiles.js';
+import { appearanceOf, leaderOf, nextTimer } from './node-appearance.js';
 import { newNodeView, reduceView } from './reduce.js';
 import { emptyViewState } from './state.js';
 
@@ -20,7 +20,15 @@ let events = 0;
 function state(node: string, given: Given): TraceEvent {
   events += 1;
   const when = { clock: events, atMs: events, wallMs: 1_000 + events };
-  const envelope = { node, incarnation: 1, seq: events, count: events, run: 'run', instance: 'server', ...when };
+  const envelope = {
+    node,
+    incarnation: 1,
+    seq: events,
+    count: events,
+    run: 'run',
+    instance: 'server',
+    ...when,
+  };
   return { type: 'state', observation: seen(given), timers: {}, ...envelope };
 }
 
@@ -47,7 +55,11 @@ describe('display of PBFT views', () => {
   it('gives view 0 the first colour and gives no colour to messages without a view', () => {
     const pbft = profileOf('pbft');
     const message = { epoch: 0, entries: 0, summary: {} };
-    expect([epochColourIndex(pbft, 0), epochColourIndex(profileOf('raft'), 0), epochColourIndex(profileOf('raft'), 1)]).toEqual([1, 0, 1]);
+    expect([
+      epochColourIndex(pbft, 0),
+      epochColourIndex(profileOf('raft'), 0),
+      epochColourIndex(profileOf('raft'), 1),
+    ]).toEqual([1, 0, 1]);
     expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
     expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
   });
@@ -77,12 +89,24 @@ describe('a batch that contains the history of a simulated cluster', () => {
   it('does not present old messages as just seen, which would animate their loss again', () => {
     const info = { kind: 'ping', epoch: 1, entries: 0, summary: {} };
     const sentAt = (wallMs: number): TraceEvent => {
-      const envelope = { node: 'a', incarnation: 1, seq: wallMs, count: wallMs, run: 'run', instance: 'server' };
+      const envelope = {
+        node: 'a',
+        incarnation: 1,
+        seq: wallMs,
+        count: wallMs,
+        run: 'run',
+        instance: 'server',
+      };
       const when = { clock: wallMs, atMs: wallMs, wallMs };
       return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
     };
     const events = [sentAt(8_000), sentAt(9_900)];
-    const { flights } = reduceView(emptyViewState('run'), { run: 'run', events, nowMs: 10_000, hasSharedClock: true });
+    const { flights } = reduceView(emptyViewState('run'), {
+      run: 'run',
+      events,
+      nowMs: 10_000,
+      hasSharedClock: true,
+    });
     expect([...flights.values()].map(({ seenMs }) => seenMs)).toEqual([8_000, 10_000]);
   });
 });

@@ -1,5 +1,5 @@
 import { crashesTolerated } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import type { TabInfo } from '../../api/types.js';
 
 export const minVoters = 3;
@@ -71,7 +71,10 @@ function isOneTooMany(protocol: string, voters: number): boolean {
 }
 
 /** Returns why a run cannot start with these voters, or null if it can. A single voter is always allowed. */
-export function findVotersProblem(voters: readonly string[], protocol: string): 'none' | 'few' | 'many' | null {
+export function findVotersProblem(
+  voters: readonly string[],
+  protocol: string,
+): 'none' | 'few' | 'many' | null {
   if (voters.length === 0) return 'none';
   if (voters.length > 1 && voters.length < minVotersFor(protocol)) return 'few';
   return voters.length > maxVoters ? 'many' : null;

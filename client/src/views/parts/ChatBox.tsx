@@ -1,6 +1,6 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { TextLineInput } from './LineBox.js';
+import { TextLineInput } from './TextLineInput.js';
 
 /** A text input that broadcasts a message to all nodes. */
 export function ChatBox() {

@@ -1,14 +1,14 @@
 import { valueText } from '@quorate/shared/store';
 import { useState } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
-import { redact } from '../cover/written.js';
-import { commandFieldId } from '../keys.js';
-import { type CommandParseError, parseCommand } from '../model/command.js';
+import { commandFieldId } from '../keyboard-shortcuts.js';
+import { type CommandParseError, parseCommand } from '../model/parse-command.js';
 import { commandWaitReason } from '../model/waiting.js';
+import { redact } from '../redaction/redact.js';
 import { type Screen, type SentCommand, useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { CheckIcon } from './icons.js';
-import { protocolTermsOf } from './protocol-words.js';
+import { protocolTermsOf } from './protocol-terms.js';
 
 /**
  * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
@@ -67,7 +67,8 @@ export function CommandBox(props: { readonly title: string }) {
         </p>
       )}
       <ul class="results" aria-live="polite">
-        {screen.historyDisabledReason() === null && screen.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
+        {screen.historyDisabledReason() === null &&
+          screen.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
       </ul>
     </form>
   );
@@ -89,7 +90,9 @@ function outcomeText(outcome: SentCommand['outcome'], screen: Screen): string {
   const text = runStrings.value.command;
   if (outcome.type === 'waiting') {
     const waitReason = commandWaitReason(screen.app.status.value, screen.tabs);
-    return waitReason === 'no-leader' ? protocolTermsOf(screen.profile).waitsForLeader : text.pending[waitReason];
+    return waitReason === 'no-leader'
+      ? protocolTermsOf(screen.profile).waitsForLeader
+      : text.pending[waitReason];
   }
   if (outcome.type === 'error') return outcome.message;
   const { result } = outcome;

@@ -1,8 +1,8 @@
 import type { ClusterMember } from '../members.js';
 import { epochColourVar } from '../theme.js';
+import { ByzantineDiscMarks } from './byzantine-marks.js';
 import { rootFontPx } from './font.js';
 import { crownPath } from './icons.js';
-import { ByzantineDiscMarks } from './lie-marks.js';
 
 type Props = { readonly member: ClusterMember; readonly disc: number };
 
@@ -33,7 +33,9 @@ export function DiscFace({ member, disc }: Props) {
       {member.byzantineStrategies !== null && <ByzantineDiscMarks disc={disc} />}
       <text
         class="epoch"
-        style={{ fontSize: `${Math.max(disc * 0.72, Math.min(rootFontPx(), disc * maxFontToRadiusRatio))}px` }}
+        style={{
+          fontSize: `${Math.max(disc * 0.72, Math.min(rootFontPx(), disc * maxFontToRadiusRatio))}px`,
+        }}
       >
         {number}
       </text>

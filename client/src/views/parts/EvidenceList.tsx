@@ -1,9 +1,9 @@
 import { useSignal } from '@preact/signals';
 import type { Evidence as Piece } from '../../api/types.js';
-import { commandsOfProposal } from '../../story/index.js';
+import { commandsOfProposal } from '../../narration/index.js';
 import { runStrings } from '../../strings/index.js';
-import { redact } from '../cover/written.js';
-import { type EvidenceRow, parseEvidenceSlot, evidenceRowsOf } from '../model/evidence.js';
+import { type EvidenceRow, evidenceRowsOf, parseEvidenceSlot } from '../model/evidence.js';
+import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 import { saveJson } from './save.js';

@@ -1,19 +1,19 @@
 import { useState } from 'preact/hooks';
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
-import { isIsolated, isUp } from '../model/looks.js';
+import { isIsolated, isUp } from '../model/node-appearance.js';
 import {
   activeFaultsBetween,
   bidirectionalFaults,
   type ClockFaultPreset,
   clockFault,
-  presetDropRate,
   type LinkFaultKind,
   presetDelayMs,
+  presetDropRate,
 } from '../model/node-faults.js';
 import { type Screen, useScreen } from '../screen.js';
 import { Button } from './Button.js';
-import { ByzantineControls } from './LieControls.js';
+import { ByzantineControls } from './ByzantineControls.js';
 
 type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
 
@@ -35,13 +35,16 @@ export function NodeFaultControls(props: Props) {
   // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
   // host can start Byzantine behaviour.
   const isByzantine = screen.app.room.value?.byzantineNodes.some(({ node }) => node === member.id) === true;
-  const showsByzantineControls = props.isOwn !== true || screen.toleratesByzantine || screen.canManageRoom || isByzantine;
+  const showsByzantineControls =
+    props.isOwn !== true || screen.toleratesByzantine || screen.canManageRoom || isByzantine;
   const toAll = { node: member.id, other: '*' };
   if (screen.app.watching) return null;
   return (
     <div class="part faults">
       <h3>
-        {props.isOwn === true ? runStrings.value.myNode.faults : runStrings.value.inspector.faultsFor(member.name)}
+        {props.isOwn === true
+          ? runStrings.value.myNode.faults
+          : runStrings.value.inspector.faultsFor(member.name)}
       </h3>
       <div class="buttons">
         <CrashRestartButton member={member} mayCrash={mayCrash} />
@@ -59,14 +62,20 @@ export function NodeFaultControls(props: Props) {
         <FaultToggle kind="delay" {...toAll} disabledReason={gone} title={text.slowTitle}>
           {text.slow(runStrings.value.common.ms(presetDelayMs))}
         </FaultToggle>
-        <Button disabledReason={hostOnly} pressed={isSettingClock} onClick={() => setSettingClock(!isSettingClock)}>
+        <Button
+          disabledReason={hostOnly}
+          pressed={isSettingClock}
+          onClick={() => setSettingClock(!isSettingClock)}
+        >
           {text.clock.open}
         </Button>
       </div>
       {isChoosing && <LinkChoice member={member} disabledReason={gone} />}
       {isSettingClock && <ClockChoice node={member.id} disabledReason={hostOnly ?? gone} />}
       <DisabledReasonText reason={mayCrash ?? hostOnly ?? gone} />
-      {showsByzantineControls && <ByzantineControls key={member.id} member={member} isOwn={props.isOwn === true} />}
+      {showsByzantineControls && (
+        <ByzantineControls key={member.id} member={member} isOwn={props.isOwn === true} />
+      )}
     </div>
   );
 }
@@ -80,7 +89,11 @@ function CrashRestartButton(props: { readonly member: ClusterMember; readonly ma
   if (isUp(member.look) || mayCrash !== null) {
     const disabledReason = mayCrash ?? goneReason(member);
     return (
-      <Button kind="fault" disabledReason={disabledReason} onClick={() => screen.act(() => quorate.crash(member.id))}>
+      <Button
+        kind="fault"
+        disabledReason={disabledReason}
+        onClick={() => screen.act(() => quorate.crash(member.id))}
+      >
         {text.crash}
       </Button>
     );
@@ -137,7 +150,12 @@ function ClockChoice(props: { readonly node: string; readonly disabledReason: st
         const toggle = (): Promise<unknown> =>
           on.length > 0 ? Promise.all(on.map(({ id }) => faults.remove(id))) : faults.add(fault, screen.run);
         return (
-          <Button key={preset} disabledReason={disabledReason} pressed={on.length > 0} onClick={() => screen.act(toggle)}>
+          <Button
+            key={preset}
+            disabledReason={disabledReason}
+            pressed={on.length > 0}
+            onClick={() => screen.act(toggle)}
+          >
             {text[preset]}
           </Button>
         );

@@ -18,7 +18,8 @@ export function Overlay() {
   const own = screen.overlay.value;
   // A projector view mirrors the dialog that the host or a co-host has open, without controls.
   const which = own ?? (screen.isProjector ? (screen.app.room.value?.projectorOverlay ?? null) : null);
-  const sent = screen.canManageRoom && !screen.isProjector && (own === 'code' || own === 'evidence') ? own : null;
+  const sent =
+    screen.canManageRoom && !screen.isProjector && (own === 'code' || own === 'evidence') ? own : null;
   useEffect(() => screen.app.enlarge(sent), [screen, sent]);
   useEffect(() => {
     // The shortcut list is in the lazy chunk, which the home page has not loaded yet.

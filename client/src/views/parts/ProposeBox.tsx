@@ -1,15 +1,16 @@
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
-import { TextLineInput } from './LineBox.js';
-import { describeMessageStatus } from './SayWords.js';
+import { describeMessageStatus } from './MessageControls.js';
 import { Sentence } from './Sentence.js';
+import { TextLineInput } from './TextLineInput.js';
 
 /** A text input that proposes a value in single-decree Paxos and shows the outcome. */
 export function ProposeBox() {
   const screen = useScreen();
   const text = runStrings.value.propose;
   const proposal = screen.visibleLastMessage;
-  const { title, why } = proposal === null ? { title: text.help, why: '' } : describeMessageStatus(screen, proposal);
+  const { title, why } =
+    proposal === null ? { title: text.help, why: '' } : describeMessageStatus(screen, proposal);
   return (
     <TextLineInput
       title={text.title(screen.self?.name ?? runStrings.value.common.you)}

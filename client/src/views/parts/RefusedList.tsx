@@ -1,5 +1,5 @@
 import { useEffect } from 'preact/hooks';
-import { markName, runStrings, formatTimeOfDay } from '../../strings/index.js';
+import { formatTimeOfDay, markName, runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { useRefusedChanges } from './Refused.js';
 import { Sentence } from './Sentence.js';

@@ -1,4 +1,4 @@
-import { strings, formatDateTime } from '../../strings/index.js';
+import { formatDateTime, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
 

@@ -1,10 +1,10 @@
 import { isIsolated } from '../../api/link-path.js';
 import { useScreen } from '../screen.js';
-import { HostAbsentNotice } from './HostGone.js';
+import { AuthenticationWarning } from './AuthenticationWarning.js';
+import { AutoTranslationWarning } from './AutoTranslationWarning.js';
+import { HostAbsentNotice } from './HostAbsentNotice.js';
+import { LateJoinRecap } from './LateJoinRecap.js';
 import { ServerOffline } from './ServerOffline.js';
-import { LateJoinRecap } from './SoFar.js';
-import { AutoTranslationWarning } from './Translated.js';
-import { AuthenticationWarning } from './Unproven.js';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {

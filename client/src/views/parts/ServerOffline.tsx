@@ -3,7 +3,7 @@ import { isIsolated } from '../../api/link-path.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 import { Button } from './Button.js';
-import { useSustained } from './useLasting.js';
+import { useSustained } from './useSustained.js';
 
 /** Shorter outages, such as a server restart, are not reported. */
 const graceMs = 4_000;

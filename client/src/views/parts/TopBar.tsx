@@ -1,5 +1,5 @@
 import { language, setLanguage, strings } from '../../strings/index.js';
-import { closedVoters } from '../model/calm.js';
+import { closedVoters } from '../model/closed-voters.js';
 import { eligibleTabs } from '../model/voters.js';
 import { type Screen, useScreen, type ViewName } from '../screen.js';
 import { setTheme, theme } from '../theme.js';
@@ -7,11 +7,11 @@ import { Button } from './Button.js';
 import { PauseIcon, PlayIcon } from './icons.js';
 import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
-import { SpeedSlider } from './PaceSlider.js';
 import { protocolName } from './protocol-names.js';
 import { RefusedChip } from './Refused.js';
+import { SpeedSlider } from './SpeedSlider.js';
 import { Tabs } from './Tabs.js';
-import { useTransientText } from './useBriefly.js';
+import { useTransientText } from './useTransientText.js';
 
 /**
  * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause

@@ -9,7 +9,12 @@ let context: CanvasRenderingContext2D | null = null;
  * Joins as many of `parts` as fit into `maxWidth` CSS pixels. Truncates the first part if even that is too
  * long.
  */
-export function fitTextParts(parts: readonly string[], maxWidth: number, fontPx: number, weight: 400 | 600): string {
+export function fitTextParts(
+  parts: readonly string[],
+  maxWidth: number,
+  fontPx: number,
+  weight: 400 | 600,
+): string {
   for (let count = parts.length; count > 1; count--) {
     const text = parts.slice(0, count).join(' · ');
     if (widthOf(text, fontPx, weight) <= maxWidth) return text;

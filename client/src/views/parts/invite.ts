@@ -1,4 +1,4 @@
-import { isLoopback } from '../../check/index.js';
+import { isLoopback } from '../../network-check/index.js';
 import { useScreen } from '../screen.js';
 
 /**

@@ -2,13 +2,13 @@ import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { RecordedFailure } from '../../recordings/index.js';
 import { language, runStrings } from '../../strings/index.js';
+import { RunLayout } from '../cluster/ClusterView.js';
 import { Button } from '../parts/Button.js';
-import { onFileDropped } from '../parts/dropped.js';
+import { onFileDropped } from '../parts/file-drop.js';
 import { Overlay } from '../parts/Overlay.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { Preferences } from '../parts/TopBar.js';
 import { ScreenProvider } from '../screen.js';
-import { RunLayout } from '../stage/Stage.js';
 import type { RecordedScreen } from './recorded-screen.js';
 
 /** Opens recordings and scenarios of finished runs for display. */
@@ -90,7 +90,13 @@ export function RecordedPage({ runs }: Props) {
 }
 
 /** Describes the failure that the simulator found: the violated invariant and its cause. */
-function FailureBanner({ screen, broken }: { readonly screen: RecordedScreen; readonly broken: RecordedFailure }) {
+function FailureBanner({
+  screen,
+  broken,
+}: {
+  readonly screen: RecordedScreen;
+  readonly broken: RecordedFailure;
+}) {
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
   const { rule, sentence, why, atMs } = broken;

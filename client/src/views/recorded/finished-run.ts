@@ -3,7 +3,7 @@ import { clusterTimeAt, newViewClock } from '../model/clock.js';
 import { TraceRecording } from '../model/recording.js';
 import { reduceView } from '../model/reduce.js';
 import { emptyViewState } from '../model/state.js';
-import type { FinishedRun } from '../past.js';
+import type { FinishedRun } from '../time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
 export function finishedRunOf({ run, heard: events }: RecordedRun): FinishedRun {
@@ -12,7 +12,12 @@ export function finishedRunOf({ run, heard: events }: RecordedRun): FinishedRun 
   const clockEvents = events
     .filter(isTraceEvent)
     .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
-  const { clock } = reduceView(emptyViewState(run), { run, events: clockEvents, nowMs: localMs, clock: newViewClock() });
+  const { clock } = reduceView(emptyViewState(run), {
+    run,
+    events: clockEvents,
+    nowMs: localMs,
+    clock: newViewClock(),
+  });
   const recording = new TraceRecording(
     run,
     events.map((each) => ({

@@ -3,9 +3,9 @@ import '../styles/run.css';
 import { effect } from '@preact/signals';
 import { render } from 'preact';
 import { restoreLanguage } from '../../strings/index.js';
-import { enableRedaction } from '../cover/written.js';
-import { installKeyboardShortcuts } from '../keys.js';
+import { installKeyboardShortcuts } from '../keyboard-shortcuts.js';
 import { loadRunScreens } from '../RunScreen.js';
+import { enableRedaction } from '../redaction/redact.js';
 import { applyTheme, theme } from '../theme.js';
 import { RecordedPage, type RecordingLoader } from './RecordedPage.js';
 

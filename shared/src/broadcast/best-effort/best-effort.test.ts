@@ -7,7 +7,9 @@ import { parseOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
 function solo(options: object = {}): ProcessHarness<BestEffortState, BestEffortMessage> {
-  return new ProcessHarness<BestEffortState, BestEffortMessage>(bestEffortServer, { options: parseOptions(options) });
+  return new ProcessHarness<BestEffortState, BestEffortMessage>(bestEffortServer, {
+    options: parseOptions(options),
+  });
 }
 
 const message = (sequence: number, base = 1, originIncarnation = 1): BestEffortMessage => ({
@@ -26,7 +28,11 @@ describe('broadcasting', () => {
     expect(sentMessages(effects).map(([to]) => to)).toEqual(['b', 'c']);
     expect(deliveredBroadcasts(effects)).toEqual(['a/1 hi']);
     const [result] = effects.flatMap((effect) => (effect.type === 'reply' ? [effect.result] : []));
-    expect(decodeBroadcastReply(result ?? bytes(''))).toEqual({ origin: 'a', originIncarnation: 1, sequence: 1 });
+    expect(decodeBroadcastReply(result ?? bytes(''))).toEqual({
+      origin: 'a',
+      originIncarnation: 1,
+      sequence: 1,
+    });
   });
 
   test('holds a broadcast until the incarnation number is durable, so that a restart cannot reuse its id', () => {
@@ -166,7 +172,9 @@ describe('links', () => {
     a.start('b');
     expect(['1', '2', '3'].map((text) => sequences(a.propose(1, text)))).toEqual([[1], [2], []]);
     a.nowMs += 50;
-    expect(sequences(a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }))).toEqual([3]);
+    expect(sequences(a.deliver('b', { type: 'acknowledge', originIncarnation: 1, sequence: 1 }))).toEqual([
+      3,
+    ]);
     const late = a.fire('retransmit', 50);
     expect(sentMessages(late)).toEqual([['b', { ...message(2, 2), payload: bytes('2') }]]);
     expect(late).toContainEqual({ type: 'setTimer', timer: 'retransmit', afterMs: 100 });

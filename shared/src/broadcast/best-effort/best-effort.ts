@@ -1,8 +1,8 @@
 import {
   assert,
   type Effect,
-  type NodeId,
   emptyLogObservation,
+  type NodeId,
   type Observation,
   type Process,
   type ProcessEvent,
@@ -11,18 +11,23 @@ import {
 import { encodeBroadcastReply } from '../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/incarnation.js';
 import { summariseDeliveries } from '../common/observe.js';
-import { addSequence, advanceWatermark, createSequenceSet } from '../common/received.js';
+import { addSequence, advanceWatermark, createSequenceSet } from '../common/sequence-set.js';
 import {
-  evictPeerIfFull,
-  releaseLinksTimer,
-  releaseIdleLinks,
+  type AcknowledgeMessage,
+  type BestEffortMessage,
+  type BroadcastMessage,
+  maxNodes,
+} from './messages.js';
+import type { BestEffortOptions } from './options.js';
+import {
   addDiscoveredPeers,
+  evictPeerIfFull,
   onLinkFailed,
   reachablePeersFor,
+  releaseIdleLinks,
+  releaseLinksTimer,
   requestLinks,
-} from './audience.js';
-import { type AcknowledgeMessage, type BestEffortMessage, type BroadcastMessage, maxNodes } from './messages.js';
-import type { BestEffortOptions } from './options.js';
+} from './receivers.js';
 import {
   type BestEffortState,
   createPeer,
@@ -199,7 +204,12 @@ function onBroadcast(step: Step, from: NodeId, message: BroadcastMessage): void 
   else advanceWatermark(origin.received, base - 1);
   if (sequence > origin.received.upTo + windowLimit) return;
   if (!isOnce) {
-    const acknowledge: AcknowledgeMessage = { type: 'acknowledge', originIncarnation, sequence, ...reachablePeersFor(step, from) };
+    const acknowledge: AcknowledgeMessage = {
+      type: 'acknowledge',
+      originIncarnation,
+      sequence,
+      ...reachablePeersFor(step, from),
+    };
     effects.push({ type: 'send', to: from, message: acknowledge });
   }
   if (!addSequence(origin.received, sequence)) return;
@@ -227,12 +237,20 @@ function originOf(state: BestEffortState, node: NodeId, incarnation: number): Or
   if (known !== undefined && known.incarnation > incarnation) return null;
   if (known?.incarnation === incarnation) return known;
   if (known === undefined) evictOriginIfFull(state);
-  const origin: OriginState = { incarnation, received: createSequenceSet(), delivered: known?.delivered ?? 0 };
+  const origin: OriginState = {
+    incarnation,
+    received: createSequenceSet(),
+    delivered: known?.delivered ?? 0,
+  };
   origins[node] = origin;
   return origin;
 }
 
-function onAcknowledge(step: Step, from: NodeId, { originIncarnation, sequence, reaches }: AcknowledgeMessage): void {
+function onAcknowledge(
+  step: Step,
+  from: NodeId,
+  { originIncarnation, sequence, reaches }: AcknowledgeMessage,
+): void {
   const { state } = step;
   const peer = Object.hasOwn(state.peers, from) ? state.peers[from] : undefined;
   if (peer === undefined || originIncarnation !== state.incarnation) return;

@@ -1,4 +1,4 @@
-export { manifest as bestEffortFacts } from './facts.js';
+export { manifest as bestEffortFacts } from './manifest.js';
 export type { BestEffortMessage } from './messages.js';
 export type { BestEffortOptions } from './options.js';
 export { bestEffort } from './protocol.js';

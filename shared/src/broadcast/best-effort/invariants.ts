@@ -1,10 +1,10 @@
 import {
-  formatBroadcastId,
+  defineInvariants,
   type Effect,
+  formatBroadcastId,
   isDelivery,
   type NodeId,
   type ProcessEvent,
-  defineInvariants,
   type Violation,
 } from '../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';

@@ -32,7 +32,13 @@ group('best-effort broadcast messages', () => {
   test('describes a message by its id, and a broadcast also by its size', () => {
     expect([broadcast, naming].map(describe)).toEqual([
       { kind: 'Broadcast', epoch: 0, entries: 1, summary: { originIncarnation: 2, sequence: 3, bytes: 2 } },
-      { kind: 'Acknowledge', epoch: 0, entries: 0, answer: 'yes', summary: { originIncarnation: 2, sequence: 3 } },
+      {
+        kind: 'Acknowledge',
+        epoch: 0,
+        entries: 0,
+        answer: 'yes',
+        summary: { originIncarnation: 2, sequence: 3 },
+      },
     ]);
   });
 });

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { type MessageInfo, createMessageParser, type NodeId } from '../../core/index.js';
-import { payloadSchema, positiveIntegerSchema, nodeIdSchema } from '../common/schemas.js';
+import { createMessageParser, type MessageInfo, type NodeId } from '../../core/index.js';
+import { nodeIdSchema, payloadSchema, positiveIntegerSchema } from '../common/schemas.js';
 
 /** Maximum number of peers, and of origins, that a node tracks. A tab cannot have more links than this. */
 export const maxNodes = 256;
@@ -47,7 +47,13 @@ export const parseMessage = createMessageParser<BestEffortMessage>('best-effort 
 export function describe(message: BestEffortMessage): MessageInfo {
   const { originIncarnation, sequence } = message;
   if (message.type === 'acknowledge') {
-    return { kind: 'Acknowledge', epoch: 0, entries: 0, answer: 'yes', summary: { incarnation: originIncarnation, sequence } };
+    return {
+      kind: 'Acknowledge',
+      epoch: 0,
+      entries: 0,
+      answer: 'yes',
+      summary: { incarnation: originIncarnation, sequence },
+    };
   }
   const summary = { incarnation: originIncarnation, sequence, bytes: message.payload.length };
   return { kind: 'Broadcast', epoch: 0, entries: 1, summary };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { sampleOptions, parseOptions } from './options.js';
+import { parseOptions, sampleOptions } from './options.js';
 
 test('samples each option over its full range, including both ends', () => {
   const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));

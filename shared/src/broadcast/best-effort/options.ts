@@ -1,4 +1,10 @@
-import { nextChance, nextLogUniformInt, OptionsError, parseNamedOptions, type RandomState } from '../../core/index.js';
+import {
+  nextChance,
+  nextLogUniformInt,
+  OptionsError,
+  parseNamedOptions,
+  type RandomState,
+} from '../../core/index.js';
 import { payloadBytesLimit } from '../common/schemas.js';
 
 /** Options of best-effort broadcast. Durations are in milliseconds of cluster time. */
@@ -28,7 +34,9 @@ const minRetransmitMs = 10;
 export function parseOptions(given: unknown): BestEffortOptions {
   const options = parseNamedOptions('best-effort', optionSpecs, given);
   if (options.retransmitMs > 0 && options.retransmitMs < minRetransmitMs) {
-    throw new OptionsError(`retransmitMs must be 0, or at least ${minRetransmitMs}, because no acknowledgement arrives sooner.`);
+    throw new OptionsError(
+      `retransmitMs must be 0, or at least ${minRetransmitMs}, because no acknowledgement arrives sooner.`,
+    );
   }
   return options;
 }
@@ -37,7 +45,8 @@ export const defaultOptions: BestEffortOptions = parseOptions({});
 
 /** Samples random options for one simulation, each from its full range. */
 export function sampleOptions(random: RandomState): BestEffortOptions {
-  const sample = (name: keyof typeof optionSpecs): number => nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
+  const sample = (name: keyof typeof optionSpecs): number =>
+    nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
   return parseOptions({
     // Without retransmission messages may be lost, so few properties can be checked.
     retransmitMs: nextChance(random, 0.3)

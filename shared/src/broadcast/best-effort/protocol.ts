@@ -1,9 +1,9 @@
 import type { Protocol } from '../../core/index.js';
 import { bestEffortServer } from './best-effort.js';
-import { manifest } from './facts.js';
-import { bestEffortMutator } from './forge.js';
 import { BestEffortChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { type BestEffortMessage, describe, parseMessage } from './messages.js';
+import { bestEffortMutator } from './mutator.js';
 import { type BestEffortOptions, sampleOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 

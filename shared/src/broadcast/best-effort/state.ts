@@ -1,5 +1,5 @@
 import type { NodeId, ProcessInit, RequestId } from '../../core/index.js';
-import type { SequenceSet } from '../common/received.js';
+import type { SequenceSet } from '../common/sequence-set.js';
 import type { BestEffortOptions } from './options.js';
 
 /**

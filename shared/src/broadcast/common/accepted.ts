@@ -1,9 +1,13 @@
 import * as v from 'valibot';
 import type { BroadcastId } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import { positiveIntegerSchema, nodeIdSchema } from './schemas.js';
+import { nodeIdSchema, positiveIntegerSchema } from './schemas.js';
 
-const acceptedSchema = v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema });
+const acceptedSchema = v.strictObject({
+  origin: nodeIdSchema,
+  originIncarnation: positiveIntegerSchema,
+  sequence: positiveIntegerSchema,
+});
 
 /** Encodes the reply to a broadcast request, which is the id assigned to the broadcast. */
 export function encodeBroadcastReply({ origin, originIncarnation, sequence }: BroadcastId): Uint8Array {

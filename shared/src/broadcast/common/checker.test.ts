@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import {
   type BroadcastId,
   type Delivery,
+  defineInvariants,
   type Effect,
   type ProcessEvent,
-  defineInvariants,
   type Violation,
 } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
@@ -36,7 +36,11 @@ class Checker extends BroadcastChecker<null, never> {
   }
 }
 
-const id = (sequence: number, originIncarnation = 1): BroadcastId => ({ origin: 'a', originIncarnation, sequence });
+const id = (sequence: number, originIncarnation = 1): BroadcastId => ({
+  origin: 'a',
+  originIncarnation,
+  sequence,
+});
 const deliver = (sequence: number, text: string, incarnation = 1): Effect<never> => ({
   type: 'indicate',
   output: { type: 'delivery', ...id(sequence, incarnation), payload: bytes(text) } satisfies Delivery,

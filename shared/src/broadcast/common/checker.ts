@@ -1,14 +1,14 @@
 import {
   type BroadcastId,
-  formatBroadcastId,
   type Delivery,
   type Effect,
+  formatBroadcastId,
+  type Invariant,
   type InvariantChecker,
   isDelivery,
   type NodeId,
   type ProcessEvent,
   type RequestId,
-  type Invariant,
   type Violation,
 } from '../../core/index.js';
 import { decodeBroadcastReply } from './accepted.js';
@@ -109,7 +109,12 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   protected memberOf(node: NodeId): MemberHistory {
     let member = this.members.get(node);
     if (member === undefined) {
-      member = { crashCount: 0, delivered: new Map(), incarnation: { number: 0, crashCount: -1 }, requested: new Map() };
+      member = {
+        crashCount: 0,
+        delivered: new Map(),
+        incarnation: { number: 0, crashCount: -1 },
+        requested: new Map(),
+      };
       this.members.set(node, member);
     }
     return member;
@@ -150,7 +155,10 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
       return { rule: 'integrity', node, why: `it accepted ${name}, which was never requested` };
     }
     const { originIncarnation } = id;
-    if (originIncarnation < last.number || (originIncarnation === last.number && crashCount > last.crashCount)) {
+    if (
+      originIncarnation < last.number ||
+      (originIncarnation === last.number && crashCount > last.crashCount)
+    ) {
       const why = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
       return { rule: 'new-incarnation', node, why };
     }
@@ -180,7 +188,11 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return this.#checkIdAndPayload(node, delivery, textOf(delivery.payload));
   }
 
-  #checkIdAndPayload(node: NodeId, { origin, originIncarnation, sequence }: BroadcastId, payload: string): Violation | null {
+  #checkIdAndPayload(
+    node: NodeId,
+    { origin, originIncarnation, sequence }: BroadcastId,
+    payload: string,
+  ): Violation | null {
     const id = { origin, originIncarnation, sequence };
     const name = formatBroadcastId(id);
     const known = this.known.get(name);

@@ -10,6 +10,7 @@ export function summariseDeliveries(counts: readonly (readonly [origin: NodeId, 
   const shown: { [name: string]: number } = {
     delivered: counts.reduce((sum, [, delivered]) => sum + delivered, 0),
   };
-  for (const [origin, delivered] of counts.slice(0, maxOriginsShown)) shown[`delivered of ${origin}`] = delivered;
+  for (const [origin, delivered] of counts.slice(0, maxOriginsShown))
+    shown[`delivered of ${origin}`] = delivered;
   return shown;
 }

@@ -5,7 +5,15 @@ import { gossipServer } from './gossip.js';
 import { parseOptions } from './options.js';
 import { gossip } from './protocol.js';
 import type { FanOutState } from './state.js';
-import { makeBroadcast, textToBytes, deliveriesIn, makeGossip, receiversOf, sentMessages, TestNode } from './testing/node.js';
+import {
+  deliveriesIn,
+  makeBroadcast,
+  makeGossip,
+  receiversOf,
+  sentMessages,
+  TestNode,
+  textToBytes,
+} from './testing/node.js';
 
 describe('broadcasting', () => {
   const start = (originIncarnation: number) =>
@@ -14,7 +22,8 @@ describe('broadcasting', () => {
       now: 0,
       disk: { ...emptyDisk, values: originIncarnation > 0 ? { originIncarnation } : {} },
     }) as const;
-  const ask = (request: number) => ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;
+  const ask = (request: number) =>
+    ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;
 
   it('holds a broadcast until the incremented incarnation number is durable', () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
@@ -170,7 +179,10 @@ describe('gossip messages', () => {
     ['no path', { type: 'shuffle', shuffle: 1, timeToLive: 1, path: [], nodes: [] }],
     ['too many nodes', { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: nodes(50) }],
     ['sequence 0', { type: 'graft', message: { ...id, sequence: 0 }, round: 1 }],
-    ['a sequence number above the counter limit', { type: 'graft', message: { ...id, sequence: 2 ** 49 }, round: 1 }],
+    [
+      'a sequence number above the counter limit',
+      { type: 'graft', message: { ...id, sequence: 2 ** 49 }, round: 1 },
+    ],
     ['too many hops', { type: 'graft', message: null, round: 10_001 }],
     ['no announcement', { type: 'ihave', announcements: [] }],
     [

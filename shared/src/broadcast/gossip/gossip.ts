@@ -1,5 +1,5 @@
 import type { Effect, Process, ProcessEvent } from '../../core/index.js';
-import { onFanOutPeerChange, onFanOutGossip, spreadToRandomPeers } from './fan-out/fan-out.js';
+import { onFanOutGossip, onFanOutPeerChange, spreadToRandomPeers } from './fan-out/fan-out.js';
 import {
   onMembershipMessage,
   onMembershipTimeout,

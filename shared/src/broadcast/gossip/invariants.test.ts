@@ -7,7 +7,7 @@ import type { BroadcastMessage, GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
 import { createState, type OverlayState } from './state.js';
 import { timers } from './step.js';
-import { textToBytes, makeGossip } from './testing/node.js';
+import { makeGossip, textToBytes } from './testing/node.js';
 
 type Event = ProcessEvent<GossipMessage>;
 const tick: Event = { type: 'timeout', now: 0, timer: 'repair' };
@@ -43,7 +43,11 @@ class CheckerHarness {
     return state;
   }
 
-  checkStep(node: string, event: Event = tick, effects: readonly Effect<GossipMessage>[] = []): string | null {
+  checkStep(
+    node: string,
+    event: Event = tick,
+    effects: readonly Effect<GossipMessage>[] = [],
+  ): string | null {
     return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
   }
 

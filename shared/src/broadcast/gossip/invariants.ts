@@ -1,20 +1,28 @@
 import {
-  formatBroadcastId,
+  defineInvariants,
   type Effect,
+  formatBroadcastId,
   isDelivery,
   type NodeId,
   type ProcessEvent,
-  defineInvariants,
   type Violation,
 } from '../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
-import { maxHeldMessages, maxIncarnationsPerOrigin, maxLostPeers, maxMissingMessages, maxRangesPerStream, maxNeighbourRequests, maxJoinAttempts } from './limits.js';
+import {
+  maxHeldMessages,
+  maxIncarnationsPerOrigin,
+  maxJoinAttempts,
+  maxLostPeers,
+  maxMissingMessages,
+  maxNeighbourRequests,
+  maxRangesPerStream,
+} from './limits.js';
 import { type GossipMessage, streamKey } from './messages.js';
 import type { GossipOptions } from './options.js';
-import { OverlayChecker } from './overlay-watch.js';
-import { rangesContain, type ReadonlyRanges } from './receipt/ranges.js';
+import { OverlayChecker } from './overlay-checker.js';
+import { type ReadonlyRanges, rangesContain } from './receipt/ranges.js';
 import type { GossipState, OverlayState } from './state.js';
-import { TreeChecker } from './tree-watch.js';
+import { TreeChecker } from './tree-checker.js';
 
 const descriptions = {
   ...commonInvariantDescriptions,
@@ -22,16 +30,18 @@ const descriptions = {
   validity: 'A node that accepts a broadcast delivers it locally at once.',
   'durable-incarnation': 'An incarnation number is durable before any broadcast uses it.',
   fifo: 'With the fifo option, broadcasts from one incarnation of an origin are delivered in order, and skipped only after their gap is abandoned.',
-  'views-disjoint': 'The active and passive views are disjoint, have no duplicates, and never contain the node itself.',
+  'views-disjoint':
+    'The active and passive views are disjoint, have no duplicates, and never contain the node itself.',
   'views-capped': 'Neither view exceeds its maximum size.',
   'tree-on-active-view': 'The eager and lazy peers are disjoint and together form the active view.',
   'stores-bounded': 'Every collection that a node keeps stays within its limit.',
-  'few-tries': 'A node that reaches no peers makes a limited number of connection attempts and retries later.',
-  agreement: 'At quiescence, every message that a node still stores has been delivered by all its neighbours.',
+  'few-tries':
+    'A node that reaches no peers makes a limited number of connection attempts and retries later.',
+  agreement:
+    'At quiescence, every message that a node still stores has been delivered by all its neighbours.',
   symmetry: 'At quiescence, active views are symmetric and contain only running nodes.',
   connectivity: 'At quiescence, the active views connect all nodes.',
-  'spanning-tree':
-    'After an undisturbed broadcast, the eager links form a spanning tree.',
+  'spanning-tree': 'After an undisturbed broadcast, the eager links form a spanning tree.',
 } as const;
 
 type InvariantName = keyof typeof descriptions;
@@ -98,7 +108,11 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
       this.#tree.afterStep(node, state, event, effects);
     }
     const { order } = state.store;
-    if (order.length !== record.storedKeys.length || order[0] !== record.storedKeys[0] || order.at(-1) !== record.storedKeys.at(-1))
+    if (
+      order.length !== record.storedKeys.length ||
+      order[0] !== record.storedKeys[0] ||
+      order.at(-1) !== record.storedKeys.at(-1)
+    )
       record.storedKeys = [...order];
     return why === null ? null : { node, ...why };
   }
@@ -127,7 +141,11 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
     return record;
   }
 
-  #checkEffects(node: NodeId, record: IncarnationRecord, effects: readonly Effect<GossipMessage>[]): InvariantFinding | null {
+  #checkEffects(
+    node: NodeId,
+    record: IncarnationRecord,
+    effects: readonly Effect<GossipMessage>[],
+  ): InvariantFinding | null {
     let taken = 0;
     let own = 0;
     for (const effect of effects) {
@@ -139,19 +157,27 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
       if (effect.type === 'send' && effect.message.type === 'gossip') {
         const { origin, originIncarnation } = effect.message.message;
         if (origin === node && originIncarnation > record.durable && originIncarnation >= record.claimed)
-          return finding('durable-incarnation', `it sends a broadcast before incarnation ${originIncarnation} is durable`);
+          return finding(
+            'durable-incarnation',
+            `it sends a broadcast before incarnation ${originIncarnation} is durable`,
+          );
       }
       if (effect.type !== 'indicate' || !isDelivery(effect.output)) continue;
       const { output } = effect;
       if (output.origin === node && output.originIncarnation === record.claimed) {
         own += 1;
         if (record.durable < record.claimed)
-          return finding('durable-incarnation', `it delivers its own ${formatBroadcastId(output)} before the incarnation is durable`);
+          return finding(
+            'durable-incarnation',
+            `it delivers its own ${formatBroadcastId(output)} before the incarnation is durable`,
+          );
       }
       const order = this.#options.fifo ? checkFifo(record, output) : null;
       if (order !== null) return order;
     }
-    return own < taken ? finding('validity', `it accepted ${taken} broadcasts but delivered only ${own} of them`) : null;
+    return own < taken
+      ? finding('validity', `it accepted ${taken} broadcasts but delivered only ${own} of them`)
+      : null;
   }
 
   /**
@@ -201,7 +227,11 @@ function recordSkippedGap(record: IncarnationRecord, data: { readonly [key: stri
   record.givenUp.set(stream, ranges);
 }
 
-function checkConnectAttempts(record: IncarnationRecord, now: number, effects: readonly Effect<GossipMessage>[]): InvariantFinding | null {
+function checkConnectAttempts(
+  record: IncarnationRecord,
+  now: number,
+  effects: readonly Effect<GossipMessage>[],
+): InvariantFinding | null {
   if (record.tries.at !== now) record.tries = { at: now, count: 0 };
   record.tries.count += effects.filter(({ type }) => type === 'connect').length;
   return record.tries.count <= maxConnectAttempts
@@ -233,7 +263,11 @@ function checkBounds({ store, options }: GossipState): InvariantFinding | null {
       Math.max(0, ...Object.values(store.incarnations).map((incarnations) => incarnations.length)),
       maxIncarnationsPerOrigin,
     ],
-    ['ranges', Math.max(0, ...Object.values(store.streams).map(({ ranges }) => ranges.length)), maxRangesPerStream],
+    [
+      'ranges',
+      Math.max(0, ...Object.values(store.streams).map(({ ranges }) => ranges.length)),
+      maxRangesPerStream,
+    ],
   ];
   return checkSizes('stores-bounded', sizes);
 }
@@ -243,7 +277,9 @@ function checkSizes(
   sizes: readonly (readonly [what: string, size: number, max: number])[],
 ): InvariantFinding | null {
   const beyond = sizes.find(([, size, max]) => size > max);
-  return beyond === undefined ? null : finding(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
+  return beyond === undefined
+    ? null
+    : finding(rule, `it has ${beyond[1]} ${beyond[0]}, but the limit is ${beyond[2]}`);
 }
 
 /** Checks the overlay invariants that must hold at a node after every step. */

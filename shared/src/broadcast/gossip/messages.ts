@@ -73,7 +73,11 @@ export type IHaveMessage = { readonly type: 'ihave'; readonly announcements: rea
  * Plumtree's GRAFT, which makes the link eager and requests a message. `message` is null when the GRAFT only
  * optimises the tree (Algorithm 4).
  */
-export type GraftMessage = { readonly type: 'graft'; readonly message: MessageId | null; readonly round: number };
+export type GraftMessage = {
+  readonly type: 'graft';
+  readonly message: MessageId | null;
+  readonly round: number;
+};
 export type PruneMessage = { readonly type: 'prune' };
 
 /** The sequence numbers received from one stream, as disjoint ascending `[first, last]` ranges. */
@@ -113,7 +117,13 @@ export type MembershipMessage =
   | KeepaliveMessage
   | ShuffleMessage
   | ShuffleReplyMessage;
-export type TreeMessage = GossipPush | IHaveMessage | GraftMessage | PruneMessage | AntiEntropyDigest | RepairMessage;
+export type TreeMessage =
+  | GossipPush
+  | IHaveMessage
+  | GraftMessage
+  | PruneMessage
+  | AntiEntropyDigest
+  | RepairMessage;
 export type GossipMessage = MembershipMessage | TreeMessage;
 
 /** Returns the key under which a stream (one incarnation of an origin) is stored and sorted. */

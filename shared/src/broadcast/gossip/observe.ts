@@ -1,4 +1,4 @@
-import { formatNodeList, emptyLogObservation, type Observation } from '../../core/index.js';
+import { emptyLogObservation, formatNodeList, type Observation } from '../../core/index.js';
 import { summariseDeliveries } from '../common/observe.js';
 import type { GossipState } from './state.js';
 

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { sampleOptions } from './draw-options.js';
 import { defaultOptions, optionSpecs, parseOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 
 test('the README lists each option with its default and its range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));

@@ -115,7 +115,9 @@ export function parseOptions(given: unknown): GossipOptions {
     ...parseNamedOptions('gossip', optionSpecs, rest),
   };
   if (options.passiveWalkLength > options.activeWalkLength) {
-    throw new OptionsError('passiveWalkLength must not be above activeWalkLength, because no walk would reach it.');
+    throw new OptionsError(
+      'passiveWalkLength must not be above activeWalkLength, because no walk would reach it.',
+    );
   }
   if (options.antiEntropyMs > 0 && options.antiEntropyMs < minAntiEntropyMs) {
     throw new OptionsError(`antiEntropyMs must be 0, for none, or at least ${minAntiEntropyMs}.`);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { GossipNetwork, type GossipNetworkNode, type GossipNetworkOptions } from './bench/lab.js';
-import { benchNetworkConditions, measureOverlayShape } from './bench/trial.js';
+import { benchNetworkConditions, measureOverlayShape } from './bench/experiment.js';
+import { GossipNetwork, type GossipNetworkNode, type GossipNetworkOptions } from './bench/gossip-network.js';
 import { parseOptions } from './options.js';
 
 const fullyConnected = { connected: 1, asymmetric: 0 };
@@ -8,7 +8,11 @@ const fullyConnected = { connected: 1, asymmetric: 0 };
 /**
  * Creates a network whose nodes all know each other, like the voters of a run, and start at the same time.
  */
-function createNetwork(nodes: number, options: object = {}, more: Partial<GossipNetworkOptions> = {}): GossipNetwork {
+function createNetwork(
+  nodes: number,
+  options: object = {},
+  more: Partial<GossipNetworkOptions> = {},
+): GossipNetwork {
   return new GossipNetwork({
     nodes,
     seed: nodes,
@@ -22,7 +26,11 @@ function createNetwork(nodes: number, options: object = {}, more: Partial<Gossip
 }
 
 /** Drops all messages between the two sides while leaving the links up. */
-function cut(network: GossipNetwork, left: readonly GossipNetworkNode[], right: readonly GossipNetworkNode[]): void {
+function cut(
+  network: GossipNetwork,
+  left: readonly GossipNetworkNode[],
+  right: readonly GossipNetworkNode[],
+): void {
   for (const { id: a } of left) for (const { id: b } of right) network.cuts.add(`${a} ${b}`).add(`${b} ${a}`);
 }
 
@@ -113,7 +121,12 @@ describe('the HyParView overlay', () => {
   });
 
   test('delivers a broadcast to all nodes after two idle hours', () => {
-    const network = createNetwork(8, { keepaliveMs: 10_000, shuffleMs: 60_000, repairMs: 5_000, antiEntropyMs: 10_000 });
+    const network = createNetwork(8, {
+      keepaliveMs: 10_000,
+      shuffleMs: 60_000,
+      repairMs: 5_000,
+      antiEntropyMs: 10_000,
+    });
     network.runFor(2 * 3_600_000);
     expect(measureOverlayShape(network)).toMatchObject(fullyConnected);
     const result = network.broadcast();

@@ -1,11 +1,11 @@
 import type { Protocol } from '../../core/index.js';
-import { sampleOptions } from './draw-options.js';
-import { manifest } from './facts.js';
-import { gossipMutator } from './forge.js';
 import { gossipServer } from './gossip.js';
 import { GossipChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import type { GossipMessage } from './messages.js';
+import { gossipMutator } from './mutator.js';
 import type { GossipOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 import { describe, parseMessage } from './schemas.js';
 import type { GossipState } from './state.js';
 

@@ -51,7 +51,11 @@ const message = { origin: 'a', incarnation: 1, sequence: 2, payload: 'hi' };
 const { payload: _, ...id } = message;
 
 test.each([
-  [{ type: 'forwardJoin', newNode: 'b', timeToLive: 3 }, 'ForwardJoinMessage', { newNode: 'b', timeToLive: 3 }],
+  [
+    { type: 'forwardJoin', newNode: 'b', timeToLive: 3 },
+    'ForwardJoinMessage',
+    { newNode: 'b', timeToLive: 3 },
+  ],
   [{ type: 'neighbor', priority: 'high' }, 'Neighbor', { priority: 'high' }],
   [shuffle, 'Shuffle', { origin: 'n0', timeToLive: 16, nodes: 49 }],
   [

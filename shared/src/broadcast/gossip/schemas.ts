@@ -1,13 +1,18 @@
 import * as v from 'valibot';
-import { formatBroadcastId, type InstanceName, type MessageInfo, createMessageParser } from '../../core/index.js';
-import { payloadSchema, positiveIntegerSchema, nonNegativeIntegerSchema } from '../common/schemas.js';
+import {
+  createMessageParser,
+  formatBroadcastId,
+  type InstanceName,
+  type MessageInfo,
+} from '../../core/index.js';
+import { nonNegativeIntegerSchema, payloadSchema, positiveIntegerSchema } from '../common/schemas.js';
 import {
   maxAnnouncements,
   maxDigestStreams,
+  maxHops,
   maxIdLength,
   maxRangesPerStream,
   maxRepairMessages,
-  maxHops,
 } from './limits.js';
 import type { GossipMessage } from './messages.js';
 import { areValidRanges } from './receipt/ranges.js';
@@ -15,7 +20,11 @@ import { areValidRanges } from './receipt/ranges.js';
 /** Node ids are used as keys of plain objects, so names such as `__proto__` must be rejected. */
 const nodeId = v.pipe(v.string(), v.maxLength(maxIdLength), v.regex(/^[A-Za-z0-9][A-Za-z0-9._:-]*$/));
 const round = v.pipe(nonNegativeIntegerSchema, v.maxValue(maxHops));
-const messageId = { origin: nodeId, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema };
+const messageId = {
+  origin: nodeId,
+  originIncarnation: positiveIntegerSchema,
+  sequence: positiveIntegerSchema,
+};
 const broadcast = v.strictObject({ ...messageId, payload: payloadSchema });
 /** The longest random walk that the options allow. A path also includes its initiator. */
 const maxWalkLength = 16;
@@ -41,8 +50,19 @@ const parse = createMessageParser<GossipMessage>('gossip', {
   neighborReply: v.strictObject({ type: v.literal('neighborReply'), accepted: v.boolean() }),
   disconnect: v.strictObject({ type: v.literal('disconnect') }),
   keepalive: v.strictObject({ type: v.literal('keepalive') }),
-  shuffle: v.strictObject({ type: v.literal('shuffle'), shuffle: positiveIntegerSchema, timeToLive, path, nodes }),
-  shuffleReply: v.strictObject({ type: v.literal('shuffleReply'), shuffle: positiveIntegerSchema, path, nodes }),
+  shuffle: v.strictObject({
+    type: v.literal('shuffle'),
+    shuffle: positiveIntegerSchema,
+    timeToLive,
+    path,
+    nodes,
+  }),
+  shuffleReply: v.strictObject({
+    type: v.literal('shuffleReply'),
+    shuffle: positiveIntegerSchema,
+    path,
+    nodes,
+  }),
   gossip: v.strictObject({ type: v.literal('gossip'), message: broadcast, round, isRepair: v.boolean() }),
   ihave: v.strictObject({
     type: v.literal('ihave'),

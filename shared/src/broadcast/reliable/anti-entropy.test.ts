@@ -2,7 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { deliveredBroadcasts, sentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import { reliableServer } from './reliable.js';
-import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, type TestServer, createTestServer, createStartedServer } from './testing/index.js';
+import {
+  createStartedServer,
+  createTestServer,
+  describeSent,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeRecord,
+  syncWithEmptyPeers,
+  type TestServer,
+} from './testing/index.js';
 
 describe('anti-entropy', () => {
   const digest = (origin: string, upTo: number): ReliableMessage => ({
@@ -20,7 +29,9 @@ describe('anti-entropy', () => {
     expect(sentMessages(a.step({ type: 'peerUp', peer: 'c' }))).toEqual([
       ['c', { type: 'digest', holdings, asks: true }],
     ]);
-    expect(sentMessages(a.deliver('c', digest('b', 1)))).toEqual([['c', { type: 'relay', messages: [makeRecord('b', 2)] }]]);
+    expect(sentMessages(a.deliver('c', digest('b', 1)))).toEqual([
+      ['c', { type: 'relay', messages: [makeRecord('b', 2)] }],
+    ]);
   });
 
   test('retransmits an unanswered digest, and replies to a digest that asks for one', () => {
@@ -188,9 +199,15 @@ describe('anti-entropy', () => {
     a.deliver('b', dropped);
     a.flush();
     const reply = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2, ahead: [] }] };
-    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual(['c', reply]);
+    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual([
+      'c',
+      reply,
+    ]);
     a.restart('b', 'c');
-    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual(['c', reply]);
+    expect(sentMessages(a.deliver('c', { type: 'digest', holdings: [], asks: false }))).toContainEqual([
+      'c',
+      reply,
+    ]);
   });
 
   test('abandons at most one window of messages beyond a gap that may still be filled', () => {
@@ -206,18 +223,15 @@ describe('anti-entropy', () => {
     expect(a.state.origins['b']?.have).toEqual({ upTo: 2_000, ahead: [] });
   });
 
-  test.each([true, false])(
-    'abandons at most 4,096 messages per dropped message (fifo: %s)',
-    (fifo) => {
-      const a = createStartedServer({ fifo });
-      const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
-      for (const given of [4_096, 8_192]) {
-        a.deliver('b', all);
-        a.flush();
-        expect(missed(a)).toBe(given);
-      }
-    },
-  );
+  test.each([true, false])('abandons at most 4,096 messages per dropped message (fifo: %s)', (fifo) => {
+    const a = createStartedServer({ fifo });
+    const all: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 2 ** 48, ahead: [] }] };
+    for (const given of [4_096, 8_192]) {
+      a.deliver('b', all);
+      a.flush();
+      expect(missed(a)).toBe(given);
+    }
+  });
 
   test('keeps waiting for a message that a relay dropped while its origin is reachable', () => {
     const a = createStartedServer();

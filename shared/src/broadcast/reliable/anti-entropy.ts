@@ -1,20 +1,25 @@
 import { majority, type NodeId } from '../../core/index.js';
-import { createSequenceSet, hasSequence, findMissingSequences, type SequenceSet } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { nextSequenceToWrite, acceptBufferedMessages } from './delivery.js';
 import {
-  maxBackoffFactor,
-  sendMissing,
-  toHolding,
+  createSequenceSet,
+  findMissingSequences,
+  hasSequence,
+  type SequenceSet,
+} from '../common/sequence-set.js';
+import { acceptBufferedMessages, nextSequenceToWrite } from './delivery.js';
+import {
   isResponsible,
-  mergeSequences,
   learnHoldings,
+  maxBackoffFactor,
+  mergeSequences,
+  relayableUpTo,
   resetCursor,
   scheduleAcknowledgement,
-  relayableUpTo,
+  sendMissing,
+  toHolding,
 } from './links.js';
 import type { DigestMessage, DroppedMessage } from './messages.js';
-import { isSuspected, getOwn, type OriginState, type PeerState, type ReliableState } from './state.js';
+import { getOwn, isSuspected, type OriginState, type PeerState, type ReliableState } from './state.js';
 import { appendEntry, getOrCreateOrigin, type Step, send } from './step.js';
 
 /**
@@ -134,7 +139,9 @@ function abandonLostMessages(step: Step, name: NodeId): void {
  */
 function requestFromHolders(step: Step, name: NodeId, origin: OriginState, last: number): void {
   const { state } = step;
-  const first = findMissingSequences(origin.have, last, maxSequencesPerPass).find((sequence) => isMissing(origin, sequence));
+  const first = findMissingSequences(origin.have, last, maxSequencesPerPass).find((sequence) =>
+    isMissing(origin, sequence),
+  );
   if (first === undefined) return;
   for (const [node, peer] of Object.entries(state.peers)) {
     if (!peer.isUp || step.now < peer.nextRequestAtMs || !peerHolds(peer, name, first)) continue;

@@ -1,12 +1,12 @@
 import { assert, majority, type NodeId, note, type RequestId, type WriteId } from '../../core/index.js';
 import { encodeBroadcastReply } from '../common/accepted.js';
-import { addSequence, hasSequence } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { sendAcknowledgements, sendMissingToAll, mergeSequences, scheduleAcknowledgement } from './links.js';
+import { addSequence, hasSequence } from '../common/sequence-set.js';
+import { mergeSequences, scheduleAcknowledgement, sendAcknowledgements, sendMissingToAll } from './links.js';
 import type { BroadcastRecord } from './messages.js';
-import { type LogEntry, getOwn, type OriginState, type PeerState, type ReliableState } from './state.js';
+import { getOwn, type LogEntry, type OriginState, type PeerState, type ReliableState } from './state.js';
 import { appendEntry, entryAt, getOrCreateOrigin, type Step } from './step.js';
-import { compactIfFull, storeMessage, applyEntryToSummary } from './store.js';
+import { applyEntryToSummary, compactIfFull, storeMessage } from './store.js';
 
 /**
  * The path of a broadcast from request to delivery: it is accepted, written to disk, acknowledged and
@@ -30,7 +30,8 @@ export function receiveMessages(step: Step, from: PeerState, messages: readonly 
     const origin = getOrCreateOrigin(step.state, message.origin);
     markHeldBySender(from, message);
     // A message that is not accepted is not acknowledged, so it will be retransmitted.
-    if (origin !== null && acceptMessage(step, origin, message)) scheduleAcknowledgement(from, message.origin);
+    if (origin !== null && acceptMessage(step, origin, message))
+      scheduleAcknowledgement(from, message.origin);
   }
 }
 

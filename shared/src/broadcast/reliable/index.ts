@@ -1,4 +1,4 @@
-export { manifest as reliableFacts } from './facts.js';
+export { manifest as reliableFacts } from './manifest.js';
 export type { ReliableMessage } from './messages.js';
 export type { ReliableOptions } from './options.js';
 export { reliable } from './protocol.js';

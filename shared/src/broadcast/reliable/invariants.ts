@@ -1,19 +1,26 @@
 import {
-  formatBroadcastId,
   type Delivery,
   type DiskContents,
+  defineInvariants,
   type Effect,
+  formatBroadcastId,
   isDelivery,
   isRecoveredDeliveries,
   majority,
   type NodeId,
   type ProcessEvent,
-  defineInvariants,
   type Violation,
 } from '../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
+import {
+  beginWrites,
+  completeWrites,
+  createMirror,
+  hasAllOnDisk,
+  hasMessageOnDisk,
+  type ReliableDiskMirror,
+} from './disk-mirror.js';
 import type { OriginHolding, ReliableMessage } from './messages.js';
-import { beginWrites, completeWrites, createMirror, hasAllOnDisk, hasMessageOnDisk, type ReliableDiskMirror } from './mirror.js';
 import type { ReliableOptions } from './options.js';
 import { readDisk } from './recovery.js';
 import type { ReliableState } from './state.js';
@@ -102,7 +109,11 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  #checkEffects(node: NodeId, mirror: ReliableDiskMirror, effects: readonly Effect<ReliableMessage>[]): Violation | null {
+  #checkEffects(
+    node: NodeId,
+    mirror: ReliableDiskMirror,
+    effects: readonly Effect<ReliableMessage>[],
+  ): Violation | null {
     for (const effect of effects) {
       const violation = this.#checkEffect(node, mirror, effect);
       if (violation !== null) return violation;
@@ -218,7 +229,11 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 }
 
-function checkSentIsDurable(node: NodeId, mirror: ReliableDiskMirror, message: ReliableMessage): Violation | null {
+function checkSentIsDurable(
+  node: NodeId,
+  mirror: ReliableDiskMirror,
+  message: ReliableMessage,
+): Violation | null {
   const broken = (what: string): Violation => ({
     rule: 'promise-needs-disk',
     node,
@@ -227,14 +242,20 @@ function checkSentIsDurable(node: NodeId, mirror: ReliableDiskMirror, message: R
   switch (message.type) {
     case 'broadcast':
     case 'relay': {
-      const early = message.messages.find(({ origin, sequence }) => !hasMessageOnDisk(mirror, origin, sequence));
+      const early = message.messages.find(
+        ({ origin, sequence }) => !hasMessageOnDisk(mirror, origin, sequence),
+      );
       return early === undefined ? null : broken(`sends ${formatBroadcastId(early)}`);
     }
     case 'acknowledge':
     case 'digest':
     case 'dropped': {
-      const early = message.holdings.find((holding: OriginHolding) => !hasAllOnDisk(mirror, holding.origin, holding));
-      return early === undefined ? null : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
+      const early = message.holdings.find(
+        (holding: OriginHolding) => !hasAllOnDisk(mirror, holding.origin, holding),
+      );
+      return early === undefined
+        ? null
+        : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
     }
   }
 }

@@ -1,10 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { sentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, type TestServer, createTestServer, createStartedServer } from './testing/index.js';
+import {
+  createStartedServer,
+  createTestServer,
+  describeSent,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeRecord,
+  syncWithEmptyPeers,
+  type TestServer,
+} from './testing/index.js';
 
 /** Returns the type and broadcast count of each message that the effects send to `to`. */
-function frames(effects: Parameters<typeof sentMessages<ReliableMessage>>[0], to: string): [string, number][] {
+function frames(
+  effects: Parameters<typeof sentMessages<ReliableMessage>>[0],
+  to: string,
+): [string, number][] {
   return sentMessages(effects).flatMap(([node, message]) =>
     node === to && 'messages' in message ? [[message.type, message.messages.length] as [string, number]] : [],
   );

@@ -1,8 +1,20 @@
 import type { Index, NodeId } from '../../core/index.js';
-import { addSequence, advanceWatermark, createSequenceSet, hasSequence, type SequenceSet } from '../common/received.js';
 import { windowLimit } from '../common/schemas.js';
-import { maxBytesPerFrame, maxRetiredOrigins, type OriginHolding, type BroadcastRecord, maxMessagesPerFrame } from './messages.js';
-import { isSuspected, getOwn, type PeerState, type ReliableState } from './state.js';
+import {
+  addSequence,
+  advanceWatermark,
+  createSequenceSet,
+  hasSequence,
+  type SequenceSet,
+} from '../common/sequence-set.js';
+import {
+  type BroadcastRecord,
+  maxBytesPerFrame,
+  maxMessagesPerFrame,
+  maxRetiredOrigins,
+  type OriginHolding,
+} from './messages.js';
+import { getOwn, isSuspected, type PeerState, type ReliableState } from './state.js';
 import { entryAt, type Step, send } from './step.js';
 import { isInStore } from './store.js';
 
@@ -85,7 +97,11 @@ export function retransmit(step: Step, to: NodeId, peer: PeerState): void {
 }
 
 /** Records the messages that a peer reports having, and removes them from its unacknowledged list. */
-export function learnHoldings(state: ReliableState, peer: PeerState, holdings: readonly OriginHolding[]): void {
+export function learnHoldings(
+  state: ReliableState,
+  peer: PeerState,
+  holdings: readonly OriginHolding[],
+): void {
   for (const { origin, upTo, ahead } of holdings) {
     // A correct node is never more than a window ahead. Larger numbers from a Byzantine peer would exhaust
     // memory.
@@ -169,7 +185,12 @@ function transmit(step: Step, to: NodeId, messages: readonly BroadcastRecord[]):
   );
 }
 
-function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages: readonly BroadcastRecord[]): void {
+function sendParts(
+  step: Step,
+  to: NodeId,
+  type: 'broadcast' | 'relay',
+  messages: readonly BroadcastRecord[],
+): void {
   let part: BroadcastRecord[] = [];
   let bytes = 0;
   for (const message of messages) {

@@ -29,10 +29,7 @@ group('reliable broadcast messages', () => {
       'a payload that is too large',
       { type: 'relay', messages: [{ ...message, payload: new Uint8Array(65_537) }] },
     ],
-    [
-      'too many holdings',
-      { type: 'digest', holdings: many(257, holding), asks: false },
-    ],
+    ['too many holdings', { type: 'digest', holdings: many(257, holding), asks: false }],
     ['a watermark below 0', holdings({ upTo: -1 })],
     ['too many numbers ahead of the watermark', holdings({ ahead: many(1_025, 5) })],
     ['a non-boolean asks field', { type: 'digest', holdings: [], asks: 1 }],

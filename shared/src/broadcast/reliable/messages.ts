@@ -1,7 +1,13 @@
 import * as v from 'valibot';
-import { type BroadcastId, type MessageInfo, createMessageParser, type NodeId } from '../../core/index.js';
-import type { SequenceSet } from '../common/received.js';
-import { payloadSchema, positiveIntegerSchema, nodeIdSchema, nonNegativeIntegerSchema, windowLimit } from '../common/schemas.js';
+import { type BroadcastId, createMessageParser, type MessageInfo, type NodeId } from '../../core/index.js';
+import {
+  nodeIdSchema,
+  nonNegativeIntegerSchema,
+  payloadSchema,
+  positiveIntegerSchema,
+  windowLimit,
+} from '../common/schemas.js';
+import type { SequenceSet } from '../common/sequence-set.js';
 
 /** One broadcast with its id and payload, as it is sent and stored. */
 export type BroadcastRecord = BroadcastId & { readonly payload: Uint8Array };
@@ -14,7 +20,10 @@ export type BroadcastMessage = { readonly type: 'broadcast'; readonly messages: 
 /** Carries broadcasts forwarded by a node other than their origin. */
 export type RelayMessage = { readonly type: 'relay'; readonly messages: readonly BroadcastRecord[] };
 /** Acknowledges the messages that the sender has on disk, for some origins. */
-export type AcknowledgeMessage = { readonly type: 'acknowledge'; readonly holdings: readonly OriginHolding[] };
+export type AcknowledgeMessage = {
+  readonly type: 'acknowledge';
+  readonly holdings: readonly OriginHolding[];
+};
 /**
  * Lists all the messages that the sender has, so that the receiver can send any that are missing. If `asks`
  * is true, the receiver replies with its own digest.
@@ -29,7 +38,12 @@ export type DigestMessage = {
  * a full store or abandoned them.
  */
 export type DroppedMessage = { readonly type: 'dropped'; readonly holdings: readonly OriginHolding[] };
-export type ReliableMessage = BroadcastMessage | RelayMessage | AcknowledgeMessage | DigestMessage | DroppedMessage;
+export type ReliableMessage =
+  | BroadcastMessage
+  | RelayMessage
+  | AcknowledgeMessage
+  | DigestMessage
+  | DroppedMessage;
 
 /**
  * Maximum number of broadcasts and of payload bytes in one message. Two of the largest payloads fit, well
@@ -49,7 +63,14 @@ export const maxNodes = 256;
 export const maxRetiredOrigins = 4_096;
 
 const messages = v.pipe(
-  v.array(v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema, payload: payloadSchema })),
+  v.array(
+    v.strictObject({
+      origin: nodeIdSchema,
+      originIncarnation: positiveIntegerSchema,
+      sequence: positiveIntegerSchema,
+      payload: payloadSchema,
+    }),
+  ),
   v.minLength(1),
   v.maxLength(maxMessagesPerFrame),
 );

@@ -1,6 +1,6 @@
-import { compareIds, formatNodeList, emptyLogObservation, type Observation } from '../../core/index.js';
+import { compareIds, emptyLogObservation, formatNodeList, type Observation } from '../../core/index.js';
 import { summariseDeliveries } from '../common/observe.js';
-import { countSequences } from '../common/received.js';
+import { countSequences } from '../common/sequence-set.js';
 import { undeliveredSequences } from './delivery.js';
 import type { ReliableState } from './state.js';
 
@@ -22,7 +22,9 @@ export function observe(state: ReliableState): Observation {
       missed: sum(({ missed }) => missed),
       logged: entries.length,
       suspects: formatNodeList(Object.keys(suspected).sort(compareIds)) || null,
-      ...summariseDeliveries(all.map(([name, { delivered, missed }]) => [name, countSequences(delivered) - missed])),
+      ...summariseDeliveries(
+        all.map(([name, { delivered, missed }]) => [name, countSequences(delivered) - missed]),
+      ),
     },
   };
 }

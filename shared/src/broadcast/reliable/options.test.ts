@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { sampleOptions } from './draw-options.js';
 import { parseOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 
 test('samples each option over its full range, including both ends', () => {
   const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));

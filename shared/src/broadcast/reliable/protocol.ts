@@ -7,13 +7,13 @@ import {
   isDetectorMessage,
   parseDetectorMessage,
 } from '../../detector/index.js';
-import { sampleOptions } from './draw-options.js';
-import { manifest } from './facts.js';
-import { reliableMutator } from './forge.js';
 import { ReliableChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { describe, parseMessage, type ReliableMessage } from './messages.js';
+import { reliableMutator } from './mutator.js';
 import type { ReliableOptions } from './options.js';
 import { reliableServer } from './reliable.js';
+import { sampleOptions } from './sample-options.js';
 import type { ReliableState } from './state.js';
 
 /** The messages of the protocol's two processes. Each process receives only its own kind. */

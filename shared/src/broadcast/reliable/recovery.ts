@@ -1,21 +1,44 @@
 import * as v from 'valibot';
 import { assert, type Delivery, type DiskContents, type Index, type NodeId } from '../../core/index.js';
 import { readIncarnation } from '../common/incarnation.js';
-import { advanceWatermark, hasSequence, type SequenceSet } from '../common/received.js';
-import { payloadSchema, positiveIntegerSchema, nodeIdSchema, nonNegativeIntegerSchema } from '../common/schemas.js';
-import { createOrigin, type LogEntry, getOwn, type OriginState, type ReliableState } from './state.js';
-import { retireOriginsIfFull, getOrCreateOrigin } from './step.js';
-import { droppedKey, applyEntryToSummary, originOfEntry } from './store.js';
+import {
+  nodeIdSchema,
+  nonNegativeIntegerSchema,
+  payloadSchema,
+  positiveIntegerSchema,
+} from '../common/schemas.js';
+import { advanceWatermark, hasSequence, type SequenceSet } from '../common/sequence-set.js';
+import { createOrigin, getOwn, type LogEntry, type OriginState, type ReliableState } from './state.js';
+import { getOrCreateOrigin, retireOriginsIfFull } from './step.js';
+import { applyEntryToSummary, droppedKey, originOfEntry } from './store.js';
 
-const receivedSchema = v.strictObject({ upTo: nonNegativeIntegerSchema, ahead: v.array(positiveIntegerSchema) });
+const receivedSchema = v.strictObject({
+  upTo: nonNegativeIntegerSchema,
+  ahead: v.array(positiveIntegerSchema),
+});
 const droppedSchema = v.array(
-  v.strictObject({ origin: nodeIdSchema, have: receivedSchema, delivered: receivedSchema, missed: nonNegativeIntegerSchema }),
+  v.strictObject({
+    origin: nodeIdSchema,
+    have: receivedSchema,
+    delivered: receivedSchema,
+    missed: nonNegativeIntegerSchema,
+  }),
 );
-const messageSchema = v.strictObject({ origin: nodeIdSchema, originIncarnation: positiveIntegerSchema, sequence: positiveIntegerSchema, payload: payloadSchema });
+const messageSchema = v.strictObject({
+  origin: nodeIdSchema,
+  originIncarnation: positiveIntegerSchema,
+  sequence: positiveIntegerSchema,
+  payload: payloadSchema,
+});
 const entrySchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('message'), message: messageSchema }),
   v.strictObject({ kind: v.literal('delivered'), origin: nodeIdSchema, sequence: positiveIntegerSchema }),
-  v.strictObject({ kind: v.literal('missed'), origin: nodeIdSchema, first: positiveIntegerSchema, last: positiveIntegerSchema }),
+  v.strictObject({
+    kind: v.literal('missed'),
+    origin: nodeIdSchema,
+    first: positiveIntegerSchema,
+    last: positiveIntegerSchema,
+  }),
 ]);
 
 /** The state that a node of reliable broadcast keeps on disk. */

@@ -3,7 +3,15 @@ import { bytes, deliveredBroadcasts, sentMessages } from '../../testing/index.js
 import type { ReliableMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import { reliableServer } from './reliable.js';
-import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, type TestServer, createStartedServer } from './testing/index.js';
+import {
+  createStartedServer,
+  describeSent,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeRecord,
+  syncWithEmptyPeers,
+  type TestServer,
+} from './testing/index.js';
 
 test('validates the nested failure detector options and fills in their defaults', () => {
   expect(parseOptions({ detector: { heartbeatMs: 250 } }).detector).toMatchObject({
@@ -29,7 +37,9 @@ describe('broadcasting', () => {
     a.flush();
     a.restart('b');
     const again = a.deliver('b', { type: 'digest', holdings: [], asks: false });
-    expect(sentMessages(again)).toEqual([['b', makeBroadcastMessage({ ...makeRecord('a', 1), payload: bytes('x') })]]);
+    expect(sentMessages(again)).toEqual([
+      ['b', makeBroadcastMessage({ ...makeRecord('a', 1), payload: bytes('x') })],
+    ]);
     a.propose(2, 'y');
     expect(sentMessages(a.flush()).map(([, message]) => message)).toEqual([
       makeBroadcastMessage({ origin: 'a', originIncarnation: 2, sequence: 2, payload: bytes('y') }),
@@ -90,7 +100,9 @@ describe('receiving a message', () => {
     expect(effects.flatMap((effect) => (effect.type === 'indicate' ? [effect.output] : []))).toEqual([
       { type: 'recovery', deliveries: [{ type: 'delivery', ...makeRecord('b', 1) }] },
     ]);
-    expect(deliveredBroadcasts([...a.deliver('b', makeBroadcastMessage(makeRecord('b', 1))), ...a.flush()])).toEqual([]);
+    expect(
+      deliveredBroadcasts([...a.deliver('b', makeBroadcastMessage(makeRecord('b', 1))), ...a.flush()]),
+    ).toEqual([]);
   });
 
   test('ignores a message more than one window beyond a gap', () => {
@@ -116,7 +128,13 @@ describe('receiving a message', () => {
 });
 
 test('frees the window slot of an in-flight message that the full store has dropped', () => {
-  const a = createStartedServer({ windowMax: 1, storeMax: 4, eager: true, retransmitMs: 100, syncEveryMs: 0 });
+  const a = createStartedServer({
+    windowMax: 1,
+    storeMax: 4,
+    eager: true,
+    retransmitMs: 100,
+    syncEveryMs: 0,
+  });
   for (let sequence = 1; sequence <= 4; sequence++) {
     a.deliver('b', makeBroadcastMessage(makeRecord('b', sequence)));
     a.flush();
@@ -255,7 +273,9 @@ describe('uniform delivery', () => {
     a.fire('retransmit', 60_000);
     expect(deliveredBroadcasts(a.flush())).toEqual([]);
     a.step({ type: 'peerUp', peer: 'd' });
-    expect(describeSent(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain('broadcast to d');
+    expect(describeSent(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain(
+      'broadcast to d',
+    );
     a.deliver('d', makeAcknowledgement('a', 1));
     expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
@@ -273,7 +293,9 @@ describe('uniform delivery', () => {
 describe('FIFO order', () => {
   test('buffers an out-of-order message in memory without acknowledging it', () => {
     const a = createStartedServer({ fifo: true });
-    expect(sentMessages(a.deliver('b', makeBroadcastMessage(makeRecord('b', 2))))).toEqual([['b', makeAcknowledgement('b', 0)]]);
+    expect(sentMessages(a.deliver('b', makeBroadcastMessage(makeRecord('b', 2))))).toEqual([
+      ['b', makeAcknowledgement('b', 0)],
+    ]);
     expect(deliveredBroadcasts(a.flush())).toEqual([]);
     a.deliver('b', makeBroadcastMessage(makeRecord('b', 1)));
     expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 1', 'b/2 2']);
@@ -344,16 +366,23 @@ describe('after more nodes have joined and left than the tables can hold', () =>
     expect(Object.keys(origins)).toHaveLength(256);
     expect(Object.keys(origins)).toContain('b');
     expect(Object.keys(peers)).toContain('c');
-    expect(Object.values(retiredOrigins).filter(({ messages }) => Object.keys(messages).length > 0)).toEqual([]);
+    expect(Object.values(retiredOrigins).filter(({ messages }) => Object.keys(messages).length > 0)).toEqual(
+      [],
+    );
   });
 
   test('acknowledges but does not redeliver messages from evicted origins, even after a restart', () => {
     const a = visited();
     for (const again of [() => undefined, () => a.restart('b', 'c')]) {
       again();
-      const effects = a.deliver('c', { type: 'relay', messages: [makeRecord('n0', 1), makeRecord('n299', 1)] });
+      const effects = a.deliver('c', {
+        type: 'relay',
+        messages: [makeRecord('n0', 1), makeRecord('n299', 1)],
+      });
       expect(deliveredBroadcasts([...effects, ...a.flush()])).toEqual([]);
-      const acknowledged = sentMessages(effects).flatMap(([, message]) => ('holdings' in message ? message.holdings : []));
+      const acknowledged = sentMessages(effects).flatMap(([, message]) =>
+        'holdings' in message ? message.holdings : [],
+      );
       expect(acknowledged).toEqual(['n0', 'n299'].map((origin) => ({ origin, upTo: 1, ahead: [] })));
     }
   });

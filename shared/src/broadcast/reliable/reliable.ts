@@ -7,31 +7,37 @@ import {
   type RequestId,
 } from '../../core/index.js';
 import {
+  awaitsDroppedMessages,
   onDigest,
   onDropped,
   onSyncTimeout,
   sendDigest,
+  sendDropped,
   setSyncTimer,
   syncTimer,
-  sendDropped,
-  awaitsDroppedMessages,
 } from './anti-entropy.js';
-import { startBroadcast, markDeliverable, onPersisted, receiveMessages, undeliveredSequences } from './delivery.js';
 import {
-  sendAcknowledgements,
-  maxBackoffFactor,
-  sendMissing,
-  sendMissingToAll,
+  markDeliverable,
+  onPersisted,
+  receiveMessages,
+  startBroadcast,
+  undeliveredSequences,
+} from './delivery.js';
+import {
   learnHoldings,
+  maxBackoffFactor,
   resetCursor,
   retransmit,
   retransmitTimer,
+  sendAcknowledgements,
+  sendMissing,
+  sendMissingToAll,
 } from './links.js';
 import type { ReliableMessage } from './messages.js';
 import { observe } from './observe.js';
 import type { ReliableOptions } from './options.js';
 import { recoveredDeliveries, recoverFromDisk } from './recovery.js';
-import { createState, isSuspected, getOwn, type ReliableState } from './state.js';
+import { createState, getOwn, isSuspected, type ReliableState } from './state.js';
 import { getOrCreatePeer, recordDiskOp, type Step } from './step.js';
 
 /** The reliable broadcast process, regular or uniform, which runs on every node of the run. */
@@ -205,7 +211,8 @@ function setRetransmitTimer(step: Step): void {
   const { state } = step;
   if (state.isTimerSet) return;
   const isOwed = Object.values(state.peers).some(
-    (peer) => peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || awaitsDroppedMessages(state, peer)),
+    (peer) =>
+      peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || awaitsDroppedMessages(state, peer)),
   );
   if (!isOwed && !isWaitingForMajority(state)) return;
   state.isTimerSet = true;

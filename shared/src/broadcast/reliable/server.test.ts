@@ -2,7 +2,15 @@ import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { bytes, sentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { makeBroadcastMessage, makeAcknowledgement, describeSent, syncWithEmptyPeers, makeRecord, createTestServer, createStartedServer } from './testing/index.js';
+import {
+  createStartedServer,
+  createTestServer,
+  describeSent,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeRecord,
+  syncWithEmptyPeers,
+} from './testing/index.js';
 
 type Effects = readonly Effect<ReliableMessage>[];
 const five = ['a', 'b', 'c', 'd', 'e'];

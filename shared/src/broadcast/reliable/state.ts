@@ -1,5 +1,5 @@
 import type { Index, NodeId, ProcessInit, RequestId, WriteId } from '../../core/index.js';
-import { createSequenceSet, type SequenceSet } from '../common/received.js';
+import { createSequenceSet, type SequenceSet } from '../common/sequence-set.js';
 import type { BroadcastRecord } from './messages.js';
 import type { ReliableOptions } from './options.js';
 

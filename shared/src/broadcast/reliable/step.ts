@@ -1,11 +1,11 @@
 import { assert, type DiskOp, type Index, type NodeId, type WritingStepContext } from '../../core/index.js';
-import { maxRetiredOrigins, maxNodes, type ReliableMessage } from './messages.js';
+import { maxNodes, maxRetiredOrigins, type ReliableMessage } from './messages.js';
 import {
   createOrigin,
   createPeer,
-  type LogEntry,
-  isSuspected,
   getOwn,
+  isSuspected,
+  type LogEntry,
   type OriginState,
   type PeerState,
   type ReliableState,

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { makeBroadcastMessage, makeAcknowledgement, makeRecord, type TestServer, createStartedServer } from './testing/index.js';
+import {
+  createStartedServer,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeRecord,
+  type TestServer,
+} from './testing/index.js';
 
 /** Makes `broadcasts` fully acknowledged broadcasts, and returns the length of the log after each. */
 function lengths(a: TestServer, broadcasts: number, bytes = 1): number[] {

@@ -1,7 +1,7 @@
 import { assert, type Index } from '../../core/index.js';
-import { addSequence, advanceWatermark, hasSequence, type SequenceSet } from '../common/received.js';
+import { addSequence, advanceWatermark, hasSequence, type SequenceSet } from '../common/sequence-set.js';
 import { type BroadcastRecord, maxNodes } from './messages.js';
-import { type LogEntry, getOwn, type LogSummary, type OriginState, type ReliableState } from './state.js';
+import { getOwn, type LogEntry, type LogSummary, type OriginState, type ReliableState } from './state.js';
 import { appendEntry, entryAt, isEmpty, recordDiskOp, type Step } from './step.js';
 
 export const droppedKey = 'dropped';
@@ -44,7 +44,9 @@ export function compactIfFull(step: Step): void {
 
 function exceedsShare({ options, entries, bytes, origins }: ReliableState, share: number): boolean {
   if (entries.length > options.storeMax * share || bytes > options.storeBytesMax * share) return true;
-  return Object.values(origins).filter(({ messages }) => !isEmpty(messages)).length > maxStoredOrigins * share;
+  return (
+    Object.values(origins).filter(({ messages }) => !isEmpty(messages)).length > maxStoredOrigins * share
+  );
 }
 
 /**

@@ -82,7 +82,8 @@ export class SparseRoom<State, Message> {
 
   #step(node: NodeId, body: Body<Message>): void {
     const event = { ...body, now: this.#nowMs } as ProcessEvent<Message>;
-    for (const effect of this.#process.step(this.#member(node).state, event)) this.#performEffect(node, effect);
+    for (const effect of this.#process.step(this.#member(node).state, event))
+      this.#performEffect(node, effect);
   }
 
   #performEffect(node: NodeId, effect: Effect<Message>): void {

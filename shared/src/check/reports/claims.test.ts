@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ClaimStore, maxClaims, maxContestedSubjects, maxClaimsPerSubject } from './claims.js';
+import { ClaimStore, maxClaims, maxClaimsPerSubject, maxContestedSubjects } from './claims.js';
 
 const claim = (...nodes: string[]) => ({
   nodes,

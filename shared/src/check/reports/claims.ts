@@ -61,7 +61,8 @@ export class ClaimStore {
 
   add(subject: string, value: string, claim: TraceClaim): void {
     this.#checked += 1;
-    const sides = this.#contested.get(subject) ?? this.#subjects.get(subject) ?? new Map<string, TraceClaim[]>();
+    const sides =
+      this.#contested.get(subject) ?? this.#subjects.get(subject) ?? new Map<string, TraceClaim[]>();
     if (!addsInformation(sides, value, claim)) return;
     sides.set(value, [...(sides.get(value) ?? []), claim]);
     this.#storedCount += 1;

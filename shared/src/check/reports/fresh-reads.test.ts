@@ -1,14 +1,16 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../consensus/raft/index.js';
 import type { TraceBody, TraceEvent } from '../../trace/index.js';
-import { TraceChecker, type InvariantVerdict } from './judge.js';
+import { type InvariantVerdict, TraceChecker } from './trace-checker.js';
 
 /**
  * Creates a checker for nodes whose wall clocks are offset by these milliseconds. Each report arrives after
  * 20 ms.
  */
 function createHarness(offsets: { readonly [node: string]: number }) {
-  const checker = new TraceChecker(raft.invariants.traceInvariants?.(raft.parseOptions({ leaseReads: true })) ?? []);
+  const checker = new TraceChecker(
+    raft.invariants.traceInvariants?.(raft.parseOptions({ leaseReads: true })) ?? [],
+  );
   const reports = new Map<string, number>();
   const emit = (node: string, atMs: number, body: TraceBody): void => {
     const report = (reports.get(node) ?? 0) + 1;

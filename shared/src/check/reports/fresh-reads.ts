@@ -1,7 +1,7 @@
 import type { NodeId, TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import type { TraceEventRef } from './claims.js';
-import type { InvariantVerdict } from './judge.js';
+import type { InvariantVerdict } from './trace-checker.js';
 
 /**
  * A read is stale only if another node reported a higher index at least this much earlier. The margin is

@@ -1,2 +1,7 @@
 export { maxClaims, type TraceEventRef } from './claims.js';
-export { type TraceViolation, TraceChecker, type InvariantVerdict, type SafetyReport } from './judge.js';
+export {
+  type InvariantVerdict,
+  type SafetyReport,
+  TraceChecker,
+  type TraceViolation,
+} from './trace-checker.js';

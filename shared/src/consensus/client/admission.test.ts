@@ -1,16 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { decodeAnswer } from '../../store/index.js';
-import { admitRequests, type LeaderCapacity, acceptClientRequests } from './admission.js';
-import type { OpenRequests } from './answers.js';
+import { acceptClientRequests, admitRequests, type LeaderCapacity } from './admission.js';
 import type { ClientResponses } from './messages.js';
+import type { OpenRequests } from './responses.js';
 
 const none: OpenRequests = { writes: [], waiting: [], confirming: [], queries: [] };
 const capacity: LeaderCapacity = { maxPending: 64, writes: 64, bytes: 64, commitIndex: -1 };
 const body = new Uint8Array();
 const requestsOf = (mode: 'write' | 'read', count: number) =>
   Array.from({ length: count }, (_, request) => ({ request, mode, body }));
-const countAdmitted = (...given: Parameters<typeof admitRequests>): number => admitRequests(...given).taken.length;
+const countAdmitted = (...given: Parameters<typeof admitRequests>): number =>
+  admitRequests(...given).taken.length;
 const written = (client: string, count: number) =>
   Array.from({ length: count }, (_, index) => ({ index, client, request: 1_000 + index, bytes: 0 }));
 const read = { request: 1_000, operation: body };
@@ -31,7 +32,10 @@ test.each<[string, OpenRequests]>([
   ['writes', { ...none, writes: written('a', 20) }],
   ['waiting reads', { ...none, waiting: Array(20).fill({ ...read, client: 'a' }) }],
   ['reads being confirmed', { ...none, confirming: Array(20).fill({ ...read, client: 'a' }) }],
-  ['reads waiting for the store', { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) }],
+  [
+    'reads waiting for the store',
+    { ...none, queries: Array(20).fill({ query: 1, request: 1_000, client: 'a' }) },
+  ],
 ])('counts a client’s own %s twice and those of other clients once', (_what, open) => {
   expect(countAdmitted(open, 'a', requestsOf('read', 100), capacity)).toBe(12);
   expect(countAdmitted(open, 'b', requestsOf('read', 100), capacity)).toBe(22);
@@ -57,7 +61,9 @@ test('neither admits nor refuses a retry of a pending write', () => {
     [0, 3],
     [0, 1, 2, 3],
   ]);
-  expect(admitRequests(open, 'a', requestsOf('write', 3), { ...capacity, writes: 0 }).refused).toHaveLength(1);
+  expect(admitRequests(open, 'a', requestsOf('write', 3), { ...capacity, writes: 0 }).refused).toHaveLength(
+    1,
+  );
 });
 
 test('limits a client to half of the byte capacity, including its pending writes', () => {

@@ -1,7 +1,13 @@
 import type { Index, NodeId } from '../../core/index.js';
 import { encodeAnswer } from '../../store/index.js';
-import { type ResponseContext, countOpenRequests, type OpenRequests, type PendingRead, respond } from './answers.js';
 import type { ClientRequest } from './messages.js';
+import {
+  countOpenRequests,
+  type OpenRequests,
+  type PendingRead,
+  type ResponseContext,
+  respond,
+} from './responses.js';
 
 /** How many more requests a leader can accept. */
 export type LeaderCapacity = {

@@ -10,7 +10,7 @@ import type {
 import type { ConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import type { SessionResources } from './ownership.js';
+import type { SessionResources } from './session-resources.js';
 
 /**
  * An unanswered request of a client. It comes from the local user, or from the client itself to open a

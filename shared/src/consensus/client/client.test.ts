@@ -11,7 +11,16 @@ import {
 import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import type { RaftMessage } from '../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../raft/options.js';
-import { deliver, electAsLeader, nowMs, persisted, sent, createServer, step, TestCluster } from '../raft/testing/index.js';
+import {
+  createServer,
+  deliver,
+  electAsLeader,
+  nowMs,
+  persisted,
+  sent,
+  step,
+  TestCluster,
+} from '../raft/testing/index.js';
 import { leaderClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientRequests, ClientResponse } from './messages.js';
@@ -97,7 +106,13 @@ describe('the client (dissertation 6.2, 6.3)', () => {
           client: 'z',
           hops: 0,
           configuration: { term: 0, index: 0 },
-          requests: [{ request: firstIncarnationBase + 1, mode: 'write', body: encodeOpenSession('z', `1/${firstIncarnationBase + 1}`) }],
+          requests: [
+            {
+              request: firstIncarnationBase + 1,
+              mode: 'write',
+              body: encodeOpenSession('z', `1/${firstIncarnationBase + 1}`),
+            },
+          ],
         },
         after: 1,
       },
@@ -131,13 +146,17 @@ describe('the client (dissertation 6.2, 6.3)', () => {
       { to: 's1', request: firstIncarnationBase + 1, mode: 'read', body: operation },
     ]);
     const result = Uint8Array.of(5);
-    expect(client.receive('s1', ok(firstIncarnationBase + 1, result))).toEqual([{ type: 'reply', request: 1, result }]);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, result))).toEqual([
+      { type: 'reply', request: 1, result },
+    ]);
   });
 
   it('contacts the local server first, and then the leader that it learns of', () => {
     const client = new Client('s3');
     expect(requestsIn(client.read())[0]?.to).toBe('s3');
-    expect(requestsIn(client.receive('s2', { request: firstIncarnationBase + 1, status: 'retry' }))[0]?.to).toBe('s2');
+    expect(
+      requestsIn(client.receive('s2', { request: firstIncarnationBase + 1, status: 'retry' }))[0]?.to,
+    ).toBe('s2');
     expect(requestsIn(client.read())[0]?.to).toBe('s2');
   });
 
@@ -203,9 +222,9 @@ describe('the client (dissertation 6.2, 6.3)', () => {
   it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
     client.propose();
-    expect(client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type)).toEqual([
-      'setTimer',
-    ]);
+    expect(
+      client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type),
+    ).toEqual(['setTimer']);
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
@@ -421,7 +440,10 @@ describe('exactly once', () => {
     };
     const client = new Client();
     /** Relays messages between the client and the servers until none are left. */
-    const carry = (effects: readonly Effect<RaftMessage>[], deliversResponses = true): Effect<RaftMessage>[] => {
+    const carry = (
+      effects: readonly Effect<RaftMessage>[],
+      deliversResponses = true,
+    ): Effect<RaftMessage>[] => {
       const seen: Effect<RaftMessage>[] = [];
       let current = effects;
       for (;;) {

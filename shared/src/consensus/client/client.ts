@@ -11,10 +11,10 @@ import {
   serverInstance,
   type WriteId,
 } from '../../core/index.js';
-import { maxCachedAnswers, isExpiryClaim } from '../../store/index.js';
+import { isExpiryClaim, maxCachedAnswers } from '../../store/index.js';
 import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
 import { initialConfigurationId } from './configuration-id.js';
-import { fallBackToLeader, chooseReadMode, nearestServer } from './local-reads.js';
+import { chooseReadMode, fallBackToLeader, nearestServer } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
@@ -23,19 +23,35 @@ import {
   maxRequestsPerMessage,
 } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import { recordProposal, emptySessionResources } from './ownership.js';
-import { resendNow, enqueue, failRequest, isRead, leaveBatch, refuse, removeRequest, reply, ensureWakeBy } from './requests.js';
-import { candidateServers, isTrustedSender, isVoterSet, onClusterServers, restoreServers } from './servers.js';
+import {
+  enqueue,
+  ensureWakeBy,
+  failRequest,
+  isRead,
+  leaveBatch,
+  refuse,
+  removeRequest,
+  reply,
+  resendNow,
+} from './requests.js';
+import {
+  candidateServers,
+  isTrustedSender,
+  isVoterSet,
+  onClusterServers,
+  restoreServers,
+} from './servers.js';
 import {
   encodeRequestBody,
   firstUnanswered,
   onEventsAvailable,
-  onSessionOpened,
   onRead,
   onResult,
+  onSessionOpened,
   openSession,
   renewIfDue,
 } from './session.js';
+import { emptySessionResources, recordProposal } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
@@ -203,7 +219,8 @@ function sendCommands(step: Step): void {
   if (state.batches.length >= maxBatchesInFlight) return;
   // The store retains at most `maxCachedAnswers` results from the first unanswered command onwards, and ends a
   // session that needs more.
-  let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + maxCachedAnswers - state.nextSequence;
+  let sequencesLeft =
+    state.session === null ? 0 : firstUnanswered(state) + maxCachedAnswers - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
       isDue(step, request) &&

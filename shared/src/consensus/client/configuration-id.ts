@@ -1,4 +1,4 @@
-import type { Index, Epoch } from '../../core/index.js';
+import type { Epoch, Index } from '../../core/index.js';
 
 /**
  * Identifies a configuration by the term and index of its log entry. The initial configuration has term 0 and

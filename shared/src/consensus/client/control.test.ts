@@ -46,7 +46,9 @@ class Client {
   }
 }
 
-function controlRequestsIn(effects: readonly Effect<ClientMessage>[]): { readonly to: string; readonly id: number }[] {
+function controlRequestsIn(
+  effects: readonly Effect<ClientMessage>[],
+): { readonly to: string; readonly id: number }[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.type === 'controlRequest'
       ? [{ to: effect.to, id: effect.message.request }]
@@ -82,7 +84,9 @@ describe('a control request', () => {
     const [before] = controlRequestsIn(client.control(action));
     const [after] = controlRequestsIn(client.later(1_000));
     expect(after).toEqual({ to: 's2', id: before?.id });
-    const [prompt] = controlRequestsIn(client.answer('s2', { request: after?.id ?? 0, status: 'retry' }, 's3'));
+    const [prompt] = controlRequestsIn(
+      client.answer('s2', { request: after?.id ?? 0, status: 'retry' }, 's3'),
+    );
     expect(prompt).toEqual({ to: 's3', id: before?.id });
   });
 
@@ -189,7 +193,11 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
   it('asks a former server for the current servers when none is reachable', () => {
     const away = new Client({}, diskValuesAfter(new Client().receive('s2', servers(1, 7, 's3'))));
     away.step({ type: 'peerUp', now: away.nowMs, peer: 's1' });
-    const to = [controlRequestsIn(away.control(action)), controlRequestsIn(away.later(1_000)), controlRequestsIn(away.later(2_000))].flat();
+    const to = [
+      controlRequestsIn(away.control(action)),
+      controlRequestsIn(away.later(1_000)),
+      controlRequestsIn(away.later(2_000)),
+    ].flat();
     expect(to.map((each) => each.to)).toContain('s1');
     expect(to.map((each) => each.to)).not.toContain('s3');
     away.receive('s1', servers(1, 9, 's1', 's2', 's4'));
@@ -200,7 +208,11 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     const client = new Client();
     client.receive('s2', servers(1, 7, 'z', 's3'));
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
-    const to = [controlRequestsIn(client.control(action)), controlRequestsIn(client.later(1_000)), controlRequestsIn(client.later(2_000))].flat();
+    const to = [
+      controlRequestsIn(client.control(action)),
+      controlRequestsIn(client.later(1_000)),
+      controlRequestsIn(client.later(2_000)),
+    ].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z', 's1']));
   });
 
@@ -208,7 +220,11 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     const client = new Client();
     for (const peer of ['s1', 's2', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
     client.receive('s2', servers(1, 7, 'z'));
-    const to = [controlRequestsIn(client.control(action)), controlRequestsIn(client.later(1_000)), controlRequestsIn(client.later(2_000))].flat();
+    const to = [
+      controlRequestsIn(client.control(action)),
+      controlRequestsIn(client.later(1_000)),
+      controlRequestsIn(client.later(2_000)),
+    ].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z']));
   });
 

@@ -1,11 +1,11 @@
 /** The client of the leader-based protocols, and the server-side helpers that handle its requests. */
 export * from './admission.js';
-export * from './answers.js';
 export { leaderClient } from './client.js';
 export type { ClientState } from './client-state.js';
 export * from './configuration-id.js';
 export * from './describe.js';
-export * from './forge.js';
 export * from './messages.js';
+export * from './mutator.js';
 export * from './options.js';
-export * from './ownership.js';
+export * from './responses.js';
+export * from './session-resources.js';

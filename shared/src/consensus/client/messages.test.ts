@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { MessageError, createMessageParser, seedRandom } from '../../core/index.js';
-import { encodeExpiryClaim, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { createMessageParser, MessageError, seedRandom } from '../../core/index.js';
+import { encodeEnvelope, encodeExpiryClaim, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import { maxVoters } from './configuration-id.js';
 import {
   type ClientMessage,
   clientSchemas,
+  isAuthorizedRequest,
   maxCommandBytes,
   maxHops,
-  isAuthorizedRequest,
   maxRequestsPerMessage,
 } from './messages.js';
 import { type ClientOptions, checkClientOptions, clientOptionSpecs, sampleClientOptions } from './options.js';
@@ -137,13 +137,18 @@ test.each<[string, string, number, boolean]>([
   ['another client that claims to forward it', 'y', 1, false],
   ['the client itself with a non-zero hop count', 'z', 1, false],
 ])('checks the sender of a client’s request when it is %s', (_what, from, hops, isTaken) => {
-  for (const message of [requests, control]) expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
+  for (const message of [requests, control])
+    expect(isAuthorizedRequest(from, { ...message, hops }, voters)).toBe(isTaken);
 });
 
 test('allows a session expiry claim in claim or read mode, but not as a write', () => {
   const operation = encodeExpiryClaim({ session: 1, lastUse: 1 });
   const body = encodeEnvelope({ client: 'z', session: 1, sequence: 1, firstUnanswered: 1, operation });
   const asking = (mode: 'write' | 'read' | 'claim') =>
-    isAuthorizedRequest('z', { ...requests, client: 'z', hops: 0, requests: [{ request: 1, mode, body }] }, voters);
+    isAuthorizedRequest(
+      'z',
+      { ...requests, client: 'z', hops: 0, requests: [{ request: 1, mode, body }] },
+      voters,
+    );
   expect([asking('write'), asking('read'), asking('claim')]).toEqual([false, true, true]);
 });

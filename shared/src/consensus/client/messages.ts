@@ -2,9 +2,9 @@ import * as v from 'valibot';
 import {
   type ControlAction,
   type Index,
+  maxNodeIdLength,
   type NodeId,
   NodeNameSchema,
-  maxNodeIdLength,
   type Senders,
 } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
@@ -160,7 +160,11 @@ export const clientSchemas = {
     seen: v.exactOptional(nonNegativeInt),
     requests: v.pipe(
       v.array(
-        v.strictObject({ request: nonNegativeInt, mode: v.picklist(['write', 'read', 'claim']), body: commandSchema }),
+        v.strictObject({
+          request: nonNegativeInt,
+          mode: v.picklist(['write', 'read', 'claim']),
+          body: commandSchema,
+        }),
       ),
       v.minLength(1),
       v.maxLength(maxRequestsPerMessage),

@@ -1,8 +1,19 @@
 import { expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
-import { maxCachedAnswers, encodeAnswer, encodeExpiryClaim } from '../../store/index.js';
+import { encodeAnswer, encodeExpiryClaim, maxCachedAnswers } from '../../store/index.js';
 import { bytes } from '../../testing/index.js';
-import { busy, TestClient, peerDown, sessionExpiredResult, ok, clientWithSession, result, retry, transferRequest, peerUp } from './testing/client.js';
+import {
+  busy,
+  clientWithSession,
+  ok,
+  peerDown,
+  peerUp,
+  result,
+  retry,
+  sessionExpiredResult,
+  TestClient,
+  transferRequest,
+} from './testing/client.js';
 
 test('counts session expiry claims separately from commands', () => {
   const claim = encodeExpiryClaim({ session: 7, lastUse: 9 });

@@ -46,7 +46,9 @@ function adoptServers(state: ClientState, { configuration, servers }: ClusterSer
 export function isTrustedSender(state: ClientState, node: NodeId, { type }: ClientMessage): boolean {
   const { servers, self } = state;
   return (
-    node === self || servers.includes(node) || (type === 'clusterServers' && candidateServers(state).includes(node))
+    node === self ||
+    servers.includes(node) ||
+    (type === 'clusterServers' && candidateServers(state).includes(node))
   );
 }
 
@@ -55,7 +57,12 @@ export function isTrustedSender(state: ClientState, node: NodeId, { type }: Clie
  * preferred, since a lost message costs a timeout. If none is connected, it tries former servers, because the
  * voters may have changed.
  */
-export function candidateServers({ servers, formerServers, self, connectedPeers }: ClientState): readonly NodeId[] {
+export function candidateServers({
+  servers,
+  formerServers,
+  self,
+  connectedPeers,
+}: ClientState): readonly NodeId[] {
   const all = servers.includes(self) ? servers : [...servers, self];
   const isReachable = (node: NodeId): boolean => node === self || connectedPeers.includes(node);
   const reachable = all.filter(isReachable);

@@ -4,12 +4,28 @@ import {
   isEncodedList,
   isResultDiscarded,
   isWatch,
-  tryDecodeAnswer,
   sessionRenewal,
+  tryDecodeAnswer,
 } from '../../store/index.js';
 import type { ClientState, PendingRequest, ClientStep as Step } from './client-state.js';
-import { completeRenewal, dropSessionResources, recordProposal, maxRenewalsInFlight, scheduleRenewal, applySessionUpdate } from './ownership.js';
-import { reissueRead, enqueue, failRequest, isRead, refuse, removeRequest, reply, ensureWakeBy } from './requests.js';
+import {
+  enqueue,
+  ensureWakeBy,
+  failRequest,
+  isRead,
+  refuse,
+  reissueRead,
+  removeRequest,
+  reply,
+} from './requests.js';
+import {
+  applySessionUpdate,
+  completeRenewal,
+  dropSessionResources,
+  maxRenewalsInFlight,
+  recordProposal,
+  scheduleRenewal,
+} from './session-resources.js';
 
 /*
  * Opens, renews and expires a client's session with the store, and handles its responses (Raft dissertation,
@@ -30,7 +46,10 @@ export function openSession(step: Step): void {
  * Returns the bytes to send for a request, wrapped in a session envelope if the store needs to know the
  * session.
  */
-export function encodeRequestBody(state: ClientState, { mode, sequence, operation }: PendingRequest): Uint8Array {
+export function encodeRequestBody(
+  state: ClientState,
+  { mode, sequence, operation }: PendingRequest,
+): Uint8Array {
   const { self: client, session, ownership } = state;
   const { lastEventSeen } = ownership;
   if (session === null) return operation;
@@ -62,7 +81,8 @@ export function onResult(step: Step, request: PendingRequest, result: Uint8Array
   const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
     applySessionUpdate(step, answer.update, request.sequence);
-    if (request.request === null) completeRenewal(step, answer.update, isWatching(step.state), request.sequence);
+    if (request.request === null)
+      completeRenewal(step, answer.update, isWatching(step.state), request.sequence);
     return reply(step, request, answer.result);
   }
   // A renewal is always valid, so a rejected one means that the session is unusable. So does a discarded

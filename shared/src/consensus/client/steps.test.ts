@@ -4,16 +4,16 @@ import { bytes } from '../../testing/index.js';
 import { leaderClient } from './client.js';
 import {
   busy,
-  TestClient,
-  peerDown,
-  sessionExpiredResult,
-  ok,
-  sessionOpenedResult,
   clientWithSession,
+  ok,
+  peerDown,
+  peerUp,
   result,
   retry,
+  sessionExpiredResult,
+  sessionOpenedResult,
+  TestClient,
   transferRequest,
-  peerUp,
 } from './testing/client.js';
 
 type Case = readonly [action: (z: TestClient) => readonly string[], expectedEffects: readonly string[]];

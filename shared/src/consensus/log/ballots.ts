@@ -1,4 +1,4 @@
-import { maxCounter, type NodeId, type Epoch } from '../../core/index.js';
+import { type Epoch, maxCounter, type NodeId } from '../../core/index.js';
 
 /**
  * Returns the proposer that owns a ballot. No two proposers share a ballot number ("Paxos Made Simple",

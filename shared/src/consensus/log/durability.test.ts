@@ -4,10 +4,10 @@ import {
   appendEntry,
   createDurability,
   createLog,
-  truncateAndPersist,
   lastIndex,
   markDurable,
   sendWhenDurable,
+  truncateAndPersist,
   writeEntry,
   writeHardState,
 } from './index.js';

@@ -1,4 +1,10 @@
-import { type Index, type NodeId, addDiskOp, type WriteId, type WritingStepContext } from '../../core/index.js';
+import {
+  addDiskOp,
+  type Index,
+  type NodeId,
+  type WriteId,
+  type WritingStepContext,
+} from '../../core/index.js';
 import { type Log, truncateFrom } from './log.js';
 
 /** Tracks which of a server's writes are durable, and therefore what the server may acknowledge. */
@@ -56,7 +62,11 @@ export function writeEntry<Message>(step: Step<Message>, index: Index, value: un
  * Deletes the entries from `index` onwards, in memory and on disk. Pending writes of those entries no longer
  * advance `durableIndex`.
  */
-export function truncateAndPersist<Message>(step: Step<Message>, log: Log<unknown, unknown>, index: Index): void {
+export function truncateAndPersist<Message>(
+  step: Step<Message>,
+  log: Log<unknown, unknown>,
+  index: Index,
+): void {
   const { durability } = step.state;
   truncateFrom(log, index);
   addDiskOp(step, { kind: 'truncateFrom', index });

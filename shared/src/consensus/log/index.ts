@@ -1,5 +1,5 @@
 /** Building blocks shared by the replicated-log protocols. */
-export * from './applying.js';
+export * from './apply-state.js';
 export * from './ballots.js';
 export * from './durability.js';
 export * from './lease.js';

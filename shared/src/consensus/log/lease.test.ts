@@ -8,22 +8,22 @@ import {
   createDurability,
   createLease,
   createLeaseState,
+  disableLease,
   endLease,
   extendLease,
-  disableLease,
   grantLease,
   holdsLease,
   isBlockedByGrant,
   type LeaseOptions,
   leaseClockAssumptions,
-  leaseMs,
   leaseInvariants,
+  leaseMs,
   leaseReadNote,
   recordLeaderSpeed,
+  recordRoundStart,
   recoverLeaderSpeed,
   type Speed,
   speedSchema,
-  recordRoundStart,
   waitOutLease,
 } from './index.js';
 
@@ -161,12 +161,15 @@ describe('a lease grant', () => {
     ['an older epoch', 1, 6, 600],
     ['a newer version', 2, 6, 150],
     ['a newer epoch', 3, 0, 150],
-  ])('uses the newest announced leader speed when full speed is announced with %s', (_, epoch, version, ms) => {
-    const server = createServer();
-    receive(server, 2, { ...quarter, version: 5 });
-    receive(server, epoch, { factor: 1, version });
-    expect(server.grant.until).toBe(ms);
-  });
+  ])(
+    'uses the newest announced leader speed when full speed is announced with %s',
+    (_, epoch, version, ms) => {
+      const server = createServer();
+      receive(server, 2, { ...quarter, version: 5 });
+      receive(server, epoch, { factor: 1, version });
+      expect(server.grant.until).toBe(ms);
+    },
+  );
 
   test("is waited out at the leader's speed after a restart", () => {
     const server = createServer();

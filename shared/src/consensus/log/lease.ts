@@ -3,10 +3,10 @@ import {
   type ClockAssumptions,
   CounterSchema,
   type DiskContents,
-  type NodeId,
   type Epoch,
-  type TraceInvariant,
   minSpeed,
+  type NodeId,
+  type TraceInvariant,
   type WritingStepContext,
 } from '../../core/index.js';
 import { type Durability, writeHardState } from './durability.js';
@@ -31,7 +31,10 @@ export function leaseMs({ electionTimeoutMinMs, clockDriftPercent }: LeaseOption
  * Returns the clock assumptions of lease reads, or null if they are off. A follower whose clock runs too fast
  * could help elect a new leader while the old lease is still valid.
  */
-export function leaseClockAssumptions({ leaseReads, clockDriftPercent }: LeaseOptions): ClockAssumptions | null {
+export function leaseClockAssumptions({
+  leaseReads,
+  clockDriftPercent,
+}: LeaseOptions): ClockAssumptions | null {
   return leaseReads ? { driftPercent: clockDriftPercent, jumps: false } : null;
 }
 

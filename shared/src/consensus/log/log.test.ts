@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   appendEntry,
   bytesBetween,
+  compactionPoint,
   compactTo,
   createLog,
   entryAt,
@@ -11,7 +12,6 @@ import {
   lastPosition,
   positionAt,
   sliceFrom,
-  compactionPoint,
   truncateFrom,
 } from './index.js';
 

@@ -1,4 +1,4 @@
-import { assert, type DiskContents, type Index, type Epoch } from '../../core/index.js';
+import { assert, type DiskContents, type Epoch, type Index } from '../../core/index.js';
 
 /**
  * An in-memory log that holds the entries after `offset`. A snapshot covers the earlier ones. `epochRuns` is
@@ -77,14 +77,20 @@ export function truncateFrom(log: AnyLog, index: Index): void {
 }
 
 /** Discards the entries up to and including `index`, which a snapshot now covers. */
-export function compactTo<Position>(log: Log<Position, Position>, index: Index, offsetPosition: Position): void {
+export function compactTo<Position>(
+  log: Log<Position, Position>,
+  index: Index,
+  offsetPosition: Position,
+): void {
   assert(index >= log.offset && index <= lastIndex(log), 'the compaction index is within the log');
   log.entries.splice(0, index - log.offset);
   log.sizes.splice(0, index - log.offset);
   log.offset = index;
   log.offsetPosition = offsetPosition;
   const { epochRuns } = log;
-  const firstRetained = epochRuns.findIndex((_, i) => (epochRuns[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1);
+  const firstRetained = epochRuns.findIndex(
+    (_, i) => (epochRuns[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1,
+  );
   epochRuns.splice(0, firstRetained < 0 ? epochRuns.length : firstRetained);
   if (epochRuns[0] !== undefined) epochRuns[0][0] = index + 1;
 }
@@ -93,7 +99,11 @@ export function compactTo<Position>(log: Log<Position, Position>, index: Index, 
  * Discards the whole log and restarts it after `offset`. Used when an installed snapshot conflicts with the
  * log.
  */
-export function resetTo<Position>(log: Log<Position, Position>, offset: Index, offsetPosition: Position): void {
+export function resetTo<Position>(
+  log: Log<Position, Position>,
+  offset: Index,
+  offsetPosition: Position,
+): void {
   log.offset = offset;
   log.offsetPosition = offsetPosition;
   log.entries.length = 0;

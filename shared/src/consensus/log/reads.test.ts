@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { startReadRound, createLeaderRequests, completeReadRound } from './index.js';
+import { completeReadRound, createLeaderRequests, startReadRound } from './index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 

@@ -2,7 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { maxCounter } from '../../core/index.js';
 import { bytes, sentMessages } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
-import { accept, accepted, electedLeader, heartbeat, formatLines, requests, TestServer, to } from './testing/server.js';
+import {
+  accept,
+  accepted,
+  electedLeader,
+  formatLines,
+  heartbeat,
+  requests,
+  TestServer,
+  to,
+} from './testing/server.js';
 
 const prepare = (ballot: number, after = 0): MultiPaxosMessage => ({ type: 'prepare', ballot, after });
 

@@ -1,12 +1,12 @@
-import { admitJump, type NodeId, nextInt, note, type Epoch, addDiskOp } from '../../core/index.js';
-import { respondRetryToAll, notifyLocalClientOfLeader } from '../client/index.js';
+import { addDiskOp, admitJump, type Epoch, type NodeId, nextInt, note } from '../../core/index.js';
+import { notifyLocalClientOfLeader, respondRetryToAll } from '../client/index.js';
 import {
+  ballotOwner,
   grantLease,
   lastIndex,
-  ballotOwner,
-  sendWhenDurable,
   recordLeaderSpeed,
   type Speed,
+  sendWhenDurable,
   writeHardState,
 } from '../log/index.js';
 import { fetchMissing, learnFromAccepted } from './learner.js';
@@ -100,7 +100,8 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
     }
     count += 1;
   }
-  if (count > 0) sendWhenDurable(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
+  if (count > 0)
+    sendWhenDurable(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
 }
 
 export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void {
@@ -161,7 +162,8 @@ const maxBackoffDoublings = 4;
 /** Restarts the election timer with a random timeout, so that two servers rarely start phase 1 together. */
 export function resetElectionTimer(step: Step): void {
   const { random, options, failedBallots } = step.state;
-  const maxTimeoutMs = options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, failedBallots - 1), maxBackoffDoublings);
+  const maxTimeoutMs =
+    options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, failedBallots - 1), maxBackoffDoublings);
   const afterMs = nextInt(random, options.electionTimeoutMinMs, maxTimeoutMs);
   step.effects.push({ type: 'setTimer', timer: electionTimer, afterMs });
 }

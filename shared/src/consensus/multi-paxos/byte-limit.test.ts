@@ -37,7 +37,13 @@ describe('an acceptor at its byte limit', () => {
 
   test('reuses the space that a smaller replacement frees', () => {
     const values = [null, mebibyte, mebibyte];
-    const replies = fullAcceptor(1).receive('c', { type: 'accept', ballot: 3, slot: 8, values, chosenIndex: 0 });
+    const replies = fullAcceptor(1).receive('c', {
+      type: 'accept',
+      ballot: 3,
+      slot: 8,
+      values,
+      chosenIndex: 0,
+    });
     expect(replies).toEqual([['c', accepted(3, 8, 2)]]);
   });
 

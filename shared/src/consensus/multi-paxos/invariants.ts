@@ -3,23 +3,23 @@ import {
   completeWrites,
   createDiskMirror,
   type DiskMirror,
+  durableValueAfter,
   type Effect,
+  type Epoch,
   equalBytes,
   type Index,
   type InvariantChecker,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Epoch,
   type Violation,
-  durableValueAfter,
   type WriteId,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
 import type { MultiPaxosMessage, Proposal, SlotProposal, Value } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
-import { type InvariantName, invariants } from './rules.js';
 import { isSlotKey, type MultiPaxosState, promisedKey, slotKey } from './state.js';
 
 type NodeHistory = {
@@ -140,8 +140,12 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
       const { type, ballot } = message;
       if (type === 'promise' || type === 'accepted' || type === 'heard' || type === 'prepare') {
         if (promised < ballot)
-          return ['promise-needs-disk', `${type} of ballot ${ballot} is sent with ballot ${promised} on disk`];
-        if (ballot < currentPromise) return ['promise-kept', `${type} of ballot ${ballot}, after ${currentPromise} was promised`];
+          return [
+            'promise-needs-disk',
+            `${type} of ballot ${ballot} is sent with ballot ${promised} on disk`,
+          ];
+        if (ballot < currentPromise)
+          return ['promise-kept', `${type} of ballot ${ballot}, after ${currentPromise} was promised`];
       }
       if (type === 'prepare') {
         if (ballot <= history.begun.ballot && incarnation !== history.begun.incarnation)
@@ -164,7 +168,9 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     for (let at = slot; at < slot + count; at += 1) {
       // A chosen slot cannot change, so its proposal need not still be on disk.
       if (this.#chosen.has(at) || at <= this.#prunedIndex) continue;
-      const held = durableValueAfter(mirror, after, slotKey(at, this.#options.window)) as SlotProposal | undefined;
+      const held = durableValueAfter(mirror, after, slotKey(at, this.#options.window)) as
+        | SlotProposal
+        | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
         return ['promise-needs-disk', `slot ${at} is acknowledged in ballot ${ballot} before it is on disk`];
     }
@@ -268,7 +274,10 @@ function checkPromise(history: NodeHistory, { promised, accepted }: MultiPaxosSt
     return ['promise-kept', `${promised} after ${history.promised} was promised`];
   const above = Object.entries(accepted).find(([, { ballot }]) => ballot > promised);
   if (above === undefined) return null;
-  return ['promise-kept', `slot ${above[0]} is accepted in ballot ${above[1].ballot}, above the promised ballot`];
+  return [
+    'promise-kept',
+    `slot ${above[0]} is accepted in ballot ${above[1].ballot}, above the promised ballot`,
+  ];
 }
 
 function checkIndexes(history: NodeHistory, state: MultiPaxosState): Finding | null {

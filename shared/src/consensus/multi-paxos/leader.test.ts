@@ -6,8 +6,8 @@ import { maxOpenBytes } from './state.js';
 import {
   accepted,
   electedLeader,
-  heartbeat,
   formatLines,
+  heartbeat,
   promise,
   requests,
   type SentMessages,
@@ -112,7 +112,10 @@ describe('flow control', () => {
     const a = electedLeader();
     const write = (client: string, size: number) => {
       const large = [{ request: 1, mode: 'write', body: new Uint8Array(size) }] as const;
-      return slotsSent('b', sentMessages(a.deliver(client, { ...requests('write', 1), client, requests: large })));
+      return slotsSent(
+        'b',
+        sentMessages(a.deliver(client, { ...requests('write', 1), client, requests: large })),
+      );
     };
     expect([write('u', maxOpenBytes - 1), write('v', 1), write('w', 1)]).toEqual([[[1]], [[2]], []]);
     for (const voter of ['b', 'c']) a.deliver(voter, accepted(1, 1));
@@ -178,15 +181,18 @@ describe('the heartbeat timer', () => {
     ]);
   });
 
-  test.each([heartbeatAck(0), accepted(1, 1)])('does not depose a leader within an election timeout of a $type response', (message) => {
-    const a = electedLeader();
-    a.nowMs += 200;
-    a.receive('b', message);
-    a.fireAndSettle('heartbeat', 300);
-    expect(a.state.role.name).toBe('leading');
-    a.fireAndSettle('heartbeat', 1);
-    expect(a.state.role.name).toBe('acceptor');
-  });
+  test.each([heartbeatAck(0), accepted(1, 1)])(
+    'does not depose a leader within an election timeout of a $type response',
+    (message) => {
+      const a = electedLeader();
+      a.nowMs += 200;
+      a.receive('b', message);
+      a.fireAndSettle('heartbeat', 300);
+      expect(a.state.role.name).toBe('leading');
+      a.fireAndSettle('heartbeat', 1);
+      expect(a.state.role.name).toBe('acceptor');
+    },
+  );
 });
 
 describe('a read without a lease', () => {
@@ -202,7 +208,9 @@ describe('a read without a lease', () => {
       ['b', heartbeat(1, 1, 1)],
       ['c', heartbeat(1, 1, 1)],
     ]);
-    expect(formatLines(a.deliver('b', heartbeatAck(1)))).toEqual(['query, query 1, operation "r", atIndex 1']);
+    expect(formatLines(a.deliver('b', heartbeatAck(1)))).toEqual([
+      'query, query 1, operation "r", atIndex 1',
+    ]);
     expect(formatLines(a.step({ type: 'queried', query: 1, index: 1, result: bytes('v') }))).toEqual([
       'z/client <- clientResponses, leader a, applied 0, responses [{request 2, status ok, result "v"}]',
     ]);
@@ -235,7 +243,9 @@ describe('a read without a lease', () => {
       'b <- heartbeat, ballot 1, chosenIndex 0, round 2',
       'c <- heartbeat, ballot 1, chosenIndex 0, round 2',
     ]);
-    expect(queries(a.deliver('b', heartbeatAck(2)))).toEqual(['query, query 2, operation "second", atIndex 0']);
+    expect(queries(a.deliver('b', heartbeatAck(2)))).toEqual([
+      'query, query 2, operation "second", atIndex 0',
+    ]);
   });
 
   test('waits until every slot recovered in phase 1 is chosen', () => {

@@ -1,17 +1,16 @@
 import { type Index, majority, type NodeId } from '../../core/index.js';
 import {
-  respondRetry,
+  acceptClientRequests,
   type ClientRequest,
   type ClientRequests,
   maxHops,
-  type PendingRead,
-  acceptClientRequests,
   notifyLocalClientOfLeader,
+  type PendingRead,
+  respondRetry,
   trackWrites,
 } from '../client/index.js';
 import {
   announceSpeed,
-  startReadRound,
   canReadByLease,
   completeReadRound,
   extendLease,
@@ -19,10 +18,11 @@ import {
   leaseMs,
   queryByLease,
   recordRoundStart,
+  startReadRound,
 } from '../log/index.js';
 import { resetElectionTimer, stepDown } from './acceptor.js';
 import { appendChosen, applyChosen } from './learner.js';
-import { type Accepted, type HeartbeatAck, valueSize, type Value } from './messages.js';
+import { type Accepted, type HeartbeatAck, type Value, valueSize } from './messages.js';
 import { heartbeatTimer, type LeadingRole, maxOpenBytes, type Step, send } from './state.js';
 
 /**
@@ -195,13 +195,23 @@ function firstBatch({ state }: Step, { open }: LeadingRole, slots: readonly Inde
   return end < 0 ? slots : slots.slice(0, end);
 }
 
-export function onHeartbeatAck(step: Step, role: LeadingRole, from: NodeId, { ballot, round }: HeartbeatAck): void {
+export function onHeartbeatAck(
+  step: Step,
+  role: LeadingRole,
+  from: NodeId,
+  { ballot, round }: HeartbeatAck,
+): void {
   if (ballot !== role.ballot) return;
   recordResponse(step, role, from, Math.min(round, role.round));
   confirmRound(step, role);
 }
 
-function recordResponse({ state, now }: Step, { lastResponses }: LeadingRole, from: NodeId, round: number): void {
+function recordResponse(
+  { state, now }: Step,
+  { lastResponses }: LeadingRole,
+  from: NodeId,
+  round: number,
+): void {
   if (from === state.self) return;
   lastResponses[from] = { at: now, round: Math.max(round, lastResponses[from]?.round ?? 0) };
 }

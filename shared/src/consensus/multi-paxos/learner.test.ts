@@ -3,7 +3,7 @@ import { emptyDisk } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { observe } from './observe.js';
-import { accept, heartbeat, formatLines, promise, TestServer, to } from './testing/server.js';
+import { accept, formatLines, heartbeat, promise, TestServer, to } from './testing/server.js';
 
 const fetch = (from: number): MultiPaxosMessage => ({ type: 'fetch', from });
 const learn = (

@@ -1,17 +1,17 @@
-import { assert, type Index, type NodeId, type Epoch } from '../../core/index.js';
+import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
 import {
   appendEntry,
   type CommittedEntry,
   commitEntries,
   compactTo,
+  completeSnapshot,
   lastIndex,
   lastPosition,
   positionAt,
   resetTo,
-  completeSnapshot,
+  resetToSnapshot,
   sliceFrom,
   snapshotIfDue,
-  resetToSnapshot,
   writeEntry,
 } from '../log/index.js';
 import { type Fetch, type Learn, type Proposal, type SnapshotMessage, valueSize } from './messages.js';

@@ -22,7 +22,8 @@ const messages: readonly MultiPaxosMessage[] = [
 
 test.each(messages)('parses $type, and rejects a missing, extra or malformed field', (message) => {
   expect(parseMessage(message)).toEqual(message);
-  for (const malformed of malformedVariants(message)) expect(() => parseMessage(malformed)).toThrow(MessageError);
+  for (const malformed of malformedVariants(message))
+    expect(() => parseMessage(malformed)).toThrow(MessageError);
 });
 
 test.each([

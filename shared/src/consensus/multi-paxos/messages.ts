@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { CounterSchema, type Index, createMessageParser, type Epoch } from '../../core/index.js';
+import { CounterSchema, createMessageParser, type Epoch, type Index } from '../../core/index.js';
 import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
 import { type Speed, speedSchema } from '../log/index.js';
 import { maxValuesPerMessage } from './options.js';
@@ -122,7 +122,12 @@ export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos'
     values: v.pipe(v.array(value), v.minLength(1), v.maxLength(maxValuesPerMessage)),
     chosenIndex: number,
   }),
-  accepted: v.strictObject({ type: v.literal('accepted'), ballot: positiveCounter, slot: positiveCounter, count: positiveCounter }),
+  accepted: v.strictObject({
+    type: v.literal('accepted'),
+    ballot: positiveCounter,
+    slot: positiveCounter,
+    count: positiveCounter,
+  }),
   heartbeat: v.strictObject({
     type: v.literal('heartbeat'),
     ballot: positiveCounter,

@@ -168,7 +168,9 @@ describe('an acceptor', () => {
   test('rejects a Prepare below its promised ballot', () => {
     const a = new TestServer();
     a.nowMs += 150;
-    expect(a.receive('b', { type: 'prepare', ballot: 5, after: 0 })).toMatchObject([['b', { type: 'promise' }]]);
+    expect(a.receive('b', { type: 'prepare', ballot: 5, after: 0 })).toMatchObject([
+      ['b', { type: 'promise' }],
+    ]);
     expect(a.receive('c', { type: 'prepare', ballot: 3, after: 0 })).toEqual([
       ['c', { type: 'refused', ballot: 3, promised: 5 }],
     ]);
@@ -191,7 +193,9 @@ describe('an acceptor', () => {
     a.receive('c', accept(3, 1, 'y'));
     a.restart('b', 'c');
     a.nowMs += 150;
-    expect(a.receive('b', accept(2, 2, 'late'))).toEqual([['b', { type: 'refused', ballot: 2, promised: 3 }]]);
+    expect(a.receive('b', accept(2, 2, 'late'))).toEqual([
+      ['b', { type: 'refused', ballot: 2, promised: 3 }],
+    ]);
     const [replies] = to('c', a.receive('c', { type: 'prepare', ballot: 6, after: 0 }));
     expect(replies).toMatchObject({
       type: 'promise',

@@ -1,12 +1,12 @@
 import {
+  type ApplyResult,
   type Effect,
   type NodeId,
-  type ApplyResult,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { respondToApplied, respondToQuery, isAuthorizedRequest } from '../client/index.js';
+import { isAuthorizedRequest, respondToApplied, respondToQuery } from '../client/index.js';
 import { changeSpeed, endLease, markDurable, recordApplied, waitOutLease } from '../log/index.js';
 import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
 import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
@@ -21,7 +21,7 @@ import {
 } from './learner.js';
 import { onLeaderLinkDown } from './lease.js';
 import type { MultiPaxosMessage, ServerMessage } from './messages.js';
-import { observe, leadershipStatus } from './observe.js';
+import { leadershipStatus, observe } from './observe.js';
 import type { MultiPaxosOptions } from './options.js';
 import { leadIfPromised, onPromise, onRefused, startBallot } from './proposer.js';
 import { recover } from './recovery.js';
@@ -82,7 +82,11 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       state.installing = null;
       return;
     case 'snapshotSent':
-      state.snapshotRecipients.splice(0, state.snapshotRecipients.length, ...state.snapshotRecipients.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
       return;
     // Requests arrive as messages from the client Process.
     default:

@@ -1,4 +1,10 @@
-import { type LeaseStatus, majority, type Observation, type LeadershipStatus, maxObservedSlots } from '../../core/index.js';
+import {
+  type LeadershipStatus,
+  type LeaseStatus,
+  majority,
+  maxObservedSlots,
+  type Observation,
+} from '../../core/index.js';
 import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import type { MultiPaxosState } from './state.js';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { sampleOptions, parseOptions } from './options.js';
+import { parseOptions, sampleOptions } from './options.js';
 
 test('the README lists each option with its default and its range', () => {
   const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));

@@ -1,5 +1,17 @@
-import { nextChance, nextInt, OptionsError, parseNamedOptions, pick, type RandomState } from '../../core/index.js';
-import { type ClientOptions, checkClientOptions, clientOptionSpecs, sampleClientOptions } from '../client/index.js';
+import {
+  nextChance,
+  nextInt,
+  OptionsError,
+  parseNamedOptions,
+  pick,
+  type RandomState,
+} from '../../core/index.js';
+import {
+  type ClientOptions,
+  checkClientOptions,
+  clientOptionSpecs,
+  sampleClientOptions,
+} from '../client/index.js';
 
 /** Hard limit on the number of values in one message. */
 export const maxValuesPerMessage = 4_096;

@@ -1,8 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { maxCounter, emptyDisk } from '../../core/index.js';
+import { emptyDisk, maxCounter } from '../../core/index.js';
 import { bytes } from '../../testing/index.js';
 import type { MultiPaxosMessage, SlotProposal } from './messages.js';
-import { accept, accepted, electedLeader, heartbeat, formatLines, promise, TestServer, to } from './testing/server.js';
+import {
+  accept,
+  accepted,
+  electedLeader,
+  formatLines,
+  heartbeat,
+  promise,
+  TestServer,
+  to,
+} from './testing/server.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
 const proposal = (slot: number, ballot: number, text: string): SlotProposal => ({
@@ -125,7 +134,9 @@ describe('promises', () => {
   test('yield a no-op that was accepted at a higher ballot than a value', () => {
     const a = candidate({}, five);
     a.receive('b', promise(6, 0, [{ slot: 1, ballot: 3, value: null }]));
-    expect(to('b', a.receive('c', promise(6, 0, [proposal(1, 2, 'old')])))).toMatchObject([{ values: [null] }]);
+    expect(to('b', a.receive('c', promise(6, 0, [proposal(1, 2, 'old')])))).toMatchObject([
+      { values: [null] },
+    ]);
   });
 
   test('include the values that the candidate itself accepted', () => {
@@ -146,7 +157,10 @@ describe('promises', () => {
   test('in several parts extend the election, and a duplicate part changes nothing', () => {
     const a = candidate();
     const part = partial(4, ...[1, 2, 3].map((slot) => proposal(slot, 2, 'x')));
-    expect(formatLines(a.deliver('b', part))).toEqual(['b <- prepare, ballot 4, after 3', 'election timer reset']);
+    expect(formatLines(a.deliver('b', part))).toEqual([
+      'b <- prepare, ballot 4, after 3',
+      'election timer reset',
+    ]);
     expect(a.deliver('b', part)).toEqual([]);
   });
 

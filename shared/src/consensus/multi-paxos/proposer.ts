@@ -1,12 +1,12 @@
 import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
 import {
-  nextBallot,
-  createLease,
   createLeaderRequests,
+  createLease,
   lastIndex,
+  nextBallot,
   noGrant,
-  sendWhenDurable,
   recordLeaderSpeed,
+  sendWhenDurable,
 } from '../log/index.js';
 import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';

@@ -2,12 +2,12 @@ import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { canReadByLease, leaseClockAssumptions, leaseReadNote } from '../log/index.js';
 import { describe } from './describe.js';
-import { manifest } from './facts.js';
-import { mutator } from './forge.js';
 import { MultiPaxosChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { type MultiPaxosMessage, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
-import { sampleOptions, type MultiPaxosOptions } from './options.js';
+import { mutator } from './mutator.js';
+import { type MultiPaxosOptions, sampleOptions } from './options.js';
 import { isSlotKey, type MultiPaxosState } from './state.js';
 
 const senders: Senders<MultiPaxosMessage> = {

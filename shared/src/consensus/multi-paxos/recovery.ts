@@ -5,8 +5,8 @@ import {
   lastIndex,
   recoverLeaderSpeed,
   resetTo,
-  restoreEntries,
   resetToSnapshot,
+  restoreEntries,
 } from '../log/index.js';
 import { entrySize } from './learner.js';
 import { proposalSchema, slotProposalSchema } from './messages.js';

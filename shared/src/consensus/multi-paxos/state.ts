@@ -1,11 +1,11 @@
 import {
   assert,
+  type Epoch,
   type Index,
   type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Epoch,
   seedRandom,
   type WritingStepContext,
 } from '../../core/index.js';
@@ -16,10 +16,10 @@ import {
   createLeaseState,
   createLog,
   type Durability,
+  type LeaderRequests,
   type Lease,
   type LeaseState,
   type Log,
-  type LeaderRequests,
 } from '../log/index.js';
 import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, Value } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';

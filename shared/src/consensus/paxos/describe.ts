@@ -36,6 +36,9 @@ export function describe(message: PaxosMessage): MessageInfo {
   }
 }
 
-function describeProposal({ ballot: epoch, value: { by, payload: bytes } }: Proposal): Omit<MessageInfo, 'kind'> {
+function describeProposal({
+  ballot: epoch,
+  value: { by, payload: bytes },
+}: Proposal): Omit<MessageInfo, 'kind'> {
   return { epoch, entries: 1, summary: { ballot: epoch, by, bytes: bytes.length } };
 }

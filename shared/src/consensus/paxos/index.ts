@@ -1,4 +1,4 @@
-export { manifest as paxosFacts } from './facts.js';
+export { manifest as paxosFacts } from './manifest.js';
 export type { PaxosMessage, Value } from './messages.js';
 export type { PaxosOptions } from './options.js';
 export { paxos } from './protocol.js';

@@ -1,18 +1,18 @@
 import {
   type Effect,
+  type Epoch,
   type InvariantChecker,
   isDelivery,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Epoch,
   type Violation,
   type WriteId,
 } from '../../core/index.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
 import type { Accept, Accepted, PaxosMessage, Prepare, PromiseMessage, Proposal, Value } from './messages.js';
 import type { PaxosOptions } from './options.js';
 import { assignRoles } from './roles.js';
-import { type InvariantName, invariants } from './rules.js';
 import type { PaxosState } from './state.js';
 import { decodeDecision, valueId } from './value.js';
 
@@ -160,10 +160,18 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const isNew = !member.votes.has(ballot);
     const before = member.votes.get(ballot) ?? name;
     if (before !== name)
-      return violationOf('one-value-a-ballot', node, `it accepts ${name} in ballot ${ballot} after accepting ${before}`);
+      return violationOf(
+        'one-value-a-ballot',
+        node,
+        `it accepts ${name} in ballot ${ballot} after accepting ${before}`,
+      );
     member.votes.set(ballot, name);
     if (isNew && ballot < member.promised)
-      return violationOf('promise-kept', node, `it accepts ballot ${ballot} after it promised ${member.promised}`);
+      return violationOf(
+        'promise-kept',
+        node,
+        `it accepts ballot ${ballot} after it promised ${member.promised}`,
+      );
     return this.#checkChosen(node, ballot, name);
   }
 
@@ -181,7 +189,9 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
         node,
         `its vote makes ${value} chosen, although ${[...this.#chosen][0]} was already chosen`,
       );
-    return this.#submitted.has(value) ? null : violationOf('chosen-was-proposed', node, `no user proposed ${value}`);
+    return this.#submitted.has(value)
+      ? null
+      : violationOf('chosen-was-proposed', node, `no user proposed ${value}`);
   }
 
   /**
@@ -218,7 +228,11 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
     const name = valueId(value);
     this.#learned ??= name;
     if (this.#learned !== name)
-      return violationOf('one-value-chosen', node, `it learns ${name}, but another node has learned ${this.#learned}`);
+      return violationOf(
+        'one-value-chosen',
+        node,
+        `it learns ${name}, but another node has learned ${this.#learned}`,
+      );
     return this.#chosen.has(name) || this.#mayBeChosen(name)
       ? null
       : violationOf('learned-is-chosen', node, `it learns ${name}, which is not chosen`);
@@ -263,7 +277,11 @@ export class PaxosChecker implements InvariantChecker<PaxosState, PaxosMessage> 
  * Returns the latest write known to be durable. A node's message to itself proves that its write is durable,
  * even before the `persisted` event.
  */
-function lastDurableWrite(node: NodeId, { waiting, durable }: NodeHistory, event: ProcessEvent<PaxosMessage>): WriteId {
+function lastDurableWrite(
+  node: NodeId,
+  { waiting, durable }: NodeHistory,
+  event: ProcessEvent<PaxosMessage>,
+): WriteId {
   if (event.type === 'persisted') return event.write;
   if (event.type !== 'deliver' || event.from !== node) return durable;
   const { message } = event;

@@ -4,7 +4,7 @@ import type { Accepted, Chosen, Proposal, Value } from './messages.js';
 import { endBallot, startBallot } from './proposer.js';
 import { replyToAll } from './requests.js';
 import { type Step, send, write } from './step.js';
-import { valueId, summarizeValue } from './value.js';
+import { summarizeValue, valueId } from './value.js';
 
 export const chosenKey = 'chosen';
 export const askTimer = 'ask';

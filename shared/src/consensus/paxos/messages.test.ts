@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maxCounter, MessageError } from '../../core/index.js';
+import { MessageError, maxCounter } from '../../core/index.js';
 import { bytes, malformedVariants } from '../../testing/index.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
 import { maxValueBytesLimit } from './options.js';
@@ -22,25 +22,22 @@ test.each(messages)('parses a valid $type message unchanged', (message) => {
   expect(parseMessage(message)).toEqual(message);
 });
 
-test.each(messages)(
-  'rejects a $type message with a missing, extra or invalid field',
-  (message) => {
-    const fields = Object.keys(message).filter((field) => field !== 'type');
-    const changed = [
-      ...malformedVariants(message),
-      ...fields
-        .filter((field) => field !== 'value' && field !== 'accepted')
-        .map((field) => ({ ...message, [field]: 0 })),
-      ...('value' in message
-        ? [
-            { ...message, value: { by: 'b', payload: new Uint8Array(maxValueBytesLimit + 1) } },
-            { ...message, value: {} },
-          ]
-        : []),
-    ];
-    for (const each of changed) expect(() => parseMessage(each)).toThrow(MessageError);
-  },
-);
+test.each(messages)('rejects a $type message with a missing, extra or invalid field', (message) => {
+  const fields = Object.keys(message).filter((field) => field !== 'type');
+  const changed = [
+    ...malformedVariants(message),
+    ...fields
+      .filter((field) => field !== 'value' && field !== 'accepted')
+      .map((field) => ({ ...message, [field]: 0 })),
+    ...('value' in message
+      ? [
+          { ...message, value: { by: 'b', payload: new Uint8Array(maxValueBytesLimit + 1) } },
+          { ...message, value: {} },
+        ]
+      : []),
+  ];
+  for (const each of changed) expect(() => parseMessage(each)).toThrow(MessageError);
+});
 
 test('accepts a value of the maximum configurable size', () => {
   const largest = { by: 'b', payload: new Uint8Array(maxValueBytesLimit) };

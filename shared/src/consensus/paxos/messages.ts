@@ -1,5 +1,11 @@
 import * as v from 'valibot';
-import { CounterSchema, createMessageParser, type NodeId, NodeNameSchema, type Epoch } from '../../core/index.js';
+import {
+  CounterSchema,
+  createMessageParser,
+  type Epoch,
+  type NodeId,
+  NodeNameSchema,
+} from '../../core/index.js';
 import { maxValueBytesLimit } from './options.js';
 
 /** A value that can be chosen: a payload and the node whose user submitted it. */

@@ -1,4 +1,10 @@
-import { majority, type NodeId, emptyLogObservation, type Observation, type LeadershipStatus } from '../../core/index.js';
+import {
+  emptyLogObservation,
+  type LeadershipStatus,
+  majority,
+  type NodeId,
+  type Observation,
+} from '../../core/index.js';
 import type { Proposal } from './messages.js';
 import type { PaxosState } from './state.js';
 import { summarizeValue } from './value.js';
@@ -57,7 +63,11 @@ const digestPrefixLength = 8;
 function proposalDetail(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
   if (proposal === null) return {};
   const { value, by, digest } = summarizeValue(proposal.value);
-  return { [`${what}Value`]: value, [`${what}By`]: by, [`${what}Digest`]: digest.slice(0, digestPrefixLength) };
+  return {
+    [`${what}Value`]: value,
+    [`${what}By`]: by,
+    [`${what}Digest`]: digest.slice(0, digestPrefixLength),
+  };
 }
 
 /** Returns the highest ballot that the node has promised, started or learned from. It never decreases. */

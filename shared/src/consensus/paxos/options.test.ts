@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { defaultOptions, sampleOptions, parseOptions } from './options.js';
+import { defaultOptions, parseOptions, sampleOptions } from './options.js';
 import { assignRoles } from './roles.js';
 
 test('the README lists each option with its default and range', () => {

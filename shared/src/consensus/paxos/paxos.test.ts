@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { maxCounter, emptyDisk, maxJump } from '../../core/index.js';
+import { emptyDisk, maxCounter, maxJump } from '../../core/index.js';
 import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
 import type { PaxosMessage, Proposal, Value } from './messages.js';
 import { leadershipStatus } from './observe.js';
@@ -14,7 +14,10 @@ const blue: Value = { by: 'c', payload: bytes('blue') };
 
 /** Creates node `a`. Its ballots are 1, 4, 7 among the default three voters, and 1, 6, 11 among five. */
 function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
-  return new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, { options: parseOptions(options), voters });
+  return new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, {
+    options: parseOptions(options),
+    voters,
+  });
 }
 
 function typesTo(effects: ReturnType<typeof sentMessages<PaxosMessage>>, to: string): string[] {
@@ -197,7 +200,9 @@ describe('a learner', () => {
     expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
     // A delayed message from an older ballot is ignored.
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
   test('keeps each acceptor’s highest ballot when an older Accepted arrives late', () => {
@@ -207,7 +212,9 @@ describe('a learner', () => {
       for (const node of ['b', 'c'])
         a.deliver(node, { type: 'accepted', ballot, value: ballot === 7 ? red : blue });
     }
-    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
   test('does not count an acceptance of a different value in the same ballot', () => {
@@ -216,15 +223,21 @@ describe('a learner', () => {
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
     expect(deliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual([]);
-    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
   test('delivers the chosen value once and sends it to learners that ask', () => {
     const a = createNode();
     a.start('b', 'c');
-    expect(deliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(deliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual([
+      'b/1 red',
+    ]);
     expect(a.deliver('c', { type: 'chosen', ballot: 2, value: red })).toEqual([]);
-    expect(sentMessages(a.deliver('c', { type: 'ask' }))).toEqual([['c', { type: 'chosen', ballot: 2, value: red }]]);
+    expect(sentMessages(a.deliver('c', { type: 'ask' }))).toEqual([
+      ['c', { type: 'chosen', ballot: 2, value: red }],
+    ]);
   });
 });
 

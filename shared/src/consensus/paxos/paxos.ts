@@ -2,11 +2,18 @@ import { type Effect, type NodeId, type Process, type ProcessEvent, unreachable 
 import { onAccept, onPrepare } from './acceptor.js';
 import { askTimer, onAccepted, onAsk, onAskTimeout, onChosen, sendChosen } from './learner.js';
 import type { PaxosMessage, Value } from './messages.js';
-import { observe, leadershipStatus } from './observe.js';
+import { leadershipStatus, observe } from './observe.js';
 import type { PaxosOptions } from './options.js';
-import { sendToAcceptor, ballotTimer, onBallotTimeout, onPromise, onRefused, proposeValue } from './proposer.js';
+import {
+  ballotTimer,
+  onBallotTimeout,
+  onPromise,
+  onRefused,
+  proposeValue,
+  sendToAcceptor,
+} from './proposer.js';
 import { onStart } from './recovery.js';
-import { forwardValue, forwardTimer, onPropose, onRequestTimeout } from './requests.js';
+import { forwardTimer, forwardValue, onPropose, onRequestTimeout } from './requests.js';
 import { createState, type PaxosState } from './state.js';
 import type { Step } from './step.js';
 

@@ -23,7 +23,11 @@ export function proposeValue(step: Step, value: Value): void {
  */
 export function startBallot(step: Step): void {
   const { proposer, acceptor, self, voters } = step.state;
-  const ballot = nextBallot(Math.max(proposer.lastBallot, proposer.highestRejection, acceptor.promised), self, voters);
+  const ballot = nextBallot(
+    Math.max(proposer.lastBallot, proposer.highestRejection, acceptor.promised),
+    self,
+    voters,
+  );
   if (ballot === null) {
     // Only a Byzantine node can exhaust the ballot numbers.
     note(step, 'no-ballot-left', { highestRejection: proposer.highestRejection });

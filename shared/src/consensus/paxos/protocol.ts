@@ -1,10 +1,10 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { describe } from './describe.js';
-import { manifest } from './facts.js';
-import { mutator } from './forge.js';
 import { PaxosChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { sampleOptions, type PaxosOptions } from './options.js';
+import { mutator } from './mutator.js';
+import { type PaxosOptions, sampleOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 

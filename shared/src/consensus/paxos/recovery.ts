@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskContents } from '../../core/index.js';
 import { acceptorKey } from './acceptor.js';
-import { scheduleAsk, chosenKey, deliveryOf } from './learner.js';
+import { chosenKey, deliveryOf, scheduleAsk } from './learner.js';
 import { proposalSchema } from './messages.js';
 import { proposerKey } from './proposer.js';
 import type { Step } from './step.js';

@@ -1,16 +1,16 @@
 import {
+  type Epoch,
   type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Epoch,
   type RequestId,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
 import type { Proposal, Value } from './messages.js';
 import type { PaxosOptions } from './options.js';
-import { type PaxosRoles, assignRoles } from './roles.js';
+import { assignRoles, type PaxosRoles } from './roles.js';
 
 /** An acceptor's persistent state. It is written to disk before any message reveals it. */
 export type Acceptor = {

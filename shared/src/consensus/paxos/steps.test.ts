@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Effect, emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { bytes, ProcessHarness, formatEffects } from '../../testing/index.js';
+import { bytes, formatEffects, ProcessHarness } from '../../testing/index.js';
 import type { PaxosMessage, Value } from './messages.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
@@ -10,7 +10,10 @@ import { encodeDecision } from './value.js';
 
 type Server = ProcessHarness<PaxosState, PaxosMessage>;
 /** An action on a server, and all the effects that it is expected to produce. */
-type Case = readonly [action: (a: Server) => readonly Effect<PaxosMessage>[], expectedEffects: readonly string[]];
+type Case = readonly [
+  action: (a: Server) => readonly Effect<PaxosMessage>[],
+  expectedEffects: readonly string[],
+];
 
 const red: Value = { by: 'b', payload: bytes('red') };
 const own: Value = { by: 'a', payload: bytes('own') };
@@ -366,7 +369,9 @@ test('a non-voter forwards its user’s value, and voters ignore its protocol me
   runCases(tab, [[up('f'), []]]);
   voter.deliver('b', { type: 'chosen', ballot: 2, value: red });
   const late = { by: 'tab', payload: bytes('late') };
-  runCases(voter, [[deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]]]);
+  runCases(voter, [
+    [deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]],
+  ]);
 });
 
 test('times out each request at its own deadline, and refuses reads and control requests', () => {

@@ -4,11 +4,11 @@ import type { Batch, PbftMessage } from './messages.js';
 import { createStatusMessage } from './status.js';
 import {
   makeCertificate,
-  newView,
-  prePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
+  newView,
+  prePrepare,
   TestGroup,
   viewChange,
 } from './testing/index.js';
@@ -109,7 +109,9 @@ describe('a missing batch referenced by a NEW-VIEW', () => {
 
   it('is no longer requested after the replica leaves the view', () => {
     const group = entered([1, 2]);
-    expect(createStatusMessage(group.state('r2'))).toMatchObject({ missing: [batchDigest([a]), batchDigest([a])] });
+    expect(createStatusMessage(group.state('r2'))).toMatchObject({
+      missing: [batchDigest([a]), batchDigest([a])],
+    });
     for (const signer of ['r0', 'r1'])
       group.sendFrom('r1', { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
     expect(createStatusMessage(group.state('r2'))).toMatchObject({ view: 3, isActive: false, missing: [] });
@@ -228,7 +230,11 @@ describe('a slot', () => {
     group.sendFrom('r0', prePrepare('r0', 0, 1, batches[0] ?? []), 'r2');
     group.flush('r2');
     for (const from of ['r1', 'r3'])
-      group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, makeProposal(0, 1, batches[0] ?? [])) }, 'r2');
+      group.sendFrom(
+        from,
+        { type: 'prepare', prepare: makePrepare(from, makeProposal(0, 1, batches[0] ?? [])) },
+        'r2',
+      );
     expect(state.slots[1]?.prepared).not.toBeNull();
     // Later views accept other batches in this slot, and none of them prepares. r2 is the primary of some of
     // those views.
@@ -243,7 +249,9 @@ describe('a slot', () => {
       if (view > 0) accepts(view, batch);
     });
     expect(kept()).toEqual([0, 3, 4, 5, 7]);
-    expect(new Set(state.slots[1]?.storedBatches.map(({ place }) => place))).toEqual(new Set([0, 1, 2, 3, 4]));
+    expect(new Set(state.slots[1]?.storedBatches.map(({ place }) => place))).toEqual(
+      new Set([0, 1, 2, 3, 4]),
+    );
     // A batch that is accepted again becomes the newest, and the null request is not stored.
     accepts(8, batches[3] ?? []);
     accepts(9, batches[8] ?? []);

@@ -1,7 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { validateCheckpointProof, createReplicaGroup, validatePreparedCertificate, findCheckpointProof, validateViewChange } from './certificates.js';
+import {
+  createReplicaGroup,
+  findCheckpointProof,
+  validateCheckpointProof,
+  validatePreparedCertificate,
+  validateViewChange,
+} from './certificates.js';
 import type { SignedCheckpoint } from './messages.js';
-import { makeCertificate, makePrepare, makeProposal, makeRequest, makeStatement, viewChange } from './testing/index.js';
+import {
+  makeCertificate,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeStatement,
+  viewChange,
+} from './testing/index.js';
 
 const group = createReplicaGroup(['r0', 'r1', 'r2', 'r3']);
 const bounds = { interval: 4, window: 8 };
@@ -15,11 +28,15 @@ describe('validatePreparedCertificate (section 4.4)', () => {
   it('requires a pre-prepare and enough prepares to form a quorum', () => {
     expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 3)).toBeNull();
     expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1', 'r3'], body), 3)).toBeNull();
-    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0'], body), 3)).toBe('too few prepares');
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0'], body), 3)).toBe(
+      'too few prepares',
+    );
   });
 
   it('rejects a certificate that is not from an earlier view', () => {
-    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 2)).toBe('certificate is not from an earlier view');
+    expect(validatePreparedCertificate(group, makeCertificate('r2', ['r0', 'r1'], body), 2)).toBe(
+      'certificate is not from an earlier view',
+    );
   });
 
   it.each([
@@ -51,20 +68,32 @@ describe('checkpoint proofs (section 4.3)', () => {
     expect(fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1'), checkpointFrom('r2', 8)])).toBe(
       'proof is for a different checkpoint',
     );
-    expect(fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1'), checkpointFrom('r2', 4, other)])).toBe(
-      'proof is for a different checkpoint',
-    );
+    expect(
+      fault(4, digest, [checkpointFrom('r0'), checkpointFrom('r1'), checkpointFrom('r2', 4, other)]),
+    ).toBe('proof is for a different checkpoint');
   });
 
   it('accepts the initial checkpoint only with an empty digest and proof', () => {
     expect(fault(0, '', [])).toBeNull();
     expect(fault(0, digest, [])).toBe('initial checkpoint must have no digest or proof');
-    expect(fault(0, '', [checkpointFrom('r0', 0, '')])).toBe('initial checkpoint must have no digest or proof');
+    expect(fault(0, '', [checkpointFrom('r0', 0, '')])).toBe(
+      'initial checkpoint must have no digest or proof',
+    );
   });
 
   it('builds a proof only from matching statements of distinct replicas', () => {
-    const made = [checkpointFrom('r0'), checkpointFrom('r0'), checkpointFrom('r1', 8), checkpointFrom('r2', 4, other), checkpointFrom('r3')];
-    expect(findCheckpointProof(2, made, 4)).toEqual({ sequence: 4, digest, proof: [checkpointFrom('r0'), checkpointFrom('r3')] });
+    const made = [
+      checkpointFrom('r0'),
+      checkpointFrom('r0'),
+      checkpointFrom('r1', 8),
+      checkpointFrom('r2', 4, other),
+      checkpointFrom('r3'),
+    ];
+    expect(findCheckpointProof(2, made, 4)).toEqual({
+      sequence: 4,
+      digest,
+      proof: [checkpointFrom('r0'), checkpointFrom('r3')],
+    });
     expect(findCheckpointProof(3, made, 4)).toBeNull();
   });
 });

@@ -1,4 +1,4 @@
-import { byzantineQuorum, byzantineFaultsTolerated, type NodeId, type Epoch } from '../../core/index.js';
+import { byzantineFaultsTolerated, byzantineQuorum, type Epoch, type NodeId } from '../../core/index.js';
 import type {
   PreparedCertificate,
   SignedCheckpoint,
@@ -60,7 +60,8 @@ export function validateCheckpointProof(
   interval: number,
   needed: number,
 ): string | null {
-  if (sequence === 0) return proof.length === 0 && digest === '' ? null : 'initial checkpoint must have no digest or proof';
+  if (sequence === 0)
+    return proof.length === 0 && digest === '' ? null : 'initial checkpoint must have no digest or proof';
   if (sequence % interval !== 0) return 'sequence number is not a multiple of the checkpoint interval';
   const signers = new Set<NodeId>();
   for (const { signer, body } of proof) {
@@ -87,7 +88,8 @@ export function validateViewChange(
   let last = stable.sequence;
   for (const certificate of prepared) {
     const { sequence } = certificate.prePrepare.body;
-    if (sequence <= last || sequence > stable.sequence + window) return 'certificates are out of order or outside the window';
+    if (sequence <= last || sequence > stable.sequence + window)
+      return 'certificates are out of order or outside the window';
     last = sequence;
     const problem = validatePreparedCertificate(group, certificate, view);
     if (problem !== null) return problem;

@@ -1,9 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import type { SignedCheckpoint } from './messages.js';
-import { type InFlightMessage, newView, prePrepare, makeRequest, makeStatement, TestGroup, viewChange } from './testing/index.js';
+import {
+  type InFlightMessage,
+  makeRequest,
+  makeStatement,
+  newView,
+  prePrepare,
+  TestGroup,
+  viewChange,
+} from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const lowWatermarks = (group: TestGroup): readonly number[] => all.map((id) => group.state(id).stable.sequence);
+const lowWatermarks = (group: TestGroup): readonly number[] =>
+  all.map((id) => group.state(id).stable.sequence);
 const without =
   (id: string) =>
   ({ from, to }: InFlightMessage): boolean =>
@@ -56,7 +65,8 @@ describe('checkpoints (section 4.3)', () => {
     group.markByzantine('r3');
     group.orderRequests(4, 'r0', without('r2'));
     const wrongCheckpoint = makeStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    for (let i = 0; i < 3; i++) group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');
+    for (let i = 0; i < 3; i++)
+      group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');
     expect(group.state('r0').stable.sequence).toBe(0);
     group.advanceTime(3_000);
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
@@ -67,7 +77,11 @@ describe('checkpoints (section 4.3)', () => {
     group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
       const body = { sequence: 4 * i, digest: 'f'.repeat(64) };
-      group.sendFrom('r3', { type: 'checkpoint', checkpoints: [makeStatement('r3', 'checkpoint', body)] }, 'r1');
+      group.sendFrom(
+        'r3',
+        { type: 'checkpoint', checkpoints: [makeStatement('r3', 'checkpoint', body)] },
+        'r1',
+      );
     }
     expect(group.state('r1').checkpoints['r3']).toHaveLength(2);
     expect(group.state('r1').stable.sequence).toBe(0);
@@ -129,7 +143,13 @@ describe('CHECKPOINT statements from other replicas', () => {
 
   it('ignores statements from non-replicas and for sequence numbers that are not checkpoints', () => {
     const group = new TestGroup();
-    sendCheckpoints(group, checkpointFrom('r3', 3), checkpointFrom('x', 4), checkpointFrom('r1', 4), checkpointFrom('r2', 8));
+    sendCheckpoints(
+      group,
+      checkpointFrom('r3', 3),
+      checkpointFrom('x', 4),
+      checkpointFrom('r1', 4),
+      checkpointFrom('r2', 8),
+    );
     expect(group.state('r1').checkpoints).toEqual({ r2: [checkpointFrom('r2', 8)] });
   });
 
@@ -155,7 +175,12 @@ describe('CHECKPOINT statements from other replicas', () => {
 
   it('rejects a proof with a mismatched digest or a duplicate signer', () => {
     const group = new TestGroup();
-    sendCheckpoints(group, checkpointFrom('r0', 4), checkpointFrom('r2', 4), checkpointFrom('r3', 4, 'e'.repeat(64)));
+    sendCheckpoints(
+      group,
+      checkpointFrom('r0', 4),
+      checkpointFrom('r2', 4),
+      checkpointFrom('r3', 4, 'e'.repeat(64)),
+    );
     expect(group.state('r1').ahead).toBeNull();
     sendCheckpoints(group, checkpointFrom('r0', 8), checkpointFrom('r2', 8), checkpointFrom('r2', 8));
     expect(group.state('r1').ahead).toBeNull();

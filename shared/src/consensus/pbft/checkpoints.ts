@@ -1,9 +1,9 @@
 import { assert, note } from '../../core/index.js';
-import { validateCheckpointProof, findCheckpointProof } from './certificates.js';
+import { findCheckpointProof, validateCheckpointProof } from './certificates.js';
 import { stateDigest } from './digests.js';
 import type { CheckpointBody, CheckpointMessage, SignedCheckpoint, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
-import { broadcast, isReplica, persistValue, type Step, stableKey, createStatement } from './step.js';
+import { broadcast, createStatement, isReplica, persistValue, type Step, stableKey } from './step.js';
 import { serveFetchers, startFetch } from './transfer.js';
 
 /**

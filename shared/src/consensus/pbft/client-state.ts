@@ -1,6 +1,6 @@
-import type { Effect, NodeId, Epoch, RequestId, WriteId } from '../../core/index.js';
-import { type SessionResources, emptySessionResources } from '../client/index.js';
-import { type ReplicaGroup, createReplicaGroup } from './certificates.js';
+import type { Effect, Epoch, NodeId, RequestId, WriteId } from '../../core/index.js';
+import { emptySessionResources, type SessionResources } from '../client/index.js';
+import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type { PbftMessage, Request } from './messages.js';
 import type { PbftOptions } from './options.js';
 

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { encodeAnswer, encodeExpiryClaim } from '../../store/index.js';
 import {
-  encodeTestResult,
-  outcomesIn,
-  TestClient,
-  incarnationBase,
-  sessionOpenedResult,
   createReadyClient,
+  encodeTestResult,
+  incarnationBase,
+  outcomesIn,
   requestsIn,
+  sessionOpenedResult,
   sessionSequencesIn,
+  TestClient,
   testReplicaIds,
 } from './testing/index.js';
 
@@ -24,8 +24,16 @@ describe('PBFT client (section 4.1)', () => {
         message: { request: { signer: 'z', instance: 'client', body: { number: incarnationBase + 1 } } },
       },
     ]);
-    expect(client.receiveReply('r0', incarnationBase + 1, sessionOpenedResult).filter(({ type }) => type === 'send')).toEqual([]);
-    expect(sessionSequencesIn(requestsIn(client.receiveReply('r1', incarnationBase + 1, sessionOpenedResult))[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(
+      client
+        .receiveReply('r0', incarnationBase + 1, sessionOpenedResult)
+        .filter(({ type }) => type === 'send'),
+    ).toEqual([]);
+    expect(
+      sessionSequencesIn(
+        requestsIn(client.receiveReply('r1', incarnationBase + 1, sessionOpenedResult))[0]?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
   });
 
   it('opens a session when given an empty operation', () => {
@@ -46,7 +54,11 @@ describe('PBFT client (section 4.1)', () => {
     client.propose();
     expect(outcomesIn(client.fireTimerAfter(1_000))).toEqual([[1, 'timeout']]);
     client.receiveReply('r0', incarnationBase + 1, sessionOpenedResult);
-    expect(sessionSequencesIn(requestsIn(client.receiveReply('r1', incarnationBase + 1, sessionOpenedResult))[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(
+      sessionSequencesIn(
+        requestsIn(client.receiveReply('r1', incarnationBase + 1, sessionOpenedResult))[0]?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
   });
 
   it('uses a new range of request numbers in each incarnation', () => {
@@ -59,19 +71,28 @@ describe('PBFT client (section 4.1)', () => {
   it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
     const client = createReadyClient();
     client.propose();
-    for (let i = 0; i < 5; i++) expect(outcomesIn(client.receiveReply('r3', incarnationBase + 3, encodeTestResult(9)))).toEqual([]);
+    for (let i = 0; i < 5; i++)
+      expect(outcomesIn(client.receiveReply('r3', incarnationBase + 3, encodeTestResult(9)))).toEqual([]);
     expect(outcomesIn(client.receiveReply('stranger', incarnationBase + 3, encodeTestResult(9)))).toEqual([]);
     expect(outcomesIn(client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7)))).toEqual([]);
-    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([[2, [7]]]);
+    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([
+      [2, [7]],
+    ]);
     expect(outcomesIn(client.receiveReply('r1', incarnationBase + 3, encodeTestResult(7)))).toEqual([]);
   });
 
   it('accepts tentative replies only from a quorum', () => {
     const client = createReadyClient();
     client.propose();
-    expect(outcomesIn(client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7), { tentative: true }))).toEqual([]);
-    expect(outcomesIn(client.receiveReply('r1', incarnationBase + 3, encodeTestResult(7), { tentative: true }))).toEqual([]);
-    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([[2, [7]]]);
+    expect(
+      outcomesIn(client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7), { tentative: true })),
+    ).toEqual([]);
+    expect(
+      outcomesIn(client.receiveReply('r1', incarnationBase + 3, encodeTestResult(7), { tentative: true })),
+    ).toEqual([]);
+    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([
+      [2, [7]],
+    ]);
   });
 
   it('counts tentative replies together only if they come from the same view', () => {
@@ -79,10 +100,16 @@ describe('PBFT client (section 4.1)', () => {
     client.propose();
     client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 0 });
     client.receiveReply('r1', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 1 });
-    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 1 }))).toEqual([]);
-    expect(outcomesIn(client.receiveReply('r3', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 1 }))).toEqual([
-      [2, [7]],
-    ]);
+    expect(
+      outcomesIn(
+        client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 1 }),
+      ),
+    ).toEqual([]);
+    expect(
+      outcomesIn(
+        client.receiveReply('r3', incarnationBase + 3, encodeTestResult(7), { tentative: true, view: 1 }),
+      ),
+    ).toEqual([[2, [7]]]);
   });
 
   it('retransmits the same request to all replicas with increasing delays', () => {
@@ -207,7 +234,9 @@ describe('read-only optimisation (section 5.1.3)', () => {
     expect(outcomesIn(client.receiveReadReply('r0', incarnationBase + 1, encodeTestResult(5)))).toEqual([]);
     expect(outcomesIn(client.receiveReadReply('r1', incarnationBase + 1, encodeTestResult(4)))).toEqual([]);
     expect(outcomesIn(client.receiveReadReply('r2', incarnationBase + 1, encodeTestResult(5)))).toEqual([]);
-    expect(outcomesIn(client.receiveReadReply('r3', incarnationBase + 1, encodeTestResult(5)))).toEqual([[2, [...encodeTestResult(5)]]]);
+    expect(outcomesIn(client.receiveReadReply('r3', incarnationBase + 1, encodeTestResult(5)))).toEqual([
+      [2, [...encodeTestResult(5)]],
+    ]);
   });
 
   it('completes a read-only request even if the session expires meanwhile', () => {
@@ -218,7 +247,9 @@ describe('read-only optimisation (section 5.1.3)', () => {
     for (const replica of ['r0', 'r1', 'r2']) client.receiveReply(replica, incarnationBase + 3, expired);
     client.receiveReadReply('r0', incarnationBase + 1, encodeTestResult(5));
     client.receiveReadReply('r1', incarnationBase + 1, encodeTestResult(5));
-    expect(outcomesIn(client.receiveReadReply('r2', incarnationBase + 1, encodeTestResult(5)))).toEqual([[3, [...encodeTestResult(5)]]]);
+    expect(outcomesIn(client.receiveReadReply('r2', incarnationBase + 1, encodeTestResult(5)))).toEqual([
+      [3, [...encodeTestResult(5)]],
+    ]);
   });
 
   it('orders a read like a write when it gets no quorum of matching replies in time', () => {
@@ -233,7 +264,9 @@ describe('read-only optimisation (section 5.1.3)', () => {
     client.propose();
     client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7));
     expect(outcomesIn(client.receiveReply('r1', incarnationBase + 3, encodeTestResult(7)))).toEqual([]);
-    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([[2, [7]]]);
+    expect(outcomesIn(client.receiveReply('r2', incarnationBase + 3, encodeTestResult(7)))).toEqual([
+      [2, [7]],
+    ]);
   });
 
   it('reissues a write that only f + 1 replicas answered, and counts old and new replies together', () => {
@@ -248,7 +281,9 @@ describe('read-only optimisation (section 5.1.3)', () => {
       testReplicaIds.map((to) => [to, incarnationBase + 4]),
     );
     expect(sessionSequencesIn(renewed[0]?.request)).toEqual(sessionSequencesIn(again[0]?.request));
-    expect(outcomesIn(client.receiveReply('r3', incarnationBase + 4, encodeTestResult(7)))).toEqual([[2, [7]]]);
+    expect(outcomesIn(client.receiveReply('r3', incarnationBase + 4, encodeTestResult(7)))).toEqual([
+      [2, [7]],
+    ]);
     expect(client.state.inFlight).toEqual([]);
   });
 
@@ -257,7 +292,14 @@ describe('read-only optimisation (section 5.1.3)', () => {
     client.propose();
     client.receiveReply('r0', incarnationBase + 3, encodeTestResult(7));
     client.receiveReply('r1', incarnationBase + 3, encodeTestResult(8));
-    const numbers = [100, 200, 400, 800].map((ms) => requestsIn(client.fireTimerAfter(ms))[0]?.request.body.number);
-    expect(numbers).toEqual([incarnationBase + 3, incarnationBase + 3, incarnationBase + 3, incarnationBase + 3]);
+    const numbers = [100, 200, 400, 800].map(
+      (ms) => requestsIn(client.fireTimerAfter(ms))[0]?.request.body.number,
+    );
+    expect(numbers).toEqual([
+      incarnationBase + 3,
+      incarnationBase + 3,
+      incarnationBase + 3,
+      incarnationBase + 3,
+    ]);
   });
 });

@@ -14,27 +14,34 @@ import {
   encodeOpenSession,
   isExpiryClaim,
   isWatch,
-  tryDecodeAnswer,
   sessionRenewal,
+  tryDecodeAnswer,
 } from '../../store/index.js';
-import { completeRenewal, dropSessionResources, recordProposal, maxRenewalsInFlight, scheduleRenewal, applySessionUpdate } from '../client/index.js';
+import {
+  applySessionUpdate,
+  completeRenewal,
+  dropSessionResources,
+  maxRenewalsInFlight,
+  recordProposal,
+  scheduleRenewal,
+} from '../client/index.js';
 import { primaryOf } from './certificates.js';
 import {
-  type PendingOperation,
   type ClientState,
   type ClientStep,
   createClient,
-  incarnationWrite,
   type InFlightRequest,
+  incarnationWrite,
+  type PendingOperation,
   type ReplyVote,
 } from './client-state.js';
 import {
   maxOperationsPerRequest,
+  maxReadsPerClient,
   type PbftMessage,
   type ReadReplyMessage,
   type ReplyMessage,
   type Request,
-  maxReadsPerClient,
   requestBytesTarget,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
@@ -108,7 +115,12 @@ function startIncarnation(step: ClientStep, stored: unknown): void {
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });
 }
 
-function submitOperation(step: ClientStep, request: RequestId, mode: 'write' | 'read', operation: Uint8Array): void {
+function submitOperation(
+  step: ClientStep,
+  request: RequestId,
+  mode: 'write' | 'read',
+  operation: Uint8Array,
+): void {
   const { state } = step;
   const { options } = state;
   if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
@@ -161,7 +173,9 @@ function renewIfDue(step: ClientStep): void {
   if (ownership.sessionMs === 0 || session === null) return;
   // Rate-limit early renewals, so that a Byzantine replica cannot cause endless writes by repeatedly
   // announcing watch events.
-  const nudgedAt = ownership.hasPendingEvents ? ownership.polledAt + options.retryMinMs : Number.POSITIVE_INFINITY;
+  const nudgedAt = ownership.hasPendingEvents
+    ? ownership.polledAt + options.retryMinMs
+    : Number.POSITIVE_INFINITY;
   const dueAt = Math.min(ownership.renewAt, nudgedAt);
   if (dueAt > step.now) return scheduleRetry(step, dueAt);
   const pendingRenewals = pendingOperations(step.state).filter(isRenewal).length;
@@ -255,7 +269,11 @@ function createRequest(state: ClientState, asked: readonly PendingOperation[]): 
   return sent;
 }
 
-function createInFlight(number: number, asked: readonly PendingOperation[], what: Pick<InFlightRequest, 'request' | 'read'>): InFlightRequest {
+function createInFlight(
+  number: number,
+  asked: readonly PendingOperation[],
+  what: Pick<InFlightRequest, 'request' | 'read'>,
+): InFlightRequest {
   return {
     number,
     ...what,
@@ -273,14 +291,24 @@ function encodeOperation(
   first: number,
 ): Uint8Array {
   if (mode === 'openSession' || session === null) return operation;
-  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, lastEventSeen: received, operation });
+  return encodeEnvelope({
+    client,
+    session,
+    sequence,
+    firstUnanswered: first,
+    lastEventSeen: received,
+    operation,
+  });
 }
 
 /**
  * Returns the lowest session sequence number that still awaits a result. The store may discard the cached
  * results below it.
  */
-function firstUnanswered({ inFlight, nextSequence }: ClientState, asked: readonly PendingOperation[]): number {
+function firstUnanswered(
+  { inFlight, nextSequence }: ClientState,
+  asked: readonly PendingOperation[],
+): number {
   const open = inFlight.flatMap((each) => each.operations).filter((each) => each !== null);
   const sequences = [...open, ...asked].map(({ sequence }) => sequence).filter((sequence) => sequence > 0);
   return Math.min(nextSequence, ...sequences);
@@ -362,7 +390,13 @@ const toBeOrdered = -1;
 /** Placeholder view for replies to read-only requests, which belong to no view. */
 const readView = -1;
 
-function countReply(step: ClientStep, sent: InFlightRequest, from: NodeId, place: number, given: ReplyVote): void {
+function countReply(
+  step: ClientStep,
+  sent: InFlightRequest,
+  from: NodeId,
+  place: number,
+  given: ReplyVote,
+): void {
   const { state } = step;
   const asked = sent.operations[place];
   const votes = sent.votes[place];
@@ -472,7 +506,9 @@ function orderRead(step: ClientStep, sent: InFlightRequest): void {
  */
 function shouldReissue({ group }: ClientState, it: InFlightRequest): boolean {
   if (it.attempts < it.reissueAfterAttempts) return false;
-  return it.votes.every((each, place) => it.operations[place] === null || agreedResult(group, each, false) !== null);
+  return it.votes.every(
+    (each, place) => it.operations[place] === null || agreedResult(group, each, false) !== null,
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { assert, type ApplyResult } from '../../core/index.js';
+import { type ApplyResult, assert } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
 import type { Batch, StateMeta } from './messages.js';
 import { recordIfNotStale } from './newest-requests.js';
@@ -162,7 +162,8 @@ function notifyWatchers(step: Step, outcomes: readonly ApplyResult[]): void {
 /** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
 export function takeCheckpointIfDue(step: Step): void {
   const { state } = step;
-  const isBusy = state.pendingSnapshot !== null || state.executed !== state.lastSubmitted || state.installing !== null;
+  const isBusy =
+    state.pendingSnapshot !== null || state.executed !== state.lastSubmitted || state.installing !== null;
   if (isBusy || !isAtCheckpoint(state)) return;
   const meta: StateMeta = {
     sequence: state.executed,

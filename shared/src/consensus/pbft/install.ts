@@ -22,7 +22,12 @@ export function onState(
   const { sequence } = checkpoint;
   const isWanted = sequence > state.executed && sequence >= state.stable.sequence;
   const problem =
-    validateCheckpointProof(state.group, checkpoint, state.options.checkpointInterval, state.group.maxFaulty + 1) ??
+    validateCheckpointProof(
+      state.group,
+      checkpoint,
+      state.options.checkpointInterval,
+      state.group.maxFaulty + 1,
+    ) ??
     (meta.sequence === sequence && stateDigest(snapshotDigest, meta) === checkpoint.digest
       ? null
       : 'state does not match the checkpoint digest');

@@ -7,7 +7,15 @@ import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import { getOrCreateSlot } from './slots.js';
 import { initialCheckpoint, type PbftState } from './state.js';
-import { makeCertificate, prePrepare, makePrepare, makeProposal, makeRequest, makeStatement, viewChange } from './testing/index.js';
+import {
+  makeCertificate,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeStatement,
+  prePrepare,
+  viewChange,
+} from './testing/index.js';
 
 const voters = ['r0', 'r1', 'r2', 'r3'];
 const options = parseOptions({ checkpointInterval: 4, window: 8 });
@@ -89,7 +97,9 @@ describe('PbftChecker', () => {
     harness.accepts('r1', a);
     harness.accepts('r3', b);
     expect(harness.prepares('r1', makeCertificate('r0', ['r1', 'r2'], both))).toBeNull();
-    expect(harness.prepares('r3', makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, b)))).toBe('one-prepared');
+    expect(harness.prepares('r3', makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, b)))).toBe(
+      'one-prepared',
+    );
   });
 
   it.each([
@@ -165,7 +175,9 @@ describe('PbftChecker', () => {
     ],
   ])('detects a NEW-VIEW with %s', (_what, value) => {
     expect(new CheckerHarness().writes('r1', 'newView', value)).toBe('new-view-valid');
-    expect(new CheckerHarness().writes('r1', 'newView', newViewWith(both.digest, 'r1', 'r2', 'r3'))).toBeNull();
+    expect(
+      new CheckerHarness().writes('r1', 'newView', newViewWith(both.digest, 'r1', 'r2', 'r3')),
+    ).toBeNull();
   });
 
   it('detects a VIEW-CHANGE that omits a persisted certificate', () => {
@@ -182,7 +194,9 @@ describe('PbftChecker', () => {
 
   it('detects votes that are sent before they are durable or after leaving the view', () => {
     const harness = new CheckerHarness();
-    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe('promise-needs-disk');
+    expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBe(
+      'promise-needs-disk',
+    );
     expect(harness.sends('r1', { type: 'commit', ...both })).toBe('promise-needs-disk');
     harness.accepts('r1', a);
     expect(harness.sends('r1', { type: 'prepare', prepare: makePrepare('r1', both) })).toBeNull();
@@ -208,7 +222,8 @@ describe('PbftChecker', () => {
   ): string | null => {
     const state = harness.state(node);
     const body = makeProposal(0, 1, batch);
-    for (const committer of committers) getOrCreateSlot(state, 1).commits[committer] = { view: 0, digest: body.digest };
+    for (const committer of committers)
+      getOrCreateSlot(state, 1).commits[committer] = { view: 0, digest: body.digest };
     state.executing.push({
       sequence: 1,
       requests: batch,
@@ -218,7 +233,9 @@ describe('PbftChecker', () => {
     });
     state.lastSubmitted = 1;
     state.submittedIndex = 1;
-    return harness.checkStep(node, tick, [{ type: 'commit', entries: [{ index: 1, epoch: 0, command: null }] }]);
+    return harness.checkStep(node, tick, [
+      { type: 'commit', entries: [{ index: 1, epoch: 0, command: null }] },
+    ]);
   };
 
   it('detects execution without a quorum of commits, or with commits that have no certificate', () => {

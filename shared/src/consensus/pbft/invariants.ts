@@ -1,36 +1,42 @@
 import {
   beginWrites,
+  byzantineFaultsTolerated,
   byzantineQuorum,
   completeWrites,
+  durableValueAfter,
   type Effect,
+  type Epoch,
   evictOldest,
+  type Invariant,
   type InvariantChecker,
-  byzantineFaultsTolerated,
   type NodeId,
   type ProcessEvent,
-  type Epoch,
-  type Invariant,
   type Violation,
-  durableValueAfter,
   type WriteId,
 } from '../../core/index.js';
-import { checkCertificate, type CheckerGroup, checkNewView, checkCheckpointProof } from './judged-certificates.js';
 import {
-  resetAfterRestart,
+  type CheckerGroup,
+  checkCertificate,
+  checkCheckpointProof,
+  checkNewView,
+} from './checker-certificates.js';
+import {
+  abbreviateDigest,
+  acceptedDigestKey,
   checkEntriesConsecutive,
-  checkViewChangeSent,
-  checkNoConflictingAccept,
   checkNewViewProposals,
+  checkNoConflictingAccept,
+  checkViewChangeSent,
   createReplicaHistory,
   type InvariantFinding,
-  type ReplicaHistory,
   maxTrackedSlots,
+  type ReplicaHistory,
   recordProgress,
-  abbreviateDigest,
+  resetAfterRestart,
   resetToSnapshot,
   snapshotMetaOf,
-  acceptedDigestKey,
-} from './judged-node.js';
+} from './checker-replica.js';
+import { pbftInvariants } from './invariant-descriptions.js';
 import type {
   Digest,
   PbftMessage,
@@ -42,7 +48,6 @@ import type {
   StateMeta,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
-import { pbftInvariants } from './rules.js';
 import type { NewViewRecord, PbftState } from './state.js';
 
 type Send = Extract<Effect<PbftMessage>, { type: 'send' }>;
@@ -122,7 +127,11 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     for (const node of remaining) {
       const executed = this.#nodes.get(node)?.executed ?? low;
       if (executed < low)
-        return { rule: 'catches-up', node, why: `has executed only up to ${executed}, but checkpoint ${low} is stable on another replica` };
+        return {
+          rule: 'catches-up',
+          node,
+          why: `has executed only up to ${executed}, but checkpoint ${low} is stable on another replica`,
+        };
     }
     return null;
   }
@@ -167,7 +176,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   #checkDurable(node: NodeId, memory: ReplicaHistory, key: string, value: unknown): InvariantFinding | null {
     const [kind] = key.split('/');
     if (kind === 'accepted') return checkNoConflictingAccept(memory, (value as SignedPrePrepare).body);
-    if (kind === 'newView' && value !== null) return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
+    if (kind === 'newView' && value !== null)
+      return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
     const { view, sequence, digest } = (value as PreparedCertificate).prePrepare.body;
     const record = this.#recordOf(sequence);
@@ -238,7 +248,11 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     }
   }
 
-  #checkAccepted(node: NodeId, { stable }: PbftState, { signer, body }: SignedPrePrepare): InvariantFinding | null {
+  #checkAccepted(
+    node: NodeId,
+    { stable }: PbftState,
+    { signer, body }: SignedPrePrepare,
+  ): InvariantFinding | null {
     const { view, sequence, digest } = body;
     const primary = this.#group.replicas[view % this.#group.replicas.length];
     if (signer !== primary)
@@ -275,7 +289,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       return ['prepared-needs-quorum', `prepared ${sequence} of view ${view} in view ${state.view}`];
     for (const { signer } of [certificate.prePrepare, ...certificate.prepares]) {
       const statements = this.#nodes.get(signer)?.acceptedDigests;
-      const isKnown = statements === undefined || statements.get(acceptedDigestKey(view, sequence)) === digest;
+      const isKnown =
+        statements === undefined || statements.get(acceptedDigestKey(view, sequence)) === digest;
       if (!isKnown)
         return [
           'prepared-needs-quorum',
@@ -330,7 +345,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
   #checkInstalled(meta: StateMeta, { installing }: PbftState): InvariantFinding | null {
     const checkpoint = installing?.checkpoint;
     const weak = byzantineFaultsTolerated(this.#group.replicas.length) + 1;
-    const why = checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.#group, checkpoint, weak);
+    const why =
+      checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.#group, checkpoint, weak);
     if (why !== null)
       return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${why}`];
     const known = this.#records.get(meta.sequence)?.checkpoint ?? null;
@@ -370,22 +386,36 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
     }
   }
 
-  #checkAcceptanceSent(memory: ReplicaHistory, state: PbftState, body: ProposalBody, after: WriteId): InvariantFinding | null {
+  #checkAcceptanceSent(
+    memory: ReplicaHistory,
+    state: PbftState,
+    body: ProposalBody,
+    after: WriteId,
+  ): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
-      return ['left-view', `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`];
+      return [
+        'left-view',
+        `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
+      ];
     const held = durableValueAfter(memory.mirror, after, this.#key('accepted', sequence)) as
       | SignedPrePrepare
       | undefined;
     const persisted = held?.body;
-    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
+    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
+      return null;
     return [
       'promise-needs-disk',
       `announces that it accepted ${sequence} in view ${view} before persisting it`,
     ];
   }
 
-  #checkCommitSent(memory: ReplicaHistory, state: PbftState, body: ProposalBody, after: WriteId): InvariantFinding | null {
+  #checkCommitSent(
+    memory: ReplicaHistory,
+    state: PbftState,
+    body: ProposalBody,
+    after: WriteId,
+  ): InvariantFinding | null {
     const { view, sequence, digest } = body;
     if (view !== state.view || !state.isActive)
       return ['left-view', `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`];
@@ -393,8 +423,12 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
       | PreparedCertificate
       | undefined;
     const persisted = held?.prePrepare.body;
-    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
-    return ['promise-needs-disk', `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`];
+    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
+      return null;
+    return [
+      'promise-needs-disk',
+      `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`,
+    ];
   }
 
   #checkCheckpointSent(
@@ -419,13 +453,15 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 
   #checkExecuted(node: NodeId, memory: ReplicaHistory, state: PbftState): InvariantFinding | null {
     if (state.executed < memory.executed)
-      return ['executed-in-order', `the last executed sequence number decreased from ${memory.executed} to ${state.executed}`];
+      return [
+        'executed-in-order',
+        `the last executed sequence number decreased from ${memory.executed} to ${state.executed}`,
+      ];
     let index = memory.submittedIndex;
     for (let sequence = memory.lastSubmitted + 1; sequence <= state.lastSubmitted; sequence++) {
       const given = state.executing.find((each) => each.sequence === sequence);
       const certificate = state.slots[sequence]?.prepared ?? null;
-      if (given === undefined || certificate === null)
-        return ['executed-in-order', `${sequence} is skipped`];
+      if (given === undefined || certificate === null) return ['executed-in-order', `${sequence} is skipped`];
       const found = this.#checkSubmitted(node, state, certificate, index + 1, given.entries);
       if (found !== null) return found;
       index += given.entries;
@@ -478,5 +514,8 @@ export class PbftChecker implements InvariantChecker<PbftState, PbftMessage> {
 }
 
 function conflictingPrepared(view: Epoch, sequence: Sequence, one: Digest, other: Digest): InvariantFinding {
-  return ['one-prepared', `${abbreviateDigest(one)} and ${abbreviateDigest(other)} prepared at ${sequence} in view ${view}`];
+  return [
+    'one-prepared',
+    `${abbreviateDigest(one)} and ${abbreviateDigest(other)} prepared at ${sequence} in view ${view}`,
+  ];
 }

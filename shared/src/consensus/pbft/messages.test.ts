@@ -3,10 +3,24 @@ import { clientInstance, MessageError, serverInstance } from '../../core/index.j
 import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import { describe as describeMessage } from './describe.js';
 import { viewChangeDigest } from './digests.js';
-import { type PbftMessage, type Request, maxSignaturesPerMessage, signedParts, maxWindow } from './messages.js';
+import {
+  maxSignaturesPerMessage,
+  maxWindow,
+  type PbftMessage,
+  type Request,
+  signedParts,
+} from './messages.js';
 import { parseMessage } from './schemas.js';
 import { initialCheckpoint } from './state.js';
-import { makeCertificate, prePrepare, makePrepare, makeProposal, makeRequest, makeStatement, viewChange } from './testing/index.js';
+import {
+  makeCertificate,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeStatement,
+  prePrepare,
+  viewChange,
+} from './testing/index.js';
 
 const batch = [makeRequest('a', 1)];
 const body = makeProposal(3, 7, batch);
@@ -115,7 +129,10 @@ describe('PBFT messages', () => {
       'too many operations',
       {
         type: 'request',
-        request: { ...makeRequest('a', 1), body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) } },
+        request: {
+          ...makeRequest('a', 1),
+          body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) },
+        },
       },
     ],
     ['a request that is too large', { type: 'request', request: large('a', 1, 3) }],

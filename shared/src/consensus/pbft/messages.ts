@@ -1,4 +1,4 @@
-import { byzantineQuorum, type Index, type NodeId, type Epoch, type Signed } from '../../core/index.js';
+import { byzantineQuorum, type Epoch, type Index, type NodeId, type Signed } from '../../core/index.js';
 
 /** The position of a batch in the total order, starting at 1. Zero means "before the first batch". */
 export type Sequence = number;

@@ -3,11 +3,11 @@ import { nullDigest } from './digests.js';
 import type { Batch, PbftMessage, SignedViewChange } from './messages.js';
 import { computeNewViewContents } from './new-view.js';
 import {
-  makeCertificate,
   type InFlightMessage,
-  newView,
+  makeCertificate,
   makeProposal,
   makeRequest,
+  newView,
   TestGroup,
   viewChange,
 } from './testing/index.js';
@@ -216,7 +216,11 @@ describe('NEW-VIEW', () => {
     ] as const)
       group.sendFrom(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r1');
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true });
-    expect(group.state('r1').newViewRecord?.viewChanges.map(({ signer }) => signer)).toEqual(['r1', 'r2', 'r3']);
+    expect(group.state('r1').newViewRecord?.viewChanges.map(({ signer }) => signer)).toEqual([
+      'r1',
+      'r2',
+      'r3',
+    ]);
     // The primary joined and started the view in one step, which writes each value once.
     group.flush('r1');
     expect(group.written('r1')).toEqual(['newView', 'view']);
@@ -251,7 +255,9 @@ describe('NEW-VIEW', () => {
     const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
     for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
     group.sendFrom('r1', newView('r1', 1, viewChanges), 'r2');
-    expect(group.inFlightOfType('request').map(({ from, to }) => `${from} ${to}`)).toEqual(Array(64).fill('r2 r1'));
+    expect(group.inFlightOfType('request').map(({ from, to }) => `${from} ${to}`)).toEqual(
+      Array(64).fill('r2 r1'),
+    );
     expect(group.state('r2').nextSequence).toBe(2);
   });
 });

@@ -1,5 +1,5 @@
-import { type NodeId, note, type Epoch } from '../../core/index.js';
-import { type ReplicaGroup, primaryOf } from './certificates.js';
+import { type Epoch, type NodeId, note } from '../../core/index.js';
+import { primaryOf, type ReplicaGroup } from './certificates.js';
 import { makeStable } from './checkpoints.js';
 import { nullDigest, viewChangeDigest } from './digests.js';
 import { rollBack } from './execution.js';
@@ -13,11 +13,11 @@ import {
   type SignedViewChange,
   type StableCheckpoint,
 } from './messages.js';
-import { acceptPrePrepare, processEarlyPrePrepares } from './normal.js';
+import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
 import { resubmitPendingRequests } from './requests.js';
-import { findStoredBatch, isInWindow, getOrCreateSlot, slotsOf } from './slots.js';
-import { type NewViewRecord, initialCheckpoint, type PbftState, type Slot } from './state.js';
-import { broadcast, isPrimary, persistView, type Step, createStatement, viewTimer } from './step.js';
+import { findStoredBatch, getOrCreateSlot, isInWindow, slotsOf } from './slots.js';
+import { initialCheckpoint, type NewViewRecord, type PbftState, type Slot } from './state.js';
+import { broadcast, createStatement, isPrimary, persistView, type Step, viewTimer } from './step.js';
 
 /**
  * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the set V of
@@ -37,7 +37,10 @@ export type NewViewContents = {
  * Computes the pre-prepares of a new view (the paper's O) from its VIEW-CHANGE messages (section 4.4). The
  * new primary and every backup run the same computation.
  */
-export function computeNewViewContents(view: Epoch, viewChanges: readonly SignedViewChange[]): NewViewContents {
+export function computeNewViewContents(
+  view: Epoch,
+  viewChanges: readonly SignedViewChange[],
+): NewViewContents {
   let stable = initialCheckpoint;
   const newest = new Map<number, PreparedCertificate>();
   let last = 0;

@@ -4,7 +4,7 @@ import { pbftClient } from './client.js';
 import type { PbftMessage } from './messages.js';
 import { observe, roleStatus } from './observe.js';
 import { viewTimer } from './step.js';
-import { encodeTestResult, type InFlightMessage, createReadyClient, TestGroup } from './testing/index.js';
+import { createReadyClient, encodeTestResult, type InFlightMessage, TestGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =

@@ -1,12 +1,12 @@
 import {
   assert,
-  type NodeId,
-  type Observation,
-  type SlotPhase,
-  type ObservedSlot,
-  type ObservedSlots,
   type LeadershipStatus,
   maxObservedSlots,
+  type NodeId,
+  type Observation,
+  type ObservedSlot,
+  type ObservedSlots,
+  type SlotPhase,
 } from '../../core/index.js';
 import { primaryOf } from './certificates.js';
 import type { ProposalBody } from './messages.js';

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { OptionsError, seedRandom } from '../../core/index.js';
 import { parseOptionsTable } from '../../testing/index.js';
-import { sampleOptions } from './draw-options.js';
 import { defaultOptions, type PbftOptions, parseOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 
 const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
 

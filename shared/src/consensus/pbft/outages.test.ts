@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { batchDigest } from './digests.js';
-import { type InFlightMessage, prePrepare, makePrepare, makeProposal, makeRequest, TestGroup } from './testing/index.js';
+import {
+  type InFlightMessage,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  prePrepare,
+  TestGroup,
+} from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const views = (group: TestGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
@@ -136,7 +143,8 @@ it('builds no prepared certificate from prepares without a pre-prepare', () => {
   group.markByzantine('r3');
   const batch = [makeRequest('a', 1)];
   const body = makeProposal(0, 1, batch);
-  for (const from of ['r2', 'r3']) group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, body) }, 'r1');
+  for (const from of ['r2', 'r3'])
+    group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, body) }, 'r1');
   group.settle();
   expect(group.state('r1').slots[1]).toMatchObject({ prepared: null, accepted: null });
   expect(group.inFlightOfType('commit')).toEqual([]);

@@ -2,14 +2,14 @@ import type { Protocol, Senders } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { ClientState } from './client-state.js';
 import { describe } from './describe.js';
-import { sampleOptions } from './draw-options.js';
-import { manifest } from './facts.js';
-import { pbftMutator } from './forge.js';
 import { PbftChecker } from './invariants.js';
-import { type PbftMessage, maxSignaturesPerMessage, signedParts } from './messages.js';
+import { manifest } from './manifest.js';
+import { maxSignaturesPerMessage, type PbftMessage, signedParts } from './messages.js';
+import { pbftMutator } from './mutator.js';
 import type { PbftOptions } from './options.js';
 import { proposalsIn } from './proposals.js';
 import { pbftReplica } from './replica.js';
+import { sampleOptions } from './sample-options.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';
 
@@ -40,7 +40,12 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   mutator: pbftMutator,
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  signed: { ...manifest.signed, statementsIn: signedParts, maxStatements: maxSignaturesPerMessage, provesSnapshots: true },
+  signed: {
+    ...manifest.signed,
+    statementsIn: signedParts,
+    maxStatements: maxSignaturesPerMessage,
+    provesSnapshots: true,
+  },
   describe,
   proposalsIn,
   faultModel: {

@@ -1,6 +1,6 @@
 import { type NodeId, note } from '../../core/index.js';
 import { isOwnCommand } from '../../store/index.js';
-import { type ReadMessage, maxReadsPerClient } from './messages.js';
+import { maxReadsPerClient, type ReadMessage } from './messages.js';
 import { type Step, sendToClient } from './step.js';
 
 /**

@@ -4,12 +4,12 @@ import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import type { PbftState } from './state.js';
 import {
-  makeCertificate,
   type InFlightMessage,
-  prePrepare,
+  makeCertificate,
   makeProposal,
   makeRequest,
   makeStatement,
+  prePrepare,
   TestGroup,
 } from './testing/index.js';
 
@@ -151,7 +151,10 @@ describe('invalid disk contents', () => {
     ['an incomplete view record', { view: { view: 1 } }],
     ['an incomplete checkpoint', { stable: { sequence: 4 } }],
     ['an empty NEW-VIEW record', { newView: {} }],
-    ['a prepare in place of a pre-prepare', { 'accepted/1': makeStatement('r0', 'prepare', body), 'batch-0/1': kept }],
+    [
+      'a prepare in place of a pre-prepare',
+      { 'accepted/1': makeStatement('r0', 'prepare', body), 'batch-0/1': kept },
+    ],
     ['a certificate without prepares', { 'prepared/1': { prePrepare: accepted }, 'batch-0/1': kept }],
     ['a batch without a sequence number', { 'batch-0/1': { batch } }],
     ['a pre-prepare without its batch', { 'accepted/1': accepted }],

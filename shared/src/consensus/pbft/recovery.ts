@@ -4,7 +4,7 @@ import { recordOwnCheckpoint } from './checkpoints.js';
 import { batchDigest, stateDigest } from './digests.js';
 import type { SignedPrePrepare } from './messages.js';
 import { knownBatch } from './new-view.js';
-import { maxBatchesPerSlot } from './normal.js';
+import { maxBatchesPerSlot } from './normal-case.js';
 import {
   batchSchema,
   certificateSchema,
@@ -14,9 +14,9 @@ import {
   stateMetaSchema,
   viewChangeSchema,
 } from './schemas.js';
-import { isInWindow, getOrCreateSlot, slotsOf } from './slots.js';
-import type { StoredBatch, PbftState, Slot } from './state.js';
-import { newViewKey, type SlotKey, slotKey, stableKey, createStatement, viewKey } from './step.js';
+import { getOrCreateSlot, isInWindow, slotsOf } from './slots.js';
+import type { PbftState, Slot, StoredBatch } from './state.js';
+import { createStatement, newViewKey, type SlotKey, slotKey, stableKey, viewKey } from './step.js';
 
 const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const viewSchema = v.strictObject({ view: nonNegativeInteger, isActive: v.boolean() });
@@ -37,7 +37,8 @@ export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const stored = values[viewKey];
   if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));
   if (values[stableKey] !== undefined) state.stable = v.parse(stableCheckpointSchema, values[stableKey]);
-  if (values[newViewKey] !== undefined) state.newViewRecord = v.parse(newViewRecordSchema, values[newViewKey]);
+  if (values[newViewKey] !== undefined)
+    state.newViewRecord = v.parse(newViewRecordSchema, values[newViewKey]);
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);

@@ -4,14 +4,14 @@ import { executeCommitted, executeTentatively, onExecuted, takeCheckpointIfDue }
 import { onSnapshotInstalled, onSnapshotRejected, onState } from './install.js';
 import type { PbftMessage } from './messages.js';
 import {
+  markPreparedIfQuorum,
   onBatch,
   onCommit,
   onPersisted,
   onPrePrepare,
   onPrepare,
-  markPreparedIfQuorum,
   proposeBatches,
-} from './normal.js';
+} from './normal-case.js';
 import { observe, roleStatus } from './observe.js';
 import type { PbftOptions } from './options.js';
 import { onQueried, onRead } from './reads.js';
@@ -19,15 +19,21 @@ import { recoverFromDisk } from './recovery.js';
 import { onRequest } from './requests.js';
 import { slotsOf } from './slots.js';
 import { createState, type PbftState } from './state.js';
-import { requestMissingBatches, onStatus, onStatusTimeout, startStatusTimer, createStatusMessage } from './status.js';
+import {
+  createStatusMessage,
+  onStatus,
+  onStatusTimeout,
+  requestMissingBatches,
+  startStatusTimer,
+} from './status.js';
 import { broadcast, fetchTimer, isReplica, type Step, send, statusTimer, viewTimer } from './step.js';
 import { onFetch, onFetchTimeout, onSnapshotSent, startFetch } from './transfer.js';
 import {
+  createOwnViewChange,
   followLoneViewChange,
   onNewView,
   onViewChange,
   onViewTimeout,
-  createOwnViewChange,
   updateRequestTimer,
 } from './view-change.js';
 

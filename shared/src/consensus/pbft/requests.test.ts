@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { bytes, ProcessHarness } from '../../testing/index.js';
-import { maxClients, type PbftMessage, type Request, maxReplyBytes } from './messages.js';
+import { maxClients, maxReplyBytes, type PbftMessage, type Request } from './messages.js';
 import { type PbftOptions, parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
 import type { PbftState } from './state.js';
-import { prePrepare, makeRequest, TestGroup, formatEffectsCompactly } from './testing/index.js';
+import { formatEffectsCompactly, makeRequest, prePrepare, TestGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 
@@ -74,7 +74,8 @@ describe('request handling', () => {
   it('evicts a client’s lowest-numbered pending request regardless of arrival order', () => {
     const group = new TestGroup();
     const asks = (...numbers: readonly number[]): readonly number[] => {
-      for (const number of numbers) group.sendFrom('c', { type: 'request', request: makeRequest('c', number) }, 'r1');
+      for (const number of numbers)
+        group.sendFrom('c', { type: 'request', request: makeRequest('c', number) }, 'r1');
       return group.state('r1').waiting.map((waiting) => waiting.request.body.number);
     };
     expect(asks(1, 9, 3, 4, 5, 6, 7, 8, 10)).toEqual([1, 9, 4, 5, 6, 7, 8, 10]);
@@ -149,7 +150,9 @@ describe('request handling', () => {
 
 describe('request handling at a backup', () => {
   const effectsOf = (group: TestGroup, from: string, asked: Request): readonly string[] =>
-    formatEffectsCompactly(group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }));
+    formatEffectsCompactly(
+      group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }),
+    );
 
   it('forwards a request to the primary each time its client sends it, but not when a replica does', () => {
     const group = new TestGroup();
@@ -312,7 +315,13 @@ describe('log entries passed to the store', () => {
     const group = new TestGroup();
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');
-    group.sendFrom('r0', prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]), 'r1', 'r2', 'r3');
+    group.sendFrom(
+      'r0',
+      prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
+      'r1',
+      'r2',
+      'r3',
+    );
     const given: unknown[] = [];
     group.onStep = (id, _event, effects) => {
       if (id === 'r1') given.push(...entriesIn(effects));

@@ -3,11 +3,11 @@ import { primaryOf } from './certificates.js';
 import {
   type Batch,
   maxClients,
+  maxReplyBytes,
+  maxRequestsPerClient,
   type ReplyMessage,
   type Request,
   type RequestKey,
-  maxReplyBytes,
-  maxRequestsPerClient,
 } from './messages.js';
 import type { CachedReply, PbftState, PendingRequest } from './state.js';
 import { isPrimary, isReplica, type Step, send, sendToClient } from './step.js';
@@ -51,7 +51,8 @@ function newestOf({ newest }: PbftState, client: NodeId): number {
  * the original result. This is allowed once per view, to prevent endless reordering.
  */
 function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: boolean): boolean {
-  if (isFromClient || !isPrimary(state) || !state.isActive || cached.orderedAgainIn >= state.view) return false;
+  if (isFromClient || !isPrimary(state) || !state.isActive || cached.orderedAgainIn >= state.view)
+    return false;
   cached.orderedAgainIn = state.view;
   return true;
 }
@@ -59,7 +60,10 @@ function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: b
 function enqueueRequest(step: Step, request: Request): boolean {
   const { waiting, options, timedRequest } = step.state;
   const { signer: client, body } = request;
-  if (!evictForRequest(waiting, timedRequest, client, body.number) || waiting.length >= options.pendingRequestsMax) {
+  if (
+    !evictForRequest(waiting, timedRequest, client, body.number) ||
+    waiting.length >= options.pendingRequestsMax
+  ) {
     note(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
     return false;
   }
@@ -76,7 +80,12 @@ function enqueueRequest(step: Step, request: Request): boolean {
  * one more request and force a view change. The request that the view timer runs for is never evicted,
  * because an impatient client would keep resetting the timer and a silent primary would never be replaced.
  */
-function evictForRequest(waiting: PendingRequest[], timed: RequestKey | null, client: NodeId, number: number): boolean {
+function evictForRequest(
+  waiting: PendingRequest[],
+  timed: RequestKey | null,
+  client: NodeId,
+  number: number,
+): boolean {
   const ofClient = waiting.filter((other) => other.request.signer === client);
   if (ofClient.length < maxRequestsPerClient) return true;
   const others = ofClient.filter((other) => timed === null || !matchesRequest(other, timed));

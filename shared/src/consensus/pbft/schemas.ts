@@ -1,23 +1,23 @@
 import * as v from 'valibot';
 import {
   clientInstance,
-  maxCounter,
+  createMessageParser,
   type InstanceName,
   MessageError,
-  createMessageParser,
+  maxCounter,
   NodeNameSchema,
   serverInstance,
 } from '../../core/index.js';
 import {
+  maxBatchBytes,
   maxBatchRequests,
   maxClients,
-  maxBatchBytes,
-  maxRequestBytes,
   maxOperationsPerRequest,
+  maxReplicas,
+  maxRequestBytes,
+  maxWindow,
   type PbftMessage,
   type RequestBody,
-  maxReplicas,
-  maxWindow,
 } from './messages.js';
 
 /** Maximum size of an operation: the largest command that the options allow, plus the store's envelope. */
@@ -121,7 +121,12 @@ export const stateMetaSchema = v.strictObject({
 });
 
 const results = v.pipe(
-  v.array(v.strictObject({ at: v.pipe(nonNegativeInteger, v.maxValue(maxOperationsPerRequest - 1)), result: bytes })),
+  v.array(
+    v.strictObject({
+      at: v.pipe(nonNegativeInteger, v.maxValue(maxOperationsPerRequest - 1)),
+      result: bytes,
+    }),
+  ),
   v.maxLength(maxOperationsPerRequest),
 );
 
@@ -167,7 +172,11 @@ const schemas = {
     viewChanges: v.pipe(v.array(nodeId), v.maxLength(maxReplicas)),
   }),
   fetch: v.strictObject({ type: v.literal('fetch'), sequence: positive }),
-  state: v.strictObject({ type: v.literal('state'), checkpoint: stableCheckpointSchema, meta: stateMetaSchema }),
+  state: v.strictObject({
+    type: v.literal('state'),
+    checkpoint: stableCheckpointSchema,
+    meta: stateMetaSchema,
+  }),
 };
 
 /** The message types that are sent to clients. All others are sent to replicas. */

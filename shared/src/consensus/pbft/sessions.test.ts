@@ -8,7 +8,7 @@ import {
   encodeOperation,
 } from '../../store/index.js';
 import type { Request } from './messages.js';
-import { prePrepare, makeProposal, TestGroup } from './testing/index.js';
+import { makeProposal, prePrepare, TestGroup } from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
@@ -101,7 +101,9 @@ describe('sessions under PBFT', () => {
 
   it('keeps a session when a Byzantine primary replays the client’s old requests', () => {
     const group = new TestGroup();
-    const openings = [1, 2, 3, 4, 5, 6].map((number) => asked('a', number, encodeOpenSession('a', `${number}`)));
+    const openings = [1, 2, 3, 4, 5, 6].map((number) =>
+      asked('a', number, encodeOpenSession('a', `${number}`)),
+    );
     for (const each of openings) submit(group, each);
     submit(group, asked('a', 7, put('a', 6, 1, 1)));
     group.markByzantine('r0');

@@ -1,13 +1,13 @@
 import {
   assert,
+  type Epoch,
   type Index,
   type JumpGuard,
   type NodeId,
   type ProcessInit,
-  type Epoch,
   type WriteId,
 } from '../../core/index.js';
-import { type ReplicaGroup, createReplicaGroup } from './certificates.js';
+import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type {
   Batch,
   Digest,

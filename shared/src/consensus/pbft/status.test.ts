@@ -3,13 +3,13 @@ import { batchDigest } from './digests.js';
 import type { StatusMessage } from './messages.js';
 import { createStatusMessage } from './status.js';
 import {
+  formatEffectsCompactly,
   type InFlightMessage,
-  prePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
+  prePrepare,
   TestGroup,
-  formatEffectsCompactly,
   viewChange,
 } from './testing/index.js';
 
@@ -35,7 +35,12 @@ describe('status message contents', () => {
     group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prePrepare');
     // For the last request r1 receives only the prepares.
     group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'prepare');
-    expect(createStatusMessage(group.state('r1'))).toEqual({ ...status, executed: 1, open: 2, phases: [2, 1, 0] });
+    expect(createStatusMessage(group.state('r1'))).toEqual({
+      ...status,
+      executed: 1,
+      open: 2,
+      phases: [2, 1, 0],
+    });
   });
 
   it('lists the received view changes only during a view change', () => {
@@ -110,7 +115,8 @@ describe('sending status messages', () => {
     ['its checkpoint is not stable', (group) => group.orderRequests(4, 'r0', isNo('checkpoint'))],
     [
       'it lags behind a stable checkpoint',
-      (group) => group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'checkpoint'),
+      (group) =>
+        group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r1' || message.type === 'checkpoint'),
     ],
     [
       'it is waiting for a NEW-VIEW',
@@ -173,7 +179,9 @@ describe('answering status messages', () => {
     from = 'r3',
   ): readonly string[] {
     group.nowMs += group.options.statusMs;
-    return formatEffectsCompactly(group.step(id, { type: 'deliver', from, message: { ...status, ...given } }));
+    return formatEffectsCompactly(
+      group.step(id, { type: 'deliver', from, message: { ...status, ...given } }),
+    );
   }
 
   it('answers a replica at most four times per status interval', () => {

@@ -179,7 +179,8 @@ function resendView(step: Step, from: NodeId, status: StatusMessage): void {
   const after = durability.viewWrite;
   if (state.isActive) {
     if (newViewRecord === null || !shouldRetransmit(step, state.view)) return;
-    for (const viewChange of newViewRecord.viewChanges) send(step, from, { type: 'viewChange', viewChange }, after);
+    for (const viewChange of newViewRecord.viewChanges)
+      send(step, from, { type: 'viewChange', viewChange }, after);
     send(step, from, { type: 'newView', newView: newViewRecord.newView }, after);
     return;
   }
@@ -219,7 +220,13 @@ function resendSlots(step: Step, from: NodeId, { open, phases }: StatusMessage, 
 function resendSlot(step: Step, from: NodeId, slot: Slot, phase: number): void {
   const { state } = step;
   const { accepted, batch, ownPrepare, isAcceptedDurable, sequence } = slot;
-  if (phase < 1 && accepted !== null && batch !== null && isAcceptedDurable && shouldRetransmit(step, sequence)) {
+  if (
+    phase < 1 &&
+    accepted !== null &&
+    batch !== null &&
+    isAcceptedDurable &&
+    shouldRetransmit(step, sequence)
+  ) {
     send(step, from, { type: 'prePrepare', prePrepare: accepted, batch });
   }
   if (phase < 2 && ownPrepare !== null && isAcceptedDurable)

@@ -1,8 +1,8 @@
 import {
+  addDiskOp,
   clientInstance,
   type DiskOp,
   type NodeId,
-  addDiskOp,
   type Signed,
   serverInstance,
   type WriteId,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnswer, encodeOpenSession } from '../../store/index.js';
 import { batchDigest } from './digests.js';
-import { type InFlightMessage, prePrepare, makeRequest, TestGroup } from './testing/index.js';
+import { type InFlightMessage, makeRequest, prePrepare, TestGroup } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const noCommit = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
@@ -105,7 +105,12 @@ describe('tentative execution (section 5.1.2)', () => {
     group.onStep = (id, event, effects) => {
       const isBegun = effects.some((effect) => effect.type === 'commit' && effect.isTentative === true);
       if (id !== 'r1' || event.type === 'executed' || !isBegun) return;
-      expect([deliverResults('r1', 2), deliverResults('r1', 1, 2), deliverResults('r1', 1), deliverResults('r1', 1)]).toEqual([0, 0, 1, 0]);
+      expect([
+        deliverResults('r1', 2),
+        deliverResults('r1', 1, 2),
+        deliverResults('r1', 1),
+        deliverResults('r1', 1),
+      ]).toEqual([0, 0, 1, 0]);
     };
     group.settle(noCommit);
     expect(answersOf(group, 'r1')).toEqual([true]);
@@ -121,7 +126,13 @@ describe('tentative execution (section 5.1.2)', () => {
         if (id === 'r1' && effect.type === 'commit')
           commands.push(...effect.entries.map(({ command }) => command !== null));
     };
-    group.sendFrom('r0', prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]), 'r1', 'r2', 'r3');
+    group.sendFrom(
+      'r0',
+      prePrepare('r0', 0, 3, [makeRequest('client', 1), makeRequest('client', 3)]),
+      'r1',
+      'r2',
+      'r3',
+    );
     group.settle(noCommit);
     expect(commands).toEqual([false, true]);
   });

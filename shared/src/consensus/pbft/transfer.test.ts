@@ -3,7 +3,14 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, it } from 'vitest';
 import { stateDigest } from './digests.js';
 import type { StateMessage } from './messages.js';
-import { type InFlightMessage, newView, makeStatement, TestGroup, recordTranscript, viewChange } from './testing/index.js';
+import {
+  type InFlightMessage,
+  makeStatement,
+  newView,
+  recordTranscript,
+  TestGroup,
+  viewChange,
+} from './testing/index.js';
 
 const without =
   (id: string) =>
@@ -73,7 +80,10 @@ describe('state transfer (section 4.6.2)', () => {
     expect(group.state('r3').executed).toBe(5);
   });
 
-  const expectStateRejected = (group: TestGroup, change: (message: StateMessage, data: Uint8Array) => InFlightMessage): void => {
+  const expectStateRejected = (
+    group: TestGroup,
+    change: (message: StateMessage, data: Uint8Array) => InFlightMessage,
+  ): void => {
     group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
     const { stable } = group.state('r0');
@@ -93,7 +103,12 @@ describe('state transfer (section 4.6.2)', () => {
   };
 
   it('rejects a snapshot that does not match the proof', () => {
-    expectStateRejected(behind(), (message) => ({ from: 'r1', to: 'r3', message, snapshot: Uint8Array.of(1, 2, 3) }));
+    expectStateRejected(behind(), (message) => ({
+      from: 'r1',
+      to: 'r3',
+      message,
+      snapshot: Uint8Array.of(1, 2, 3),
+    }));
   });
 
   it('rejects metadata that does not match the proof', () => {
@@ -178,7 +193,8 @@ describe('sending the state', () => {
   it('sends the state only to replicas, with one transfer per replica at a time', () => {
     const group = new TestGroup();
     group.orderRequests(4, 'r0');
-    for (const from of ['r3', 'r3', 'r2', 'x', 'r0']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
+    for (const from of ['r3', 'r3', 'r2', 'x', 'r0'])
+      group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual(['r3', 'r2']);
     group.step('r0', { type: 'snapshotSent', to: 'r2', ok: true });
     group.step('r0', { type: 'snapshotSent', to: 'x', ok: true });
@@ -193,7 +209,9 @@ describe('sending the state', () => {
     group.orderRequests(4, 'r0');
     expect(sentTo(group)).toEqual([]);
     group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
-    expect(group.inFlightOfType('state').map(({ message }) => message)).toMatchObject([{ meta: { sequence: 8 } }]);
+    expect(group.inFlightOfType('state').map(({ message }) => message)).toMatchObject([
+      { meta: { sequence: 8 } },
+    ]);
   });
 
   it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {

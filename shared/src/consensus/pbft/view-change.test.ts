@@ -4,13 +4,13 @@ import { batchDigest, nullDigest } from './digests.js';
 import type { Batch } from './messages.js';
 import type { PbftState } from './state.js';
 import {
-  makeCertificate,
   type InFlightMessage,
-  prePrepare,
+  makeCertificate,
   makePrepare,
   makeProposal,
   makeRequest,
   makeStatement,
+  prePrepare,
   TestGroup,
   viewChange,
 } from './testing/index.js';
@@ -271,7 +271,9 @@ describe('view change (section 4.4)', () => {
       group.restart(id);
     }
     group.advanceTime(10_000, (flight) => !isWithheld(flight));
-    expect(correct.map((id) => digestAt(group.state(id), 1))).toEqual(correct.map(() => batchDigest([asked])));
+    expect(correct.map((id) => digestAt(group.state(id), 1))).toEqual(
+      correct.map(() => batchDigest([asked])),
+    );
     expect(correct.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
@@ -395,7 +397,10 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
         prepares: [makePrepare('r1', body), makePrepare('r2', makeProposal(0, 1, []))],
       },
     ],
-    ['a certificate from the view that it requests', makeCertificate('r1', ['r2', 'r3'], { ...body, view: 1 })],
+    [
+      'a certificate from the view that it requests',
+      makeCertificate('r1', ['r2', 'r3'], { ...body, view: 1 }),
+    ],
     ['a sequence number above the window', makeCertificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
   ])('is rejected if it has %s', (_what, fabricated) => {
     const group = new TestGroup();

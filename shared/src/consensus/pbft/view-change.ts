@@ -1,17 +1,22 @@
-import { admitJump, note, type Epoch } from '../../core/index.js';
+import { admitJump, type Epoch, note } from '../../core/index.js';
 import { validateViewChange } from './certificates.js';
 import { onCheckpointProven } from './checkpoints.js';
 import { viewChangeDigest } from './digests.js';
 import { rollBack } from './execution.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
-import { sendNewViewIfReady, onNewView as judgeNewView } from './new-view.js';
+import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
 import { matchesRequest } from './requests.js';
 import { slotsOf } from './slots.js';
 import type { PbftState } from './state.js';
-import { broadcast, isPrimary, persistView, type Step, createStatement, viewTimer } from './step.js';
+import { broadcast, createStatement, isPrimary, persistView, type Step, viewTimer } from './step.js';
 
 /** The reason why a replica starts a view change. */
-type ViewChangeReason = 'request-not-executed' | 'no-new-view' | 'others-left' | 'one-left-alone' | 'new-view-refused';
+type ViewChangeReason =
+  | 'request-not-executed'
+  | 'no-new-view'
+  | 'others-left'
+  | 'one-left-alone'
+  | 'new-view-refused';
 
 /**
  * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
@@ -76,7 +81,8 @@ function storeViewChange(state: PbftState, viewChange: SignedViewChange): void {
   const { latest } = known;
   // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
   // before the restart.
-  const isOwnFromBeforeRestart = signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
+  const isOwnFromBeforeRestart =
+    signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
   if (body.view < latest.body.view || isOwnFromBeforeRestart) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
   else state.viewChanges[signer] = { latest: viewChange, earlier: latest };

@@ -1,4 +1,4 @@
-import { equalBytes, type NodeId, type Epoch } from '../../core/index.js';
+import { type Epoch, equalBytes, type NodeId } from '../../core/index.js';
 import type { ReplicaGroup } from './certificates.js';
 import type { InFlightRequest } from './client-state.js';
 
@@ -28,7 +28,10 @@ export function agreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boo
  * Returns the highest view that at least f + 1 replicas have reported, so that Byzantine replicas alone
  * cannot redirect the client.
  */
-export function highestConfirmedView(group: ReplicaGroup, views: { readonly [replica: NodeId]: Epoch }): Epoch {
+export function highestConfirmedView(
+  group: ReplicaGroup,
+  views: { readonly [replica: NodeId]: Epoch },
+): Epoch {
   const known = Object.values(views).sort((a, b) => b - a);
   return known[group.maxFaulty] ?? 0;
 }

@@ -4,14 +4,14 @@ import { raftServer } from './raft.js';
 import {
   append,
   command,
-  deliver,
   configurationEntry,
-  serverWithConfiguration,
+  createServer,
+  deliver,
   jointConfiguration,
   notes,
   nowMs,
   persisted,
-  createServer,
+  serverWithConfiguration,
   stableConfiguration,
   step,
 } from './testing/index.js';
@@ -19,7 +19,11 @@ import {
 describe('the latest configuration in the log (section 6)', () => {
   it('takes effect on a follower when appended, and is rolled back when its entry is truncated', () => {
     const state = createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] });
-    deliver(state, 'b', append([configurationEntry(1, stableConfiguration('a', 'd'))], { prevLogIndex: 1, prevLogTerm: 1 }));
+    deliver(
+      state,
+      'b',
+      append([configurationEntry(1, stableConfiguration('a', 'd'))], { prevLogIndex: 1, prevLogTerm: 1 }),
+    );
     expect(state).toMatchObject({ configuration: stableConfiguration('a', 'd'), commitIndex: 0 });
     const effects = deliver(state, 'c', append([command(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
     expect(state.configuration).toEqual(stableConfiguration('a', 'b', 'c'));
@@ -28,7 +32,11 @@ describe('the latest configuration in the log (section 6)', () => {
 
   it('reverts to the last remaining configuration when several are truncated', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-    const entries = [configurationEntry(1, stableConfiguration('a', 'b')), configurationEntry(1, stableConfiguration('a')), configurationEntry(1, stableConfiguration('a', 'd'))];
+    const entries = [
+      configurationEntry(1, stableConfiguration('a', 'b')),
+      configurationEntry(1, stableConfiguration('a')),
+      configurationEntry(1, stableConfiguration('a', 'd')),
+    ];
     deliver(state, 'b', append(entries));
     deliver(state, 'c', append([command(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
     expect(state.configuration).toEqual(stableConfiguration('a', 'b'));
@@ -48,12 +56,20 @@ describe('the latest configuration in the log (section 6)', () => {
 
 it('prunes configurations older than the last applied one', () => {
   const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-  const entries = [configurationEntry(1, stableConfiguration('a', 'b')), configurationEntry(1, stableConfiguration('a', 'b', 'c')), configurationEntry(1, stableConfiguration('a', 'c'))];
+  const entries = [
+    configurationEntry(1, stableConfiguration('a', 'b')),
+    configurationEntry(1, stableConfiguration('a', 'b', 'c')),
+    configurationEntry(1, stableConfiguration('a', 'c')),
+  ];
   deliver(state, 'b', append(entries, { leaderCommit: 2 }));
   const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
   step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
   expect(state.configurations.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
-  deliver(state, 'b', append([configurationEntry(1, stableConfiguration('a'))], { prevLogIndex: 3, prevLogTerm: 1 }));
+  deliver(
+    state,
+    'b',
+    append([configurationEntry(1, stableConfiguration('a'))], { prevLogIndex: 3, prevLogTerm: 1 }),
+  );
   expect(state.configurations.map(({ index }) => index)).toEqual([2, 3, 4]);
 });
 
@@ -64,7 +80,11 @@ describe('snapshots and configurations', () => {
       { snapshotEveryEntries: 2, snapshotTrailingEntries: 0 },
     );
     const passed = jointConfiguration(['a', 'b', 'c'], ['a', 'd']);
-    const entries = [configurationEntry(1, passed), command(1), configurationEntry(1, stableConfiguration('a', 'd'))];
+    const entries = [
+      configurationEntry(1, passed),
+      command(1),
+      configurationEntry(1, stableConfiguration('a', 'd')),
+    ];
     deliver(state, 'b', append(entries, { leaderCommit: 2 }));
     persisted(state, 1);
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
@@ -96,7 +116,11 @@ describe('snapshots and configurations', () => {
 
   it('adopts the configuration of an installed snapshot and keeps later configurations in the log', () => {
     const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-    deliver(state, 'b', append([command(1), command(1), configurationEntry(1, stableConfiguration('a', 'e'))]));
+    deliver(
+      state,
+      'b',
+      append([command(1), command(1), configurationEntry(1, stableConfiguration('a', 'e'))]),
+    );
     persisted(state, 1);
     const configuration = { term: 1, index: 2, configuration: stableConfiguration('a', 'd') };
     const message: RaftMessage = {
@@ -116,10 +140,14 @@ describe('snapshots and configurations', () => {
 
 describe('the observed configuration', () => {
   it('lists voters and learners, and incoming voters during joint consensus', () => {
-    const learning = raftServer.observe(serverWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }));
+    const learning = raftServer.observe(
+      serverWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }),
+    );
     expect(learning).toMatchObject({ voters: ['a', 'b'], learners: ['c'] });
     expect(learning.incoming).toBeUndefined();
-    const overlapping = raftServer.observe(serverWithConfiguration(jointConfiguration(['a', 'b'], ['b', 'c'])));
+    const overlapping = raftServer.observe(
+      serverWithConfiguration(jointConfiguration(['a', 'b'], ['b', 'c'])),
+    );
     expect(overlapping).toMatchObject({ voters: ['a', 'b'], incoming: ['b', 'c'], learners: [] });
   });
 });

@@ -1,4 +1,4 @@
-import { assert, type Index, type NodeId, type Epoch } from '../../core/index.js';
+import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
 import { type Configuration, type ConfigurationEntry, isVoter, votersOf } from './configuration.js';
 import type { RaftState } from './state.js';
@@ -35,7 +35,12 @@ export function rollBackConfigurations(state: RaftState, index: Index): boolean 
  * Resets the configuration history to that of a snapshot at `index`. Later configurations are retained if
  * `keepSuffix` is true.
  */
-export function restoreConfigurations(state: RaftState, base: ConfigurationEntry, index: Index, keepSuffix: boolean): void {
+export function restoreConfigurations(
+  state: RaftState,
+  base: ConfigurationEntry,
+  index: Index,
+  keepSuffix: boolean,
+): void {
   const later = keepSuffix ? state.configurations.filter((entered) => entered.index > index) : [];
   state.configurations.splice(0, Number.POSITIVE_INFINITY, base, ...later);
   state.configuration = latestOf(state.configurations).configuration;

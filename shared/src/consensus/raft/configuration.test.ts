@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isQuorum, replicationTargets, quorumValue } from './configuration.js';
+import { isQuorum, quorumValue, replicationTargets } from './configuration.js';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 const some = fc.subarray(nodes, { minLength: 1 });

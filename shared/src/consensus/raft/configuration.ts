@@ -1,4 +1,4 @@
-import { majority, type NodeId, kthLargest } from '../../core/index.js';
+import { kthLargest, majority, type NodeId } from '../../core/index.js';
 import type { ConfigurationId } from '../client/index.js';
 
 /**
@@ -46,10 +46,7 @@ export function isQuorum({ voters, incoming }: Configuration, predicate: (node: 
 }
 
 /** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
-export function quorumValue(
-  { voters, incoming }: Configuration,
-  value: (node: NodeId) => number,
-): number {
+export function quorumValue({ voters, incoming }: Configuration, value: (node: NodeId) => number): number {
   const reached = majorityValue(voters, value);
   return incoming === null ? reached : Math.min(reached, majorityValue(incoming, value));
 }

@@ -1,5 +1,5 @@
 import { clientInstance, type NodeId } from '../../core/index.js';
-import { type ConfigurationId, type ControlRequest, maxHops, isNewerConfiguration } from '../client/index.js';
+import { type ConfigurationId, type ControlRequest, isNewerConfiguration, maxHops } from '../client/index.js';
 import { isVoter } from './configuration.js';
 import { latestConfiguration, serversOf } from './configuration-history.js';
 import { onReconfigure } from './membership.js';

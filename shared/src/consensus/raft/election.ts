@@ -109,7 +109,12 @@ export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVo
   noteVote(step, 'pre-vote', from, message.term + 1, refusal);
   const { currentTerm: term } = state;
   const voteGranted = refusal === null;
-  sendWhenDurable(step, from, { type: 'requestPreVoteResponse', term, requestTerm: message.term, voteGranted });
+  sendWhenDurable(step, from, {
+    type: 'requestPreVoteResponse',
+    term,
+    requestTerm: message.term,
+    voteGranted,
+  });
 }
 
 export function onRequestPreVoteResponse(step: Step, from: NodeId, message: RequestPreVoteResponse): void {
@@ -150,7 +155,11 @@ type VoteRejection = 'older-term' | 'already-voted' | 'leader-active' | 'log-old
  * this node's own elections. An active leader takes precedence over a higher term (dissertation 4.2.3), which
  * leases depend on, except during a leadership transfer.
  */
-function voteRejectionReason(step: Step, candidate: NodeId, request: RequestPreVote | RequestVote): VoteRejection | null {
+function voteRejectionReason(
+  step: Step,
+  candidate: NodeId,
+  request: RequestPreVote | RequestVote,
+): VoteRejection | null {
   const { currentTerm, votedFor, log } = step.state;
   const { term, lastLogTerm, lastLogIndex } = request;
   if (term < currentTerm) return 'older-term';
@@ -165,7 +174,8 @@ function voteRejectionReason(step: Step, candidate: NodeId, request: RequestPreV
 
 function hasActiveLeader({ state, now }: Step, candidate: NodeId): boolean {
   return (
-    state.options.checkQuorum && (state.role.name === 'leader' || isBlockedByGrant(candidate, state.grant, now))
+    state.options.checkQuorum &&
+    (state.role.name === 'leader' || isBlockedByGrant(candidate, state.grant, now))
   );
 }
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from './messages.js';
 import {
-  essentialEffects,
+  createServer,
   deliver,
   electAsLeader,
+  essentialEffects,
   notes,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  createServer,
   TestCluster,
   timeout,
 } from './testing/index.js';
@@ -291,7 +291,9 @@ describe('voting (5.2, 5.4.1)', () => {
     const state = createServer({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
-        essentialEffects(deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 })),
+        essentialEffects(
+          deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
+        ),
       ).toEqual([
         {
           type: 'send',
@@ -338,7 +340,9 @@ describe('the outcome of an election (5.2)', () => {
       leaderCommit: 0,
       round: 0,
     };
-    expect(essentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }))).toEqual([
+    expect(
+      essentialEffects(deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true })),
+    ).toEqual([
       { type: 'cancelTimer', timer: 'election' },
       { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },
       { type: 'persist', write: 2, ops: [{ kind: 'append', index: 2, value: entry }] },

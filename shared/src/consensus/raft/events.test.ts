@@ -3,14 +3,14 @@ import type { ProcessEvent } from '../../core/index.js';
 import { maxHops } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 import {
-  appendAccepted,
   append,
+  appendAccepted,
+  createServer,
   deliver,
   electAsLeader,
   nowMs,
   persisted,
   sent,
-  createServer,
   step,
   timeout,
 } from './testing/index.js';
@@ -48,8 +48,14 @@ const ignoredByAll: readonly [string, Event][] = [
     'the end of a snapshot transfer to a non-member',
     { type: 'snapshotSent', now: nowMs, to: 'stranger', ok: false },
   ],
-  ['responses meant for the client Process', from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] })],
-  ['a server list meant for the client Process', from('b', { type: 'clusterServers', configuration, servers: voters })],
+  [
+    'responses meant for the client Process',
+    from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] }),
+  ],
+  [
+    'a server list meant for the client Process',
+    from('b', { type: 'clusterServers', configuration, servers: voters }),
+  ],
   ['an AppendEntries response from a non-member', from('stranger', appendAccepted(1, 1))],
   ['an InstallSnapshot response from a non-member', from('stranger', installed)],
   [
@@ -117,16 +123,19 @@ describe('request forwarding (dissertation 6.2)', () => {
         action: { kind: 'transferLeadership', to: 'c' },
       }),
     ],
-  ])('a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader', (_whose, ask) => {
-    expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
-    const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
-    expect(sent(deliver(follower(), 'c', ask(maxHops)))).toMatchObject(retry);
-    expect(sent(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
-    // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
-    const removed = createServer({ voters: ['b', 'c', 'd'] });
-    deliver(removed, 'b', append([]));
-    expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
-  });
+  ])(
+    'a follower forwards %s request to the leader, or asks for a retry at the hop limit or without a leader',
+    (_whose, ask) => {
+      expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
+      const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
+      expect(sent(deliver(follower(), 'c', ask(maxHops)))).toMatchObject(retry);
+      expect(sent(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
+      // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
+      const removed = createServer({ voters: ['b', 'c', 'd'] });
+      deliver(removed, 'b', append([]));
+      expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
+    },
+  );
 });
 
 describe('requests that impersonate another client', () => {

@@ -3,17 +3,17 @@ import { lastIndex } from './log.js';
 import type { RaftMessage } from './messages.js';
 import {
   appendAccepted,
+  createServer,
   deliver,
   electAsLeader,
+  excludingNodes,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  createServer,
   step,
   TestCluster,
   timeout,
-  excludingNodes,
 } from './testing/index.js';
 
 const write = (request: number, bytes = 1): RaftMessage => ({

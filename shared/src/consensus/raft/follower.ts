@@ -1,9 +1,9 @@
-import { assert, type Index, type NodeId, note, type Epoch } from '../../core/index.js';
+import { assert, type Epoch, type Index, type NodeId, note } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
-import { grantLease, sendWhenDurable, recordLeaderSpeed, type Speed } from '../log/index.js';
+import { grantLease, recordLeaderSpeed, type Speed, sendWhenDurable } from '../log/index.js';
 import * as logs from './log.js';
 import type { AppendEntries, AppendEntriesRejected } from './messages.js';
-import { respondToTransfer, rejectPendingRequests } from './requests.js';
+import { rejectPendingRequests, respondToTransfer } from './requests.js';
 import {
   appendToLog,
   commitTimer,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId, Epoch } from '../../core/index.js';
+import type { Epoch, NodeId } from '../../core/index.js';
 import type { Configuration } from './configuration.js';
 import type { LogEntry } from './log.js';
 import type { SnapshotMeta } from './state.js';
-import { command, neutralEvent, CheckerHarness, harnessVoters } from './testing/index.js';
+import { CheckerHarness, command, harnessVoters, neutralEvent } from './testing/index.js';
 
 const stable = (voters: readonly NodeId[], learners: readonly NodeId[] = []): Configuration => ({
   voters,

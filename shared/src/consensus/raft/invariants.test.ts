@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { initialConfigurationId } from '../client/index.js';
 import { configurationOf } from './configuration.js';
+import { invariants } from './invariant-definitions.js';
 import * as logs from './log.js';
-import { invariants } from './rules.js';
-import { command, nowMs, TestCluster, neutralEvent, CheckerHarness, harnessVoters } from './testing/index.js';
+import { CheckerHarness, command, harnessVoters, neutralEvent, nowMs, TestCluster } from './testing/index.js';
 
 describe('the Raft invariant checker', () => {
   it('gives each invariant a unique name and a description', () => {
@@ -43,7 +43,9 @@ describe('the Raft invariant checker', () => {
     const harness = new CheckerHarness();
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'b' });
     const value = { currentTerm: 1, votedFor: 'b' };
-    harness.check('a', neutralEvent, [{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'hardState', value }] }]);
+    harness.check('a', neutralEvent, [
+      { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'hardState', value }] },
+    ]);
     harness.check('a', { type: 'persisted', now: nowMs, write: 1 });
     harness.checker.afterCrash('a');
     Object.assign(harness.state('a'), { currentTerm: 1, votedFor: 'c' });

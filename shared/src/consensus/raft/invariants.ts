@@ -3,32 +3,32 @@ import {
   completeWrites,
   createDiskMirror,
   type DiskMirror,
+  durableLastIndexAfter,
   type Effect,
+  type Epoch,
   equalBytes,
   evictOldest,
   type Index,
   type InvariantChecker,
-  durableLastIndexAfter,
   type NodeId,
   type ProcessEvent,
-  type Epoch,
   type Violation,
 } from '../../core/index.js';
-import { type LogEntry, lastIndex, lastTerm, termAt } from './log.js';
-import type { RaftMessage } from './messages.js';
-import { durableHardStateAfter, durableHardState, hasDurableEntry } from './mirror.js';
-import { type InvariantName, invariants } from './rules.js';
 import {
-  createConfigurationTracker,
+  type ConfigurationTracker,
   type ConfigurationTransition,
-  trackStep,
+  createConfigurationTracker,
   hasQuorum,
   isValidTransition,
   latestTracked,
-  type ConfigurationTracker,
   sameConfiguration,
   trackedAt,
-} from './seen-configurations.js';
+  trackStep,
+} from './configuration-tracker.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
+import { type LogEntry, lastIndex, lastTerm, termAt } from './log.js';
+import type { RaftMessage } from './messages.js';
+import { durableHardState, durableHardStateAfter, hasDurableEntry } from './mirror.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 
 type NodeHistory = {
@@ -147,14 +147,22 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
     const term = state.currentTerm;
     if (history.isLeader && history.term === term) return null;
     const { offset, epochRuns } = state.log;
-    this.#currentLeaders.set(node, { term, offset, epochRuns: epochRuns.map(([first, runTerm]) => [first, runTerm]) });
+    this.#currentLeaders.set(node, {
+      term,
+      offset,
+      epochRuns: epochRuns.map(([first, runTerm]) => [first, runTerm]),
+    });
     const other = this.#leaders.get(term);
-    if (other !== undefined) return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
+    if (other !== undefined)
+      return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
     this.#leaders.set(term, node);
     const votes = this.#votes.get(term);
     if (!hasQuorum(latestTracked(history.seen).configuration, (voter) => votes?.get(voter) === node)) {
       const voters = [...(votes ?? [])].filter(([, votedFor]) => votedFor === node).map(([voter]) => voter);
-      return ['election-needs-quorum', `${node} became leader of term ${term} with votes from only (${voters.join(', ')})`];
+      return [
+        'election-needs-quorum',
+        `${node} became leader of term ${term} with votes from only (${voters.join(', ')})`,
+      ];
     }
     return this.#checkComplete(node);
   }
@@ -206,7 +214,10 @@ export class RaftChecker implements InvariantChecker<RaftState, RaftMessage> {
       return null;
     }
     if (same.prevTerm === prevTerm && areEqual(same.command, command)) return null;
-    return ['log-matching', `two logs contain entry ${index} of term ${entry.term}, but differ at or before it`];
+    return [
+      'log-matching',
+      `two logs contain entry ${index} of term ${entry.term}, but differ at or before it`,
+    ];
   }
 
   #checkCommit(
@@ -363,7 +374,10 @@ function checkChanges(state: RaftState, entered: readonly ConfigurationTransitio
       return ['change-needs-own-commit', why];
     }
     if (!isValidTransition(before.configuration, now.configuration)) {
-      return ['joint-first', `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`];
+      return [
+        'joint-first',
+        `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`,
+      ];
     }
   }
   return null;
@@ -418,7 +432,10 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<RaftMessage>
     const { currentTerm: held, votedFor } = durableHardStateAfter(mirror, after);
     const heldIndex = durableLastIndexAfter(mirror, after);
     if (message.term > held)
-      return ['promise-needs-disk', `${message.type} of term ${message.term} is sent with term ${held} on disk`];
+      return [
+        'promise-needs-disk',
+        `${message.type} of term ${message.term} is sent with term ${held} on disk`,
+      ];
     const isVote = message.type === 'requestVoteResponse' && message.voteGranted;
     if (isVote && message.term === held && votedFor !== to) {
       return ['promise-needs-disk', `a vote for ${to} is sent with a vote for ${votedFor} on disk`];
@@ -439,7 +456,10 @@ function checkDurable(mirror: DiskMirror, { durability, log }: RaftState): Findi
   const { durableIndex } = durability;
   const term = termAt(log, durableIndex);
   if (term === null || durableIndex === 0 || hasDurableEntry(mirror, durableIndex, term)) return null;
-  return ['promise-needs-disk', `treats entry ${durableIndex} of term ${term} as durable, but it is not on disk`];
+  return [
+    'promise-needs-disk',
+    `treats entry ${durableIndex} of term ${term} as durable, but it is not on disk`,
+  ];
 }
 
 function checkIndexes(history: NodeHistory, state: RaftState): Finding | null {

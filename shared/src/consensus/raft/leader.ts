@@ -1,30 +1,30 @@
 import { type NodeId, note } from '../../core/index.js';
 import {
+  acceptClientRequests,
   type ClientRequest,
   type ClientRequests,
   type LeaderCapacity,
-  acceptClientRequests,
   notifyLocalClientOfLeader,
   trackWrites,
 } from '../client/index.js';
-import { createLease, createLeaderRequests, recordLeaderSpeed, recordRoundStart } from '../log/index.js';
+import { createLeaderRequests, createLease, recordLeaderSpeed, recordRoundStart } from '../log/index.js';
 import { isQuorum, quorumValue, votersOf } from './configuration.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { advanceChange, advanceCatchUp, tickReconfiguration } from './membership.js';
+import { advanceCatchUp, advanceChange, tickReconfiguration } from './membership.js';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './messages.js';
 import { becomeProbe, isRecentlyActive, pauseReplication, progressOf } from './progress.js';
 import { addReads, confirmRound, startRound } from './reads.js';
 import {
   appendAsLeader,
-  syncProgressWithConfiguration,
   needsHeartbeat,
-  pauseIfUnresponsive,
   onMatch,
   onRejected,
+  pauseIfUnresponsive,
   replicate,
   replicateTo,
   sendHeartbeat,
+  syncProgressWithConfiguration,
 } from './replication.js';
 import { respondToTransfer } from './requests.js';
 import type { LeaderRole } from './state.js';
@@ -90,7 +90,13 @@ export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
  */
 export function onClientRequests(step: Step, leader: LeaderRole, message: ClientRequests): void {
   const { client, requests } = message;
-  const { writes, reads } = acceptClientRequests(step, leader, client, requests, remainingCapacity(step, leader));
+  const { writes, reads } = acceptClientRequests(
+    step,
+    leader,
+    client,
+    requests,
+    remainingCapacity(step, leader),
+  );
   propose(step, leader, client, writes);
   addReads(step, leader, reads);
 }

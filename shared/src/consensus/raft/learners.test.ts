@@ -2,23 +2,23 @@ import { describe, expect, it } from 'vitest';
 import type { Configuration } from './configuration.js';
 import type { RaftMessage } from './messages.js';
 import {
-  appendAccepted,
   append,
-  deliver,
+  appendAccepted,
   configurationEntry,
-  voteGrantedResponse,
-  serverWithConfiguration,
-  jointConfiguration,
+  createServer,
+  deliver,
   electAsLeader,
+  jointConfiguration,
   notes,
   nowMs,
   persisted,
   reconfigure,
   sent,
-  createServer,
+  serverWithConfiguration,
   stableConfiguration,
   TestCluster,
   timeout,
+  voteGrantedResponse,
 } from './testing/index.js';
 
 describe('learners (dissertation 4.2.1)', () => {
@@ -40,7 +40,12 @@ describe('learners (dissertation 4.2.1)', () => {
 
   it('start no elections but grant votes, since they may already have been promoted', () => {
     const state = createServer({ currentTerm: 1, voters: ['b', 'c'] });
-    deliver(state, 'b', append([configurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]), 0);
+    deliver(
+      state,
+      'b',
+      append([configurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]),
+      0,
+    );
     expect(timeout(state, 'election')).toEqual([]);
     const lastLog = { lastLogIndex: 1, lastLogTerm: 1, leadershipTransfer: false };
     deliver(state, 'c', { type: 'requestVote', term: 2, ...lastLog });
@@ -71,7 +76,9 @@ describe('learners (dissertation 4.2.1)', () => {
     deliver(state, 'z', reconfigure(7, 'a', 'b', 'd'));
     persisted(state, state.durability.lastWrite);
     deliver(state, 'b', appendAccepted(2, 1));
-    const answers = [1, 2, 3].map((round) => deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000 * round));
+    const answers = [1, 2, 3].map((round) =>
+      deliver(state, 'd', appendAccepted(2, 1), nowMs + 1_000 * round),
+    );
     expect(answers.map(notes)).toEqual([
       [],
       [],
@@ -235,7 +242,9 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
   });
 
   it('names the slow learner at the deadline, but never aborts once joint consensus has begun', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
+    );
     for (const from of ['b', 'c']) deliver(state, from, appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'd'));
     persisted(state, state.durability.lastWrite);
@@ -254,7 +263,9 @@ describe('a reconfiguration that would lose the quorum (dissertation 4.2.1)', ()
   });
 
   it('names only the unresponsive voter when it aborts a change', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }));
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
+    );
     deliver(state, 'b', appendAccepted(1, 1));
     deliver(state, 'z', reconfigure(7, 'a', 'c'));
     expect(notes(timeout(state, 'heartbeat', nowMs + 10))).toContainEqual({

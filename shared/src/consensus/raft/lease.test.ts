@@ -1,10 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { emptyDisk, type Epoch } from '../../core/index.js';
+import { type Epoch, emptyDisk } from '../../core/index.js';
 import { leaseClockAssumptions } from '../log/index.js';
 import type { RaftMessage, RequestVote } from './messages.js';
-import { unsafeRecovery } from './salvage.js';
 import type { RaftState } from './state.js';
-import { deliver, electAsLeader, notes, nowMs, persisted, sent, createServer, step, timeout } from './testing/index.js';
+import {
+  createServer,
+  deliver,
+  electAsLeader,
+  notes,
+  nowMs,
+  persisted,
+  sent,
+  step,
+  timeout,
+} from './testing/index.js';
+import { unsafeRecovery } from './unsafe-recovery.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
 /** The lease duration for the 150 ms election timeout that these tests use. */
@@ -95,7 +105,10 @@ describe('lease reads (dissertation 6.4.1)', () => {
   });
 
   it('assumes bounded drift and no clock jumps only when lease reads are on', () => {
-    expect(leaseClockAssumptions(createServer({}, leases).options)).toEqual({ driftPercent: 25, jumps: false });
+    expect(leaseClockAssumptions(createServer({}, leases).options)).toEqual({
+      driftPercent: 25,
+      jumps: false,
+    });
     expect(leaseClockAssumptions(createServer().options)).toBeNull();
   });
 
@@ -106,7 +119,9 @@ describe('lease reads (dissertation 6.4.1)', () => {
   });
 
   it('holds reads until the leader has committed an entry of its term, even with a lease', () => {
-    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases));
+    const state = electAsLeader(
+      createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases),
+    );
     timeout(state, 'heartbeat', nowMs);
     deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, nowMs + 1);
     expect(state.role).toMatchObject({ lease: { until: nowMs + leaseMs } });

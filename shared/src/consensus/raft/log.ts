@@ -1,16 +1,16 @@
-import { assert, type Index, type Epoch } from '../../core/index.js';
+import { assert, type Epoch, type Index } from '../../core/index.js';
 import { appendEntry, type Log as LogOf, lastIndex, lastPosition, positionAt } from '../log/index.js';
 import type { Configuration } from './configuration.js';
 
 export {
   bytesBetween,
+  compactionPoint,
   compactTo,
   createLog,
   entryAt,
   lastIndex,
   resetTo,
   sliceFrom,
-  compactionPoint,
   truncateFrom,
 } from '../log/index.js';
 

@@ -4,24 +4,24 @@ import type { RaftState } from './state.js';
 import {
   appendAccepted,
   configurationsInLog,
+  createServer,
   deliver,
   dropCNewEntries,
-  type InFlightMessage,
-  voteGrantedResponse,
-  serverWithConfiguration,
-  jointConfiguration,
   electAsLeader,
+  excludingNodes,
+  type InFlightMessage,
+  jointConfiguration,
   notes,
   nowMs,
   persisted,
   reconfigure,
   SlowLinks,
   sent,
-  createServer,
+  serverWithConfiguration,
   stableConfiguration,
   TestCluster,
   timeout,
-  excludingNodes,
+  voteGrantedResponse,
 } from './testing/index.js';
 
 describe('changing the voters (section 6, dissertation 4.3)', () => {
@@ -186,7 +186,9 @@ describe('joint consensus', () => {
     cluster.advance(1_000, oldOnly);
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
     expect(cluster.leader()).toBeNull();
-    expect(cluster.state('s1').configuration).toEqual(jointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']));
+    expect(cluster.state('s1').configuration).toEqual(
+      jointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']),
+    );
   });
 
   it('a new leader completes an unfinished reconfiguration', () => {
@@ -231,7 +233,9 @@ describe('an interrupted reconfiguration', () => {
     for (const id of cluster.ids) cluster.crash(id);
     for (const id of cluster.ids) cluster.restart(id);
     cluster.advance(2_000);
-    expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(stableConfiguration('s1', 's4', 's5'));
+    expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(
+      stableConfiguration('s1', 's4', 's5'),
+    );
   });
 
   it('completes after a learner restarts while catching up', () => {

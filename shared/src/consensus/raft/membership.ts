@@ -13,9 +13,9 @@ import { latestConfiguration } from './configuration-history.js';
 import * as logs from './log.js';
 import { isRecentlyActive, progressOf } from './progress.js';
 import { confirmRound } from './reads.js';
-import { appendAsLeader, syncProgressWithConfiguration, replicate, sendHeartbeat } from './replication.js';
+import { appendAsLeader, replicate, sendHeartbeat, syncProgressWithConfiguration } from './replication.js';
 import { addRequester, respondToControl } from './requests.js';
-import type { CatchUpProgress, Reconfiguration, ControlRequester, LeaderRole } from './state.js';
+import type { CatchUpProgress, ControlRequester, LeaderRole, Reconfiguration } from './state.js';
 import type { Step } from './step.js';
 import { handOverLeadership } from './transfer.js';
 
@@ -46,7 +46,8 @@ export function onReconfigure(
     if (!addRequester(change.requesters, requester)) respondToControl(step, [requester], 'busy');
     return;
   }
-  if (isNewerConfiguration(latestConfiguration(state), known)) return respondToControl(step, [requester], 'retry');
+  if (isNewerConfiguration(latestConfiguration(state), known))
+    return respondToControl(step, [requester], 'retry');
   if (change !== null) return abortChange(step, leader, change, [requester]);
   const deadlineAt = now + state.options.catchUpTimeoutMs;
   leader.change = { target, requesters: [requester], newcomers: null, deadlineAt };
@@ -115,7 +116,11 @@ function advanceTowardsTarget(step: Step, leader: LeaderRole, change: Reconfigur
  * majority of C_new, so every new server must be caught up and responsive, and so must a majority of C_new.
  * The leader waits instead of refusing, because a reloading tab returns within seconds.
  */
-function nodesBlockingChange(step: Step, leader: LeaderRole, { target, newcomers }: Reconfiguration): readonly NodeId[] {
+function nodesBlockingChange(
+  step: Step,
+  leader: LeaderRole,
+  { target, newcomers }: Reconfiguration,
+): readonly NodeId[] {
   const { self } = step.state;
   // A new leader initially treats all followers as active, so also require an actual acknowledgement.
   const isResponsive = (node: NodeId): boolean =>
@@ -192,7 +197,12 @@ export function tickReconfiguration(step: Step, leader: LeaderRole): void {
   advanceChange(step, leader);
 }
 
-function abortSlowChange(step: Step, leader: LeaderRole, change: Reconfiguration, missing: readonly NodeId[]): void {
+function abortSlowChange(
+  step: Step,
+  leader: LeaderRole,
+  change: Reconfiguration,
+  missing: readonly NodeId[],
+): void {
   note(step, 'learner-too-slow', { nodes: missing.join(' ') });
   abortChange(step, leader, change, []);
 }

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Index, createMessageParser, type Epoch } from '../../core/index.js';
+import { createMessageParser, type Epoch, type Index } from '../../core/index.js';
 import {
   type ClientMessage,
   clientSchemas,
@@ -141,7 +141,11 @@ export const configurationAtSchema = v.strictObject({
 export const logEntrySchema = v.variant('kind', [
   v.strictObject({ term: nonNegativeInt, kind: v.literal('command'), command: commandSchema }),
   v.strictObject({ term: nonNegativeInt, kind: v.literal('noop') }),
-  v.strictObject({ term: nonNegativeInt, kind: v.literal('configuration'), configuration: configurationSchema }),
+  v.strictObject({
+    term: nonNegativeInt,
+    kind: v.literal('configuration'),
+    configuration: configurationSchema,
+  }),
 ]);
 
 /** Such an entry would bypass the bound on term jumps, and its log would look the most up to date in every later election. */

@@ -1,10 +1,10 @@
 import {
   type DiskMirror,
-  type Index,
   durableLogEntry,
-  type NodeId,
-  type Epoch,
   durableValueAfter,
+  type Epoch,
+  type Index,
+  type NodeId,
   type WriteId,
 } from '../../core/index.js';
 import type { LogEntry } from './log.js';

@@ -1,4 +1,4 @@
-import type { Index, LeaseStatus, NodeId, Observation, LeadershipStatus } from '../../core/index.js';
+import type { Index, LeadershipStatus, LeaseStatus, NodeId, Observation } from '../../core/index.js';
 import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from './log.js';
 import type { LeaderRole, RaftState } from './state.js';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
 import type { Progress } from './state.js';
-import { type InFlightMessage, SlowLinks, TestCluster, excludingNodes } from './testing/index.js';
+import { excludingNodes, type InFlightMessage, SlowLinks, TestCluster } from './testing/index.js';
 
 function progress(cluster: TestCluster, node: string): Progress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
@@ -45,23 +45,20 @@ describe('a follower that reconnects', () => {
   it.each([
     ['its log was empty', 0],
     ['it lacked only the last compacted entries', 26],
-  ])(
-    'is not sent a snapshot that it installed just before disconnecting, when %s',
-    (_what, held) => {
-      const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
-      cluster.elect('s1');
-      write(cluster, held);
-      write(cluster, 30 - held, excludingNodes('s3'));
-      cluster.nowMs += cluster.options.heartbeatMs;
-      cluster.fire('s1', 'heartbeat');
-      cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
-      expect(progress(cluster, 's3')?.mode).toBe('snapshot');
-      for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-      cluster.advance(100);
-      expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
-      expect(cluster.state('s3').commitIndex).toBe(31);
-    },
-  );
+  ])('is not sent a snapshot that it installed just before disconnecting, when %s', (_what, held) => {
+    const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+    cluster.elect('s1');
+    write(cluster, held);
+    write(cluster, 30 - held, excludingNodes('s3'));
+    cluster.nowMs += cluster.options.heartbeatMs;
+    cluster.fire('s1', 'heartbeat');
+    cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
+    expect(progress(cluster, 's3')?.mode).toBe('snapshot');
+    for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
+    cluster.advance(100);
+    expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
+    expect(cluster.state('s3').commitIndex).toBe(31);
+  });
 });
 
 describe('a follower in replicate mode', () => {

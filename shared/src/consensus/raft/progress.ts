@@ -34,7 +34,9 @@ export function progressOf(leader: LeaderRole, node: NodeId): Progress {
  * for every follower.
  */
 export function isRecentlyActive({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
-  return node === state.self || now - progressOf(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs;
+  return (
+    node === state.self || now - progressOf(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs
+  );
 }
 
 /**

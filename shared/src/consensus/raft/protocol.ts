@@ -2,16 +2,16 @@ import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { canReadByLease, leaseClockAssumptions, leaseReadNote } from '../log/index.js';
 import { describe } from './describe.js';
-import { sampleOptions } from './draw-options.js';
-import { manifest } from './facts.js';
-import { mutator } from './forge.js';
 import { RaftChecker } from './invariants.js';
 import type { LogEntry } from './log.js';
+import { manifest } from './manifest.js';
 import { parseMessage, type RaftMessage } from './messages.js';
+import { mutator } from './mutator.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
-import { unsafeRecovery } from './salvage.js';
+import { sampleOptions } from './sample-options.js';
 import type { RaftState } from './state.js';
+import { unsafeRecovery } from './unsafe-recovery.js';
 
 /** A server need not be in the receiver's configuration: a lagging node has to follow a leader that joined later (section 6). */
 const senders: Senders<RaftMessage> = {

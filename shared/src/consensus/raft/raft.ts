@@ -1,16 +1,29 @@
 import {
+  type ApplyResult,
   admitJump,
   type Effect,
   type NodeId,
-  type ApplyResult,
   type Process,
   type ProcessEvent,
   type WriteId,
 } from '../../core/index.js';
-import { respondToApplied, respondToQuery, respondRetry, type ClientRequests, isAuthorizedRequest } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, recordApplied, sendWhenDurable, waitOutLease } from '../log/index.js';
+import {
+  type ClientRequests,
+  isAuthorizedRequest,
+  respondRetry,
+  respondToApplied,
+  respondToQuery,
+} from '../client/index.js';
+import {
+  changeSpeed,
+  endLease,
+  markDurable,
+  recordApplied,
+  sendWhenDurable,
+  waitOutLease,
+} from '../log/index.js';
 import { votersOf } from './configuration.js';
-import { onControlRequest, forwardingTarget, sendClusterServers } from './control.js';
+import { forwardingTarget, onControlRequest, sendClusterServers } from './control.js';
 import {
   forgetLeader,
   isDisruptive,
@@ -34,7 +47,7 @@ import {
   onSnapshotSent,
 } from './leader.js';
 import type { RaftMessage, ServerMessage } from './messages.js';
-import { observe, leadershipStatus } from './observe.js';
+import { leadershipStatus, observe } from './observe.js';
 import type { RaftOptions } from './options.js';
 import { recover } from './recovery.js';
 import {
@@ -94,7 +107,8 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      if (role.name === 'leader' && isTrackedFollower(role, event.to)) onSnapshotSent(step, role, event.to, event.ok);
+      if (role.name === 'leader' && isTrackedFollower(role, event.to))
+        onSnapshotSent(step, role, event.to, event.ok);
       return;
     case 'speedChanged':
       return changeSpeed(state, event.now, event.speed, event.isPaused);
@@ -205,10 +219,12 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     case 'installSnapshot':
       return onInstallSnapshot(step, from, message);
     case 'appendEntriesResponse':
-      if (role.name === 'leader' && isTrackedFollower(role, from)) onAppendEntriesResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from))
+        onAppendEntriesResponse(step, role, from, message);
       return;
     case 'installSnapshotResponse':
-      if (role.name === 'leader' && isTrackedFollower(role, from)) onInstallSnapshotResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from))
+        onInstallSnapshotResponse(step, role, from, message);
       return;
   }
 }

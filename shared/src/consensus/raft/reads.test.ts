@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftState } from './state.js';
 import {
+  createServer,
   deliver,
-  voteGrantedResponse,
-  serverWithConfiguration,
   electAsLeader,
   nowMs,
   persisted,
   sent,
-  createServer,
+  serverWithConfiguration,
   step,
   TestCluster,
   timeout,
+  voteGrantedResponse,
 } from './testing/index.js';
 
 const body = Uint8Array.of(1);
@@ -163,32 +163,29 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it.each([2, 3])(
-    'answers a pending read when the cluster shrinks from %s voters to one',
-    (count) => {
-      const cluster = new TestCluster(count);
-      cluster.elect('s1');
-      // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
-      // durable.
-      const change = cluster.reconfigure('s1', 's1');
-      while (cluster.inFlight[0] !== undefined) {
-        const { to } = cluster.inFlight[0];
-        cluster.deliver(cluster.inFlight[0]);
-        cluster.flush(to === 's1' ? 's2' : to);
-      }
-      const read = cluster.read('s1');
-      const echoes = cluster.inFlight.splice(0);
-      cluster.flush('s1');
-      cluster.inFlight.unshift(...echoes);
-      cluster.settle();
-      const later = cluster.read('s1');
-      expect([change, read, later].map((request) => cluster.statusesOf(request))).toEqual([
-        ['ok'],
-        ['ok'],
-        ['ok'],
-      ]);
-    },
-  );
+  it.each([2, 3])('answers a pending read when the cluster shrinks from %s voters to one', (count) => {
+    const cluster = new TestCluster(count);
+    cluster.elect('s1');
+    // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
+    // durable.
+    const change = cluster.reconfigure('s1', 's1');
+    while (cluster.inFlight[0] !== undefined) {
+      const { to } = cluster.inFlight[0];
+      cluster.deliver(cluster.inFlight[0]);
+      cluster.flush(to === 's1' ? 's2' : to);
+    }
+    const read = cluster.read('s1');
+    const echoes = cluster.inFlight.splice(0);
+    cluster.flush('s1');
+    cluster.inFlight.unshift(...echoes);
+    cluster.settle();
+    const later = cluster.read('s1');
+    expect([change, read, later].map((request) => cluster.statusesOf(request))).toEqual([
+      ['ok'],
+      ['ok'],
+      ['ok'],
+    ]);
+  });
 
   it('a leader in a minority partition serves no reads', () => {
     const cluster = new TestCluster(5);

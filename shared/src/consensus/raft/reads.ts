@@ -1,12 +1,12 @@
 import type { PendingRead } from '../client/index.js';
 import {
-  startReadRound,
   canReadByLease,
   completeReadRound,
   extendLease,
   leaseMs,
   queryByLease,
   recordRoundStart,
+  startReadRound,
 } from '../log/index.js';
 import { quorumValue } from './configuration.js';
 import * as logs from './log.js';

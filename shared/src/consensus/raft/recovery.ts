@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { DiskContents, Index, NodeId, Epoch } from '../../core/index.js';
-import { recoverLeaderSpeed, restoreEntries, resetToSnapshot } from '../log/index.js';
+import type { DiskContents, Epoch, Index, NodeId } from '../../core/index.js';
+import { recoverLeaderSpeed, resetToSnapshot, restoreEntries } from '../log/index.js';
 import { addConfiguration, restoreConfigurations } from './configuration-history.js';
 import * as logs from './log.js';
 import { configurationAtSchema, logEntrySchema } from './messages.js';

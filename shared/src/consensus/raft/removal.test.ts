@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import {
   appendAccepted,
+  createServer,
   deliver,
   dropCNewEntries,
+  electAsLeader,
+  excludingNodes,
   type InFlightMessage,
   jointConfiguration,
-  electAsLeader,
   nowMs,
   persisted,
   reconfigure,
-  createServer,
   stableConfiguration,
   TestCluster,
-  excludingNodes,
 } from './testing/index.js';
 
 describe('removing servers', () => {
@@ -145,7 +145,9 @@ describe('removing servers', () => {
   });
 
   it('a removed leader transfers leadership to the most up-to-date responsive voter', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }));
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }),
+    );
     const answer = (from: string, matchIndex: number, now: number) =>
       deliver(state, from, appendAccepted(matchIndex, 1), now);
     for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, nowMs);

@@ -3,16 +3,16 @@ import { lastIndex } from './log.js';
 import type { AppendEntries } from './messages.js';
 import type { RaftState } from './state.js';
 import {
-  essentialEffects,
   command,
+  createServer,
   deliver,
   electAsLeader,
+  essentialEffects,
   notes,
   nowMs,
   persisted,
   SlowLinks,
   sent,
-  createServer,
   step,
   TestCluster,
   timeout,

@@ -23,7 +23,11 @@ export function replicate(step: Step, leader: LeaderRole): void {
  * Updates the leader's replication targets to the members of the current configuration, plus the `leaving`
  * servers that have yet to learn of their removal.
  */
-export function syncProgressWithConfiguration(step: Step, leader: LeaderRole, leaving: readonly NodeId[] = []): void {
+export function syncProgressWithConfiguration(
+  step: Step,
+  leader: LeaderRole,
+  leaving: readonly NodeId[] = [],
+): void {
   const { state, now } = step;
   const members = replicationTargets(state.configuration, state.self);
   leader.others = [...new Set([...members, ...leaving])];
@@ -158,7 +162,8 @@ export function onRejected(state: RaftState, progress: Progress, message: Append
   const { prevLogIndex, conflictTerm, conflictIndex } = message;
   if (progress.mode === 'snapshot' || prevLogIndex > logs.lastIndex(state.log)) return false;
   // The log may have been compacted since the request was sent, but the rejection still applies.
-  const isCurrentProbe = prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
+  const isCurrentProbe =
+    prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
   if (!isCurrentProbe && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
   // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
   if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;

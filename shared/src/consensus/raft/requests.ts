@@ -1,4 +1,4 @@
-import { respondRetryToAll, type ClientResponse, type ControlRefusal, respond } from '../client/index.js';
+import { type ClientResponse, type ControlRefusal, respond, respondRetryToAll } from '../client/index.js';
 import type { ControlRequester, LeaderRole } from './state.js';
 import type { Step } from './step.js';
 
@@ -18,7 +18,8 @@ export function rejectPendingRequests(step: Step, leader: LeaderRole): void {
 export function respondToTransfer(step: Step): void {
   const { pendingTransfer, leader } = step.state;
   step.state.pendingTransfer = null;
-  if (pendingTransfer !== null) respondToControl(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
+  if (pendingTransfer !== null)
+    respondToControl(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
 }
 
 /** Maximum number of requests that may wait for the same change. Further requests get a `busy` response. */
@@ -26,7 +27,8 @@ const maxRequesters = 64;
 
 /** Adds a requester to a change that is already in progress. Returns false if there are too many. */
 export function addRequester(requesters: ControlRequester[], requester: ControlRequester): boolean {
-  if (requesters.some(({ client, request }) => client === requester.client && request === requester.request)) return true;
+  if (requesters.some(({ client, request }) => client === requester.client && request === requester.request))
+    return true;
   if (requesters.length >= maxRequesters) return false;
   requesters.push(requester);
   return true;
@@ -34,7 +36,11 @@ export function addRequester(requesters: ControlRequester[], requester: ControlR
 
 export type ControlResult = 'done' | 'retry' | 'busy' | ControlRefusal;
 
-export function respondToControl(step: Step, requesters: readonly ControlRequester[], answer: ControlResult): void {
+export function respondToControl(
+  step: Step,
+  requesters: readonly ControlRequester[],
+  answer: ControlResult,
+): void {
   for (const { client, request } of requesters) respond(step, client, [controlResponse(request, answer)]);
 }
 

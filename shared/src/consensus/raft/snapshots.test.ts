@@ -7,14 +7,14 @@ import type { InstallSnapshot } from './messages.js';
 import { raftServer } from './raft.js';
 import type { RaftState } from './state.js';
 import {
-  essentialEffects,
   command,
+  createServer,
   deliver,
+  essentialEffects,
   notes,
   nowMs,
   persisted,
   sent,
-  createServer,
   step,
   TestCluster,
   timeout,
@@ -141,7 +141,11 @@ describe('installing snapshots (Figure 13)', () => {
       ops: [{ kind: 'compactTo', index: 2 }],
     });
     installed(state, 2);
-    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [command(3), command(3)] });
+    expect(state.log).toMatchObject({
+      offset: 2,
+      offsetPosition: { term: 2 },
+      entries: [command(3), command(3)],
+    });
     expect(state.durability.durableIndex).toBe(4);
   });
 
@@ -271,7 +275,9 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     } as const;
     expect(sent(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
-    expect(essentialEffects(timeout(state, 'election'))).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    expect(essentialEffects(timeout(state, 'election'))).toEqual([
+      { type: 'setTimer', timer: 'election', afterMs: 150 },
+    ]);
     expect(lastIndex(state.log)).toBe(2);
     expect(state.commitIndex).toBe(0);
   });

@@ -1,5 +1,5 @@
-import { assert, type DiskOp, type Index, type NodeId, note, type Epoch } from '../../core/index.js';
-import { sendWhenDurable, completeSnapshot, snapshotIfDue, resetToSnapshot } from '../log/index.js';
+import { assert, type DiskOp, type Epoch, type Index, type NodeId, note } from '../../core/index.js';
+import { completeSnapshot, resetToSnapshot, sendWhenDurable, snapshotIfDue } from '../log/index.js';
 import { configurationAt, restoreConfigurations } from './configuration-history.js';
 import { acceptLeader } from './follower.js';
 import * as logs from './log.js';
@@ -17,7 +17,10 @@ export function takeSnapshotIfDue(step: Step): void {
   snapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
     const lastIncludedTerm = logs.termAt(state.log, index);
     const compactedTerm = logs.termAt(state.log, compactedIndex);
-    assert(lastIncludedTerm !== null && compactedTerm !== null, 'the terms at the snapshot and compaction indexes are known');
+    assert(
+      lastIncludedTerm !== null && compactedTerm !== null,
+      'the terms at the snapshot and compaction indexes are known',
+    );
     const configuration = configurationAt(state, index);
     return { lastIncludedTerm, configuration, compactedIndex, compactedTerm };
   });
@@ -108,7 +111,8 @@ export function onSnapshotInstalled(step: Step): void {
   restoreConfigurations(state, meta.configuration, index, keepSuffix);
   // The leader may have changed since the snapshot was sent. The index is still valid, because every leader
   // has all committed entries.
-  if (leader !== null) sendWhenDurable(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
+  if (leader !== null)
+    sendWhenDurable(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
 }
 
 /** Abandons a snapshot that was corrupt or did not match its message. The leader will retry. */

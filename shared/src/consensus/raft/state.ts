@@ -1,11 +1,11 @@
 import {
   assert,
+  type Epoch,
   type Index,
   type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Epoch,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
@@ -16,9 +16,9 @@ import {
   createDurability,
   createLeaseState,
   type Durability,
+  type LeaderRequests,
   type Lease,
   type LeaseState,
-  type LeaderRequests,
 } from '../log/index.js';
 import { type Configuration, type ConfigurationEntry, configurationOf } from './configuration.js';
 import { createLog, type Log } from './log.js';

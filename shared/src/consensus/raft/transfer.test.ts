@@ -4,15 +4,15 @@ import type { RaftMessage } from './messages.js';
 import type { RaftState } from './state.js';
 import {
   append,
-  deliver,
   configurationEntry,
-  type InFlightMessage,
+  createServer,
+  deliver,
   electAsLeader,
+  type InFlightMessage,
   notes,
   nowMs,
   persisted,
   sent,
-  createServer,
   stableConfiguration,
   TestCluster,
   timeout,
@@ -43,7 +43,8 @@ const accepted = (matchIndex: number, term: Epoch): RaftMessage => ({
 const timeoutNow = (term: Epoch): RaftMessage => ({ type: 'timeoutNow', term });
 
 /** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
-const leading = (options = {}): RaftState => electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+const leading = (options = {}): RaftState =>
+  electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
 const done = (request: number) => ({ request, status: 'ok', result: new Uint8Array() });
 
 describe('leadership transfer (dissertation 3.10)', () => {
@@ -142,21 +143,18 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it.each<[string, object]>([
     ['a transfer', { kind: 'transferLeadership', to: 'b' }],
     ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
-  ])(
-    'queues up to 64 distinct requests for %s in progress, and responds busy to more',
-    (_what, action) => {
-      const state = leading();
-      const ask = (request: number) =>
-        sent(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
-      for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
-      expect(ask(64)).toEqual([]);
-      const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
-      expect(ask(65)).toMatchObject(busy(65));
-      // The same request number from another client is a different request.
-      const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
-      expect(sent(deliver(state, 'y', other))).toMatchObject(busy(64));
-    },
-  );
+  ])('queues up to 64 distinct requests for %s in progress, and responds busy to more', (_what, action) => {
+    const state = leading();
+    const ask = (request: number) =>
+      sent(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
+    for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
+    expect(ask(64)).toEqual([]);
+    const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
+    expect(ask(65)).toMatchObject(busy(65));
+    // The same request number from another client is a different request.
+    const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
+    expect(sent(deliver(state, 'y', other))).toMatchObject(busy(64));
+  });
 
   it('ignores TimeoutNow from an earlier term', () => {
     const state = createServer({ currentTerm: 3 });

@@ -12,7 +12,12 @@ import { type Step, send } from './step.js';
  * Handles a request to transfer leadership to `to` (dissertation 3.10). It succeeds immediately if `to` is
  * already the leader.
  */
-export function onTransferLeadership(step: Step, leader: LeaderRole, requester: ControlRequester, to: NodeId): void {
+export function onTransferLeadership(
+  step: Step,
+  leader: LeaderRole,
+  requester: ControlRequester,
+  to: NodeId,
+): void {
   const { configuration, self } = step.state;
   const { transfer } = leader;
   const { voters, incoming } = configuration;

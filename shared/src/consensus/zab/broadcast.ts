@@ -1,4 +1,4 @@
-import { type Index, majority, type NodeId, note, kthLargest } from '../../core/index.js';
+import { type Index, kthLargest, majority, type NodeId, note } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
 import type { Ack } from './messages.js';
 import { learners } from './observers.js';
@@ -7,7 +7,13 @@ import { onProgress, replicateTo } from './replication.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
 import { commitUpTo, type Step, send } from './step.js';
 
-export function onAck(step: Step, role: LeadingRole, from: NodeId, follower: FollowerProgress, message: Ack): void {
+export function onAck(
+  step: Step,
+  role: LeadingRole,
+  from: NodeId,
+  follower: FollowerProgress,
+  message: Ack,
+): void {
   onProgress(step, role, from, follower, message);
   advanceCommit(step, role);
   replicateTo(step, role, from, follower);

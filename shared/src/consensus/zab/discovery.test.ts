@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { maxCounter, emptyDisk } from '../../core/index.js';
+import { emptyDisk, maxCounter } from '../../core/index.js';
 import { sentMessages } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
   acceptEpoch,
   ack,
   ackEpoch,
+  createServer,
   electAgain,
-  prospectiveLeader,
+  electionReasons,
   establishedLeader,
   fiveVoters,
   propose,
-  electionReasons,
-  createServer,
+  prospectiveLeader,
   synchronize,
   transaction,
   typesSentTo,
@@ -163,7 +163,9 @@ describe('a leader in the discovery phase', () => {
 
   test('records the epoch and steps down when a follower has promised a later one', () => {
     const a = establishedLeader();
-    expect(electionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual(['later-epoch']);
+    expect(electionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual([
+      'later-epoch',
+    ]);
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 9, acceptedFrom: null, currentEpoch: 1 });
   });
 
@@ -229,5 +231,8 @@ test('a restarted follower reports its persisted epoch and last zxid to the next
   a.flush();
   a.restart('b', 'c');
   const last = zxid(1, 1);
-  expect(sentMessages(acceptEpoch(a, 'b', 2))).toContainEqual(['b', ackEpoch({ epoch: 2, currentEpoch: 1, last })]);
+  expect(sentMessages(acceptEpoch(a, 'b', 2))).toContainEqual([
+    'b',
+    ackEpoch({ epoch: 2, currentEpoch: 1, last }),
+  ]);
 });

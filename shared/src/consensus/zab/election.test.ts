@@ -6,16 +6,16 @@ import {
   acceptEpoch,
   ack,
   ackEpoch,
+  createServer,
   electAgain,
-  prospectiveLeader,
+  electionReasons,
   establishedLeader,
   fiveVoters,
   notification,
-  electionReasons,
-  type TestServer,
+  prospectiveLeader,
   sentTo,
-  createServer,
   synchronize,
+  type TestServer,
   transaction,
   typesSentTo,
   voteFor,
@@ -291,7 +291,9 @@ describe('an existing leader during an election', () => {
   });
 
   test('does not respond to another leader’s announcement', () => {
-    expect(establishedLeader().deliver('c', notification({ state: 'leading', vote: voteFor('c') }))).toEqual([]);
+    expect(establishedLeader().deliver('c', notification({ state: 'leading', vote: voteFor('c') }))).toEqual(
+      [],
+    );
   });
 
   test('makes its followers start an election when it starts looking in a newer round', () => {

@@ -12,7 +12,7 @@ import { becomeFollower } from './follower.js';
 import { compareHistories } from './history.js';
 import { becomeProspectiveLeader } from './leader.js';
 import type { Notification, Vote } from './messages.js';
-import { type LookingRole, type ElectionReason, ownHistory } from './state.js';
+import { type ElectionReason, type LookingRole, ownHistory } from './state.js';
 import { type Step, send, settleTimer, tickTimer, voteTimer } from './step.js';
 import { formatZxid } from './zxid.js';
 
@@ -45,7 +45,10 @@ export function lookForLeader(step: Step, reason: ElectionReason): void {
 function backOffCandidacy({ state, now }: Step): void {
   const { tickMs, syncLimit } = state.options;
   const { times } = state.candidacyBackoff;
-  state.candidacyBackoff = { times: Math.min(times + 1, maxBackoffDoublings), untilMs: now + tickMs * syncLimit * 2 ** times };
+  state.candidacyBackoff = {
+    times: Math.min(times + 1, maxBackoffDoublings),
+    untilMs: now + tickMs * syncLimit * 2 ** times,
+  };
 }
 
 /** Enters an election round and discards earlier votes, so that unreachable servers stop counting. */
@@ -222,7 +225,9 @@ function updateVote(step: Step, role: LookingRole): boolean {
 function countVotes(step: Step, role: LookingRole): void {
   const { state, effects } = step;
   const { self, connectedVoters, voters, options } = state;
-  const votes = [role, ...Object.values(role.notifications)].filter(({ vote }) => vote?.leader === self).length;
+  const votes = [role, ...Object.values(role.notifications)].filter(
+    ({ vote }) => vote?.leader === self,
+  ).length;
   if (role.vote?.leader !== self || votes < majority(voters.length)) return stopSettling(step, role);
   if (votes > connectedVoters.length) return endElection(step, role, self);
   if (role.isSettling) return;

@@ -1,6 +1,6 @@
-import { admitJump, assert, type NodeId, note, type Epoch } from '../../core/index.js';
+import { admitJump, assert, type Epoch, type NodeId, note } from '../../core/index.js';
 import { notifyLocalClientOfLeader } from '../client/index.js';
-import { truncateAndPersist, lastIndex, sendWhenDurable, resetTo, resetToSnapshot } from '../log/index.js';
+import { lastIndex, resetTo, resetToSnapshot, sendWhenDurable, truncateAndPersist } from '../log/index.js';
 import { lastZxid, type Transaction, zxidAt } from './history.js';
 import type {
   Ack,
@@ -15,7 +15,7 @@ import type {
 } from './messages.js';
 import type { FollowingRole } from './state.js';
 import { appendTransactions, commitUpTo, type Step, tickTimer, writeEpochs } from './step.js';
-import { compareZxids, nextZxid, type Zxid, formatZxid } from './zxid.js';
+import { compareZxids, formatZxid, nextZxid, type Zxid } from './zxid.js';
 
 /** Starts discovery (phase 1) as a follower by sending its accepted epoch to the prospective leader. */
 export function becomeFollower(step: Step, leader: NodeId): void {
@@ -97,10 +97,7 @@ export function onSynchronize(step: Step, role: FollowingRole, message: Synchron
   const last = lastZxid(history);
   if (role.phase !== 'discovery' || state.installing !== null || compareZxids(of, last) !== 0) return;
   const held = zxidAt(history, index);
-  assert(
-    held !== null && compareZxids(held, keep) === 0,
-    'the zxid to keep is in the follower’s history',
-  );
+  assert(held !== null && compareZxids(held, keep) === 0, 'the zxid to keep is in the follower’s history');
   assert(index >= commitIndex, 'a committed transaction is never truncated');
   if (index < lastIndex(history)) {
     const data = { from: index + 1, to: lastIndex(history), after: formatZxid(keep), last: formatZxid(last) };

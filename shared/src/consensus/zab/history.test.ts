@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compactTo, createLog, lastIndex } from '../log/index.js';
 import { append, type History, lastIndexUpToZxid, zxidAt } from './history.js';
-import { initialZxid, compareZxids, nextZxid, type Zxid } from './zxid.js';
+import { compareZxids, initialZxid, nextZxid, type Zxid } from './zxid.js';
 
 const command = Uint8Array.of(1);
 

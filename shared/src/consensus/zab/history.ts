@@ -1,4 +1,4 @@
-import { assert, type Index, type Epoch } from '../../core/index.js';
+import { assert, type Epoch, type Index } from '../../core/index.js';
 import { appendEntry, type Log, lastIndex, lastPosition, positionAt } from '../log/index.js';
 import { compareZxids, type Zxid } from './zxid.js';
 

@@ -3,27 +3,27 @@ import {
   completeWrites,
   createDiskMirror,
   type DiskMirror,
+  durableLastIndexAfter,
+  durableValueAfter,
   type Effect,
+  type Epoch,
   equalBytes,
   evictOldest,
   type Index,
   type InvariantChecker,
-  durableLastIndexAfter,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Epoch,
   type Violation,
-  durableValueAfter,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
 import { type Transaction, zxidAt } from './history.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
 import type { ZabMessage } from './messages.js';
-import { type InvariantName, invariants } from './rules.js';
 import type { Epochs, ZabState } from './state.js';
 import { epochsKey } from './step.js';
-import { initialZxid, compareZxids, nextZxid, type Zxid, formatZxid } from './zxid.js';
+import { compareZxids, formatZxid, initialZxid, nextZxid, type Zxid } from './zxid.js';
 
 const noEpochs: Epochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
 
@@ -140,7 +140,8 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
 
   /** Checks that a leader enters phase 2 only with the promises of a quorum. */
   #checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
-    if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch) return null;
+    if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch)
+      return null;
     const { epoch } = role;
     const promised = this.#voters.filter((voter) => this.#promised.get(`${voter} ${epoch}`) === node);
     if (promised.length >= majority(this.#voters.length)) return null;
@@ -152,12 +153,16 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
     const { epoch, initialIndex } = role;
     const other = this.#leaders.get(epoch) ?? node;
-    if (other !== node) return ['one-leader-an-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
+    if (other !== node)
+      return ['one-leader-an-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
     this.#leaders.set(epoch, node);
     const holders = this.#holdersOf(epoch, initialIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['epoch-needs-quorum', `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`];
+      return [
+        'epoch-needs-quorum',
+        `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`,
+      ];
     }
     const { index, zxid, epoch: counted } = this.#highestCommit;
     if (counted >= epoch || index <= history.offset) return null;
@@ -255,16 +260,20 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     const holders = this.#holdersOf(role.epoch, commitIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`];
+      return [
+        'commit-needs-quorum',
+        `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`,
+      ];
     }
-    if (commitIndex > this.#highestCommit.index) this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
+    if (commitIndex > this.#highestCommit.index)
+      this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
   }
 
   #checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
-      for (const { index, epoch: epoch, command } of effect.entries) {
+      for (const { index, epoch, command } of effect.entries) {
         if (index !== tracked.dispatchedIndex + 1)
           return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
         tracked.dispatchedIndex = index;
@@ -370,10 +379,16 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
       ];
     if (message.type !== 'ack') continue;
     if (message.follows && held.currentEpoch !== message.epoch)
-      return ['promise-needs-disk', `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`];
+      return [
+        'promise-needs-disk',
+        `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`,
+      ];
     const last = durableLastIndexAfter(mirror, after);
     if (message.index > last)
-      return ['promise-needs-disk', `transactions up to ${message.index} are acknowledged with ${last} on disk`];
+      return [
+        'promise-needs-disk',
+        `transactions up to ${message.index} are acknowledged with ${last} on disk`,
+      ];
   }
   return null;
 }

@@ -1,11 +1,17 @@
-import { admitJump, majority, type NodeId, nextCounter, note, type Epoch } from '../../core/index.js';
+import { admitJump, type Epoch, majority, type NodeId, nextCounter, note } from '../../core/index.js';
 import { createLeaderRequests, lastIndex, sendWhenDurable } from '../log/index.js';
 import { startTicking } from './follower.js';
 import { compareHistories } from './history.js';
 import type { AckEpoch } from './messages.js';
 import { dropSilentObservers, followerTableFor, learners } from './observers.js';
-import { sendPing, synchronizeFollower, sendNewLeader } from './replication.js';
-import { type FollowerProgress, type LeadingRole, type ElectionReason, ownHistory, type ZabState } from './state.js';
+import { sendNewLeader, sendPing, synchronizeFollower } from './replication.js';
+import {
+  type ElectionReason,
+  type FollowerProgress,
+  type LeadingRole,
+  ownHistory,
+  type ZabState,
+} from './state.js';
 import { type Step, writeEpochs } from './step.js';
 
 /** Starts discovery (phase 1) as the prospective leader. */
@@ -146,7 +152,9 @@ export function onLeaderTick(step: Step, role: LeadingRole): ElectionReason | nu
   const { state, now } = step;
   const { tickMs, syncLimit, initLimit } = state.options;
   const limitMs = tickMs * (role.phase === 'synchronization' ? initLimit : syncLimit);
-  const responsive = Object.values(role.followers).filter(({ lastMessageAt }) => now - lastMessageAt <= limitMs);
+  const responsive = Object.values(role.followers).filter(
+    ({ lastMessageAt }) => now - lastMessageAt <= limitMs,
+  );
   const lacksQuorum = responsive.length + 1 < majority(state.voters.length);
   // Discovery gets twice the limit, because it takes two round trips and a disk write.
   const isStuck = role.phase === 'discovery' && now - role.since > 2 * limitMs;

@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
-  type Index,
   createMessageParser,
+  type Epoch,
+  type Index,
   type NodeId,
   NodeNameSchema,
-  type Epoch,
 } from '../../core/index.js';
 import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
 import type { HistoryPosition, Transaction } from './history.js';

@@ -1,4 +1,4 @@
-import { majority, type NodeId, type Observation, type LeadershipStatus } from '../../core/index.js';
+import { type LeadershipStatus, majority, type NodeId, type Observation } from '../../core/index.js';
 import { countOpenRequests } from '../client/index.js';
 import { lastIndex } from '../log/index.js';
 import { lastZxid } from './history.js';

@@ -3,13 +3,13 @@ import { maxObservers } from './observers.js';
 import {
   ack,
   ackEpoch,
-  prospectiveLeader,
+  createServer,
   establishedLeader,
   notification,
+  prospectiveLeader,
   read,
-  type TestServer,
   sentTo,
-  createServer,
+  type TestServer,
   typesSentTo,
   voteFor,
   write,
@@ -73,7 +73,9 @@ describe('an observer', () => {
     const follow = { type: 'followerInfo', acceptedEpoch: 0 } as const;
     expect(prospectiveLeader(voters, localReads).deliver('z', follow)).toEqual([]);
     expect(establishedLeader(voters).deliver('z', follow)).toEqual([]);
-    expect(typesSentTo(establishedLeader(voters, localReads).deliver('z', follow), 'z')).toEqual(['leaderInfo']);
+    expect(typesSentTo(establishedLeader(voters, localReads).deliver('z', follow), 'z')).toEqual([
+      'leaderInfo',
+    ]);
   });
 
   test('is ignored at the observer limit until a silent observer is dropped', () => {

@@ -18,12 +18,19 @@ export function mayFollow({ voters, role, options }: ZabState, node: NodeId): bo
 }
 
 /** Returns the table in which the leader tracks `node`: `followers` for a voter, otherwise `observers`. */
-export function followerTableFor({ voters }: ZabState, role: LeadingRole, node: NodeId): { [node: NodeId]: FollowerProgress } {
+export function followerTableFor(
+  { voters }: ZabState,
+  role: LeadingRole,
+  node: NodeId,
+): { [node: NodeId]: FollowerProgress } {
   return voters.includes(node) ? role.followers : role.observers;
 }
 
 /** Returns all followers and observers, which both receive proposals and commits. */
-export function learners({ followers, observers }: LeadingRole): readonly (readonly [NodeId, FollowerProgress])[] {
+export function learners({
+  followers,
+  observers,
+}: LeadingRole): readonly (readonly [NodeId, FollowerProgress])[] {
   return [...Object.entries(followers), ...Object.entries(observers)];
 }
 

@@ -1,13 +1,13 @@
 import type { Protocol, Senders } from '../../core/index.js';
 import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
 import { describe } from './describe.js';
-import { sampleOptions } from './draw-options.js';
-import { manifest } from './facts.js';
-import { mutator } from './forge.js';
 import type { Transaction } from './history.js';
 import { ZabChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { parseMessage, type ZabMessage } from './messages.js';
+import { mutator } from './mutator.js';
 import type { ZabOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 import type { ZabState } from './state.js';
 import { zabServer } from './zab.js';
 

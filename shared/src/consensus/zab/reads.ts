@@ -1,6 +1,6 @@
 import { type Index, majority } from '../../core/index.js';
-import { respondRetry, type ClientRequests, type PendingRead } from '../client/index.js';
-import { startReadRound, completeReadRound, query } from '../log/index.js';
+import { type ClientRequests, type PendingRead, respondRetry } from '../client/index.js';
+import { completeReadRound, query, startReadRound } from '../log/index.js';
 import { sendPing } from './replication.js';
 import type { LeadingRole } from './state.js';
 import type { Step } from './step.js';

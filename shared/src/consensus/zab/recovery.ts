@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { CounterSchema, type DiskContents, NodeNameSchema } from '../../core/index.js';
-import { lastIndex, resetTo, restoreEntries, resetToSnapshot } from '../log/index.js';
+import { lastIndex, resetTo, resetToSnapshot, restoreEntries } from '../log/index.js';
 import { append } from './history.js';
 import { transactionSchema } from './messages.js';
 import type { ZabState } from './state.js';

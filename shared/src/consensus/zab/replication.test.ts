@@ -4,16 +4,16 @@ import type { ZabMessage } from './messages.js';
 import {
   ack,
   ackEpoch,
+  createServer,
   electAgain,
-  prospectiveLeader,
+  electionReasons,
   establishedLeader,
   fiveVoters,
   propose,
-  electionReasons,
-  type TestServer,
+  prospectiveLeader,
   sentTo,
-  createServer,
   synchronize,
+  type TestServer,
   transaction,
   typesSentTo,
   write,
@@ -46,7 +46,12 @@ function joined(count: number, options: object): TestServer {
 describe('replication by a ZAB leader', () => {
   test('limits in-flight proposals and sends more as they are acknowledged', () => {
     const a = joined(5, { transactionsPerMessageMax: 1, inflightMessagesMax: 2 });
-    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual(['synchronize', [1, 1], [2, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('c', ackEpoch()), 'c')).toEqual([
+      'synchronize',
+      [1, 1],
+      [2, 1],
+      'newLeader',
+    ]);
     expect(summarizeSent(a.deliver('c', ack({ index: 0, next: 2 })), 'c')).toEqual([]);
     expect(summarizeSent(a.deliver('c', ack({ index: 1, next: 3 })), 'c')).toEqual([[3, 1]]);
     expect(summarizeSent(a.deliver('c', ack({ index: 3, next: 4 })), 'c')).toEqual([
@@ -67,7 +72,10 @@ describe('replication by a ZAB leader', () => {
     a.flush();
     expect(summarizeSent(a.deliver('b', ackEpoch({ epoch: 2 })), 'b')).toEqual(['synchronize', [1, 1]]);
     const answer = { epoch: 2, follows: false } as const;
-    expect(summarizeSent(a.deliver('b', ack({ ...answer, index: 1, next: 2 })), 'b')).toEqual([[2, 1], 'newLeader']);
+    expect(summarizeSent(a.deliver('b', ack({ ...answer, index: 1, next: 2 })), 'b')).toEqual([
+      [2, 1],
+      'newLeader',
+    ]);
     expect(summarizeSent(a.deliver('b', ack({ ...answer, index: 2, next: 3 })), 'b')).toEqual([]);
     expect(sentTo(a.fire('tick', 50), 'b')).toEqual([
       { type: 'ping', epoch: 2, round: 1, committed: 0 },

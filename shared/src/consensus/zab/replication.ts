@@ -4,14 +4,19 @@ import { lastIndexUpToZxid, zxidAt } from './history.js';
 import type { Ack } from './messages.js';
 import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
 import { type Step, send } from './step.js';
-import { compareZxids, type Zxid, formatZxid } from './zxid.js';
+import { compareZxids, formatZxid, type Zxid } from './zxid.js';
 
 /**
  * Synchronizes one follower (phase 2). It sends DIFF if the follower's history is a prefix of the leader's,
  * TRUNC if it has extra transactions, or SNAP if it needs compacted ones. The missing transactions and
  * NEWLEADER follow.
  */
-export function synchronizeFollower(step: Step, role: LeadingRole, node: NodeId, follower: FollowerProgress): void {
+export function synchronizeFollower(
+  step: Step,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { state } = step;
   const { last } = follower;
   if (last === null || state.snapshotRecipients.includes(node)) return;
@@ -87,7 +92,12 @@ export function replicateTo(step: Step, role: LeadingRole, node: NodeId, followe
 /**
  * Restarts discovery for a follower that needs compacted transactions, so that it reports its history again.
  */
-function restartDiscovery(step: Step, { epoch }: LeadingRole, node: NodeId, follower: FollowerProgress): void {
+function restartDiscovery(
+  step: Step,
+  { epoch }: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   follower.last = null;
   follower.isSynchronizing = false;
   send(step, node, { type: 'leaderInfo', epoch });
@@ -137,7 +147,8 @@ export function onProgress(
   follower.follows ||= follows;
   follower.index = Math.max(follower.index, index);
   follower.round = Math.max(follower.round, Math.min(round, role.round));
-  if (!follower.isSynchronizing && isReadyForProposals(state, from, follower, message)) startStreamingAt(follower, next);
+  if (!follower.isSynchronizing && isReadyForProposals(state, from, follower, message))
+    startStreamingAt(follower, next);
   follower.next = Math.max(follower.next, follower.index + 1);
   const arrived = follower.inflight.filter((last) => last > follower.index);
   follower.inflight.splice(0, follower.inflight.length, ...arrived);

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/index.js';
 import {
-  respondRetry,
+  acceptClientRequests,
   type ClientRequest,
   type ClientRequests,
   maxHops,
-  acceptClientRequests,
+  respondRetry,
   trackWrites,
 } from '../client/index.js';
 import { bytesBetween, lastIndex } from '../log/index.js';
@@ -29,14 +29,20 @@ export function onClientRequests(step: Step, message: ClientRequests): void {
   const { client, hops, seen, requests } = message;
   if (seen !== undefined && requests.every(({ mode }) => mode === 'read'))
     return readLocally(step, seen, message);
-  if (role.name === 'leading' && role.phase === 'broadcast') return acceptRequests(step, role, client, requests);
+  if (role.name === 'leading' && role.phase === 'broadcast')
+    return acceptRequests(step, role, client, requests);
   // The leader accepts forwarded requests only from voters.
   const mayForward = voters.includes(self) && hops < maxHops;
   if (leader === null || !mayForward) return respondRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
-function acceptRequests(step: Step, role: LeadingRole, client: NodeId, requests: readonly ClientRequest[]): void {
+function acceptRequests(
+  step: Step,
+  role: LeadingRole,
+  client: NodeId,
+  requests: readonly ClientRequest[],
+): void {
   const { history, commitIndex, options } = step.state;
   const { pendingRequestsMax: maxPending, outstandingMax } = options;
   const last = lastIndex(history);

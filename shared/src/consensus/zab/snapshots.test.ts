@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { propose, type TestServer, createServer, synchronize, transaction, zxid } from './testing/index.js';
+import { createServer, propose, synchronize, type TestServer, transaction, zxid } from './testing/index.js';
 
 /** Creates a follower with `count` transactions, all committed and passed to the store. */
 function follower(count: number, options: object): TestServer {
@@ -91,8 +91,12 @@ describe('a restarted server', () => {
   });
 
   test('throws if the stored history has a gap or ends before the snapshot', () => {
-    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow('no gap');
-    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches the snapshot index');
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow(
+      'no gap',
+    );
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow(
+      'reaches the snapshot index',
+    );
     const wrong = { ...disk, snapshot: { index: 3, meta: { ...meta, zxid: 4 } } };
     expect(() => createServer().step({ type: 'start', disk: wrong })).toThrow();
   });

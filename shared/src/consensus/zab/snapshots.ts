@@ -9,7 +9,10 @@ export function takeSnapshotIfDue(step: Step): void {
   snapshotIfDue(step, history, every, trailing, (index, compactedIndex) => {
     const zxid = zxidAt(history, index);
     const compactedZxid = zxidAt(history, compactedIndex);
-    assert(zxid !== null && compactedZxid !== null, 'the zxids at the snapshot and compaction indexes are known');
+    assert(
+      zxid !== null && compactedZxid !== null,
+      'the zxids at the snapshot and compaction indexes are known',
+    );
     return { zxid, compactedIndex, compactedZxid };
   });
 }

@@ -5,7 +5,7 @@ import { lastZxid } from './history.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions } from './options.js';
 import type { ZabState } from './state.js';
-import { fiveVoters, electionReasons, write, zxid } from './testing/index.js';
+import { electionReasons, fiveVoters, write, zxid } from './testing/index.js';
 import { zabServer } from './zab.js';
 
 type Message = readonly [from: NodeId, to: NodeId, message: ZabMessage];
@@ -52,7 +52,8 @@ class Cluster {
   }
 
   deliver(...messages: readonly Message[]): void {
-    for (const [from, to, message] of messages) this.#collectEffects(to, this.server(to).deliver(from, message));
+    for (const [from, to, message] of messages)
+      this.#collectEffects(to, this.server(to).deliver(from, message));
     this.#run();
   }
 

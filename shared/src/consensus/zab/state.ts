@@ -1,11 +1,11 @@
 import {
   assert,
+  type Epoch,
   type Index,
   type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Epoch,
   seedRandom,
 } from '../../core/index.js';
 import type { PendingQuery } from '../client/index.js';

@@ -5,11 +5,11 @@ import type { ZabMessage } from './messages.js';
 import {
   ack,
   ackEpoch,
+  createServer,
   fiveVoters,
   notification,
   propose,
   type TestServer,
-  createServer,
   transaction,
   voteFor,
   write,
@@ -18,7 +18,10 @@ import {
 import { initialZxid } from './zxid.js';
 
 /** An action on a server, and the exact effects that it is expected to produce. */
-type Case = readonly [action: (a: TestServer) => Parameters<typeof formatEffects<ZabMessage>>[0], expectedEffects: readonly string[]];
+type Case = readonly [
+  action: (a: TestServer) => Parameters<typeof formatEffects<ZabMessage>>[0],
+  expectedEffects: readonly string[],
+];
 
 function runCases(a: TestServer, cases: readonly Case[]): void {
   for (const [action, expectedEffects] of cases) expect(formatEffects(action(a))).toEqual(expectedEffects);
@@ -52,7 +55,11 @@ test('a leader emits the expected effects from election through discovery to its
     [deliver('b', notification()), [`b <- ${lookingNotification(1, 'null', true)}`]],
     [
       deliver('c', notification()),
-      [`b <- ${lookingNotification(1, itself, true)}`, `c <- ${lookingNotification(1, itself, true)}`, `vote in ${second} ms`],
+      [
+        `b <- ${lookingNotification(1, itself, true)}`,
+        `c <- ${lookingNotification(1, itself, true)}`,
+        `vote in ${second} ms`,
+      ],
     ],
     [up('d'), [`d <- ${lookingNotification(1, itself, false)}`]],
     [deliver('b', notification({ vote })), []],
@@ -82,7 +89,14 @@ test('a leader emits the expected effects from election through discovery to its
     [deliver('c', notification({ round: 2, vote })), ['settle in 50 ms']],
     [
       fire('settle', 50),
-      ['no vote', 'no settle', 'would-lead, round 2', 'tick in 50 ms', `b <- ${leadingNotification}`, `c <- ${leadingNotification}`],
+      [
+        'no vote',
+        'no settle',
+        'would-lead, round 2',
+        'tick in 50 ms',
+        `b <- ${leadingNotification}`,
+        `c <- ${leadingNotification}`,
+      ],
     ],
     [deliver('b', { type: 'followerInfo', acceptedEpoch: 0 }), []],
     [

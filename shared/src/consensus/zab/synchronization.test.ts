@@ -6,14 +6,14 @@ import {
   acceptEpoch,
   ack,
   ackEpoch,
+  createServer,
   electAgain,
-  prospectiveLeader,
   establishedLeader,
   propose,
-  type TestServer,
+  prospectiveLeader,
   sentTo,
-  createServer,
   synchronize,
+  type TestServer,
   transaction,
   typesSentTo,
   write,
@@ -208,7 +208,9 @@ describe('a leader in the synchronization phase', () => {
     a.deliver('c', ackEpoch());
     a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 });
     expect(typesSentTo(a.deliver('c', ackEpoch()), 'c')).toEqual([]);
-    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual([
+      'newLeader',
+    ]);
   });
 
   test('restarts discovery for a follower that did not install the snapshot', () => {
@@ -225,7 +227,9 @@ describe('a leader in the synchronization phase', () => {
   test('continues with a follower that acknowledges the snapshot before the transfer is reported complete', () => {
     const a = compacted(1);
     a.deliver('c', ackEpoch());
-    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual(['newLeader']);
+    expect(typesSentTo(a.deliver('c', ack({ follows: false, index: 1, next: 2 })), 'c')).toEqual([
+      'newLeader',
+    ]);
   });
 
   test('sends no proposals after a snapshot until the follower has installed it', () => {

@@ -1,12 +1,12 @@
 import {
+  type ApplyResult,
   type Effect,
   type NodeId,
-  type ApplyResult,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { respondToApplied, respondToQuery, isAuthorizedRequest } from '../client/index.js';
+import { isAuthorizedRequest, respondToApplied, respondToQuery } from '../client/index.js';
 import { markDurable, recordApplied } from '../log/index.js';
 import { advanceCommit, onAck } from './broadcast.js';
 import {
@@ -32,19 +32,19 @@ import {
   sendDiscoveryRequest,
   startTicking,
 } from './follower.js';
-import { tryStartSynchronization, onAckEpoch, onFollowerInfo, onLeaderTick } from './leader.js';
+import { onAckEpoch, onFollowerInfo, onLeaderTick, tryStartSynchronization } from './leader.js';
 import type { ServerMessage, ZabMessage } from './messages.js';
-import { observe, leadershipStatus } from './observe.js';
-import { followerTableFor, mayFollow, learners } from './observers.js';
+import { leadershipStatus, observe } from './observe.js';
+import { followerTableFor, learners, mayFollow } from './observers.js';
 import type { ZabOptions } from './options.js';
 import { recover } from './recovery.js';
 import { onClientRequests } from './requests.js';
 import { onSnapshotTaken, takeSnapshotIfDue } from './snapshots.js';
 import {
   createState,
+  type ElectionReason,
   type FollowingRole,
   type LeadingRole,
-  type ElectionReason,
   type ZabState,
 } from './state.js';
 import { type Step, settleTimer, tickTimer, voteTimer } from './step.js';
@@ -99,7 +99,11 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      state.snapshotRecipients.splice(0, state.snapshotRecipients.length, ...state.snapshotRecipients.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
       return;
     case 'clockJumped':
       return onClockJumped(step);

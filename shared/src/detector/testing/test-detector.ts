@@ -8,7 +8,15 @@ import {
 } from '../../core/index.js';
 import { detector } from '../detector.js';
 import { incarnationKey } from '../incarnation.js';
-import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse, MemberUpdate, StatusReport } from '../messages.js';
+import type {
+  Ack,
+  DetectorMessage,
+  MemberUpdate,
+  Ping,
+  PingReq,
+  PingReqResponse,
+  StatusReport,
+} from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
 import type { DetectorState } from '../state.js';
 
@@ -191,15 +199,28 @@ function carried({ incarnation = 1, accuses, updates = [] }: PiggybackOptions): 
   return { incarnation, accuses: accuses ?? null, updates };
 }
 
-export function makePing(sequence: number, piggyback: PiggybackOptions = {}, onBehalfOf: NodeId | null = null): Ping {
+export function makePing(
+  sequence: number,
+  piggyback: PiggybackOptions = {},
+  onBehalfOf: NodeId | null = null,
+): Ping {
   return { type: 'ping', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function makeAck(sequence: number, piggyback: PiggybackOptions = {}, onBehalfOf: NodeId | null = null): Ack {
+export function makeAck(
+  sequence: number,
+  piggyback: PiggybackOptions = {},
+  onBehalfOf: NodeId | null = null,
+): Ack {
   return { type: 'ack', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function makePingReq(sequence: number, target: NodeId, held: StatusReport = initialStatus, piggyback: PiggybackOptions = {}): PingReq {
+export function makePingReq(
+  sequence: number,
+  target: NodeId,
+  held: StatusReport = initialStatus,
+  piggyback: PiggybackOptions = {},
+): PingReq {
   return { type: 'pingReq', sequence, target, held, ...carried(piggyback) };
 }
 

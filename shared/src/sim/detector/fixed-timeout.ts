@@ -1,4 +1,10 @@
-import { type NodeId, emptyLogObservation, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
+import {
+  emptyLogObservation,
+  type NodeId,
+  type Process,
+  type ProcessEvent,
+  unreachable,
+} from '../../core/index.js';
 import type { DetectorMessage } from '../../detector/index.js';
 
 /**

@@ -7,14 +7,17 @@ import {
   type Suspicion,
   seedRandom,
 } from '../../core/index.js';
-import { sampleUniform } from '../draw.js';
 import { perfectNetwork } from '../network.js';
 import type { VirtualNode } from '../node.js';
+import { sampleUniform } from '../sampling.js';
 import { nodeIds, SimulatedCluster } from '../world.js';
-import { standaloneDetector } from './alone.js';
+import { standaloneDetector } from './standalone.js';
 
 /** A failure detector to be measured, with its options. */
-export type DetectorUnderTest = { readonly process: Process<unknown, unknown, unknown>; readonly options: unknown };
+export type DetectorUnderTest = {
+  readonly process: Process<unknown, unknown, unknown>;
+  readonly options: unknown;
+};
 
 /** The cluster and network conditions of a measurement. */
 export type MeasurementConditions = {

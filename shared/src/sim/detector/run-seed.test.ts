@@ -3,10 +3,15 @@ import type { ProcessEvent } from '../../core/index.js';
 import { detector, parseDetectorOptions } from '../../detector/index.js';
 import { faultKinds } from '../fault-kinds.js';
 import { runSeed } from '../run-seed.js';
-import { standaloneDetector } from './alone.js';
 import { fixedTimeoutDetector } from './fixed-timeout.js';
-import { type MeasurementConditions, type DetectorUnderTest, measureDetection, measureFalseSuspicions } from './measure.js';
+import {
+  type DetectorUnderTest,
+  type MeasurementConditions,
+  measureDetection,
+  measureFalseSuspicions,
+} from './measure.js';
 import { runDetectorSeed } from './run-seed.js';
+import { standaloneDetector } from './standalone.js';
 
 const faults = new Set(faultKinds);
 const faultFree: MeasurementConditions = {
@@ -71,7 +76,10 @@ describe('detecting a failed tab', () => {
     const { trustedMs, accusations } = measureDetection(ours, faultFree, 'frozen', 1);
     expect(accusations).toBe(0);
     for (const ms of trustedMs) expect(ms).toBeLessThan(1_000);
-    const simple: DetectorUnderTest = { process: fixedTimeoutDetector, options: { heartbeatMs: 500, timeoutMs: 1_500 } };
+    const simple: DetectorUnderTest = {
+      process: fixedTimeoutDetector,
+      options: { heartbeatMs: 500, timeoutMs: 1_500 },
+    };
     expect(measureDetection(simple, faultFree, 'frozen', 1).accusations).toBe(4);
   });
 

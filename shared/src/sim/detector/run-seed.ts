@@ -1,9 +1,9 @@
 import { seedRandom } from '../../core/index.js';
-import { type DetectorOptions, parseDetectorOptions, maxDetectionTimeMs } from '../../detector/index.js';
+import { type DetectorOptions, maxDetectionTimeMs, parseDetectorOptions } from '../../detector/index.js';
 import { sampleFaultBudget } from '../budget.js';
 import { Nemesis } from '../nemesis.js';
 import type { SeedOptions, SeedReport } from '../run-seed.js';
-import { sampleFaultSchedule, maxFaultyMs } from '../schedule.js';
+import { maxFaultyMs, sampleFaultSchedule } from '../schedule.js';
 import { sampleSwarmPlan } from '../swarm.js';
 import { nodeIds, SimulatedCluster } from '../world.js';
 
@@ -35,7 +35,9 @@ export function runDetectorSeed(options: SeedOptions): SeedReport {
   const { protocol, seed, steps, faults } = options;
   const nodes = nodeIds(options.nodes);
   const { network, diskLatencyMaxMs } = sampleSwarmPlan(seed, faults);
-  const protocolOptions = parseDetectorOptions(protocol.faultModel.sampleOptions(seedRandom(seed, 'options')));
+  const protocolOptions = parseDetectorOptions(
+    protocol.faultModel.sampleOptions(seedRandom(seed, 'options')),
+  );
   const drawn = sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes), faults);
   const world = new SimulatedCluster({
     protocol,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { DiskError, type DiskUnderTest, diskAcceptanceCases, type StoredOp } from '../../host/index.js';
+import { DiskError, type DiskUnderTest, diskAcceptanceCases, type StoredOp } from '../../runtime/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
 
 /** Uses the real event loop, because the test cases await the disk's callbacks. */

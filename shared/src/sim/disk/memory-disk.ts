@@ -9,7 +9,7 @@ import {
   GroupCommitDisk,
   type StoredContents,
   type StoredOp,
-} from '../../host/index.js';
+} from '../../runtime/index.js';
 
 /** The disk areas that would survive a power cut. */
 export type DurableAreas = Map<string, DiskArea>;

@@ -1,4 +1,4 @@
-export * from './host-lab.js';
+export * from './runtime-harness.js';
 export * from './small-group.js';
 export * from './toy-protocol.js';
 export * from './toy-stack.js';

@@ -1,9 +1,9 @@
 import {
   type AnyProtocol,
-  toIndication,
   type NodeId,
   type Observation,
   type Process,
+  toIndication,
   toSuspicion,
 } from '../../core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';

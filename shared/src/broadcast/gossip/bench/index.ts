@@ -1,2 +1,2 @@
-export { type BenchmarkCell, runBenchmarkCell, type BenchmarkRow, toBenchmarkRows } from './table.js';
-export { benchOptions, benchNetworkConditions, type BroadcastMetrics, benchSchedule } from './trial.js';
+export { type BroadcastMetrics, benchNetworkConditions, benchOptions, benchSchedule } from './experiment.js';
+export { type BenchmarkCell, type BenchmarkRow, runBenchmarkCell, toBenchmarkRows } from './table.js';

@@ -1,4 +1,11 @@
-import { type FanOutResult, type BroadcastMetrics, mean, type OverlayResult, runFanOutExperiment, runOverlayExperiment } from './trial.js';
+import {
+  type BroadcastMetrics,
+  type FanOutResult,
+  mean,
+  type OverlayResult,
+  runFanOutExperiment,
+  runOverlayExperiment,
+} from './experiment.js';
 
 /** The benchmark results for one overlay size and one fraction of failing nodes, over several seeds. */
 export type BenchmarkCell = {
@@ -104,7 +111,12 @@ export function toBenchmarkRows(cells: readonly BenchmarkCell[]): readonly Bench
   return rows;
 }
 
-function row(nodes: number, when: string, how: BenchmarkRow['how'], all: readonly BroadcastMetrics[]): BenchmarkRow {
+function row(
+  nodes: number,
+  when: string,
+  how: BenchmarkRow['how'],
+  all: readonly BroadcastMetrics[],
+): BenchmarkRow {
   const over = (pick: (figures: BroadcastMetrics) => number): number => mean(all.map(pick));
   return {
     nodes,

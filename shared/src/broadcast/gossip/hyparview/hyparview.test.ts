@@ -169,7 +169,10 @@ describe('NEIGHBOR', () => {
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
     node.peer('p', true);
     const effects = node.timeout('repair');
-    expect(sentMessages(effects)).toContainEqual({ to: 'p', message: { type: 'neighbor', priority: 'high' } });
+    expect(sentMessages(effects)).toContainEqual({
+      to: 'p',
+      message: { type: 'neighbor', priority: 'high' },
+    });
     node.deliver('p', { type: 'neighborReply', accepted: true });
     expect(node.active).toContain('p');
     expect(node.active).toHaveLength(neighbours.length);
@@ -306,7 +309,9 @@ describe('SHUFFLE', () => {
   it('forwards a shuffle reply back along the path', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['o', 'b', 'a'], nodes: ['x'] } as const;
-    expect(sentMessages(node.deliver('c', reply))).toEqual([{ to: 'b', message: { ...reply, path: ['o', 'b'] } }]);
+    expect(sentMessages(node.deliver('c', reply))).toEqual([
+      { to: 'b', message: { ...reply, path: ['o', 'b'] } },
+    ]);
     expect(node.state.membership.passive).toEqual([]);
   });
 

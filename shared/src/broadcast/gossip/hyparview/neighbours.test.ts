@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maxRefusals, maxNeighbourRequests } from '../limits.js';
+import { maxNeighbourRequests, maxRefusals } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import { receiversOf, sentMessages, TestNode } from '../testing/node.js';
 
@@ -114,7 +114,9 @@ describe('receiving NEIGHBOR requests and replies', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
-    expect(sentMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([{ to: 'n', message: disconnect }]);
+    expect(sentMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
+      { to: 'n', message: disconnect },
+    ]);
     node.deliver('m', { type: 'keepalive' });
     expect(node.active).toEqual(['b', 'm']);
   });

@@ -1,9 +1,17 @@
 import { type NodeId, note } from '../../../core/index.js';
-import { maxRefusals, maxNeighbourRequests } from '../limits.js';
+import { maxNeighbourRequests, maxRefusals } from '../limits.js';
 import type { NeighborMessage } from '../messages.js';
 import { isInActiveView, type NeighbourRequest } from '../state.js';
 import { type OverlayStep, removeFirst, send } from '../step.js';
-import { addActive, addLost, addPassive, releaseLink, removeActive, findRequestTo, requestLink } from './views.js';
+import {
+  addActive,
+  addLost,
+  addPassive,
+  findRequestTo,
+  releaseLink,
+  removeActive,
+  requestLink,
+} from './views.js';
 
 /**
  * Sends a JOIN or NEIGHBOR request to a peer as soon as there is a link. Returns false if the peer is already

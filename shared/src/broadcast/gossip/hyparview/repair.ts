@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../core/index.js';
-import { maxBackoffFactor, maxRefusals, maxJoinAttempts } from '../limits.js';
+import { maxBackoffFactor, maxJoinAttempts, maxRefusals } from '../limits.js';
 import type { MembershipState } from '../state.js';
 import { jittered, type OverlayStep, pickOrNull, setTimer, timers } from '../step.js';
 import { failRequest, requestNeighbour } from './neighbours.js';

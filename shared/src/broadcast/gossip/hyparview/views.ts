@@ -84,7 +84,8 @@ export function addPassive(step: OverlayStep, node: NodeId, expendable: readonly
   const { self, membership, options } = step.state;
   const { passive, random, lost } = membership;
   // Skip lost peers: other nodes keep advertising them for a while, and they are probed separately.
-  if (node === self || isInActiveView(membership, node) || passive.includes(node) || lost.includes(node)) return;
+  if (node === self || isInActiveView(membership, node) || passive.includes(node) || lost.includes(node))
+    return;
   if (passive.length >= options.passiveViewMax) {
     const sent = passive.findIndex((candidate) => expendable.includes(candidate));
     passive.splice(sent >= 0 ? sent : nextInt(random, 0, passive.length - 1), 1);

@@ -8,7 +8,15 @@ import {
 } from '../limits.js';
 import type { AntiEntropyDigest } from '../messages.js';
 import { markReceived } from '../receipt/streams.js';
-import { makeBroadcast, deliveriesIn, makeGossip, receiversOf, sentMessages, deliveredSequences, TestNode } from '../testing/node.js';
+import {
+  deliveredSequences,
+  deliveriesIn,
+  makeBroadcast,
+  makeGossip,
+  receiversOf,
+  sentMessages,
+  TestNode,
+} from '../testing/node.js';
 
 const empty: AntiEntropyDigest = { type: 'digest', after: null, upTo: null, streams: [], isReply: false };
 const digestOf = (ranges: readonly (readonly [number, number])[], isReply = false): AntiEntropyDigest => ({
@@ -80,7 +88,9 @@ describe('anti-entropy', () => {
     );
     expect(asked?.to).toBe('b');
     const [second] = sentMessages(full.deliver('c', asked?.message ?? empty));
-    expect(deliveredSequences(lacking.deliver('b', second?.message ?? empty))).toEqual(all.slice(maxRepairMessages));
+    expect(deliveredSequences(lacking.deliver('b', second?.message ?? empty))).toEqual(
+      all.slice(maxRepairMessages),
+    );
   });
 
   it('sends a digest to a new neighbour immediately if its own id is lower', () => {
@@ -103,7 +113,9 @@ describe('anti-entropy', () => {
     for (let sequence = 1; sequence <= maxRepairMessages; sequence++)
       node.deliver('b', makeGossip(makeBroadcast('x', sequence, 1)));
     node.deliver('b', makeGossip(makeBroadcast('y', 1)));
-    const [only, ...others] = sentMessages(node.deliver('b', { ...empty, streams: incarnationStreams(2, maxIncarnationsPerOrigin + 1) }));
+    const [only, ...others] = sentMessages(
+      node.deliver('b', { ...empty, streams: incarnationStreams(2, maxIncarnationsPerOrigin + 1) }),
+    );
     expect(only?.message).toMatchObject({
       type: 'repair',
       more: false,
@@ -188,7 +200,8 @@ describe('anti-entropy', () => {
 
     it('sends consecutive ranges of streams and then starts over', () => {
       const node = holding([]);
-      for (let i = maxDigestStreams + 9; i >= 0; i--) node.deliver('b', makeGossip(makeBroadcast(name(i), 1)));
+      for (let i = maxDigestStreams + 9; i >= 0; i--)
+        node.deliver('b', makeGossip(makeBroadcast(name(i), 1)));
       const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.timeout('anti-entropy')));
       expect(first).toMatchObject({ after: null, upTo: `${name(maxDigestStreams - 1)} 1` });
       expect(originsOf(first)).toBe(maxDigestStreams);
@@ -212,7 +225,8 @@ describe('anti-entropy', () => {
         ['y', maxDigestRanges - 1],
         ['z', 1],
       ] as const)
-        for (let i = 1; i <= ranges; i++) markReceived(store, { origin, originIncarnation: 1, sequence: 2 * i });
+        for (let i = 1; i <= ranges; i++)
+          markReceived(store, { origin, originIncarnation: 1, sequence: 2 * i });
       const parts = [1, 2, 3].map(() =>
         nextDigest(node.timeout('anti-entropy'))?.streams.map(({ origin }) => origin),
       );

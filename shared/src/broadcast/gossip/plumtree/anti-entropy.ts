@@ -14,8 +14,8 @@ import {
   type StreamDigest,
   streamKey,
 } from '../messages.js';
-import { rangesContain, isMissingAny } from '../receipt/ranges.js';
-import { findStream, trackIncarnation, isForgotten, sortedStreams } from '../receipt/streams.js';
+import { isMissingAny, rangesContain } from '../receipt/ranges.js';
+import { findStream, isForgotten, sortedStreams, trackIncarnation } from '../receipt/streams.js';
 import type { MessageStore } from '../state.js';
 import { jittered, type OverlayStep, pickOrNull, send, setTimer, timers } from '../step.js';
 import { isNeighbour } from './links.js';
@@ -38,7 +38,11 @@ export function onAntiEntropyTimeout(step: OverlayStep): void {
 }
 
 /** Sends a digest of as many streams as fit, by default continuing after the previous digest. */
-export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tree.lastDigestRange.upTo): void {
+export function sendDigest(
+  step: OverlayStep,
+  to: NodeId,
+  after = step.state.tree.lastDigestRange.upTo,
+): void {
   const { tree, store } = step.state;
   const digest = digestWithin(store, { after, upTo: null });
   tree.lastDigestRange = { after, upTo: digest.upTo };
@@ -49,7 +53,10 @@ export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tre
  * Builds a digest of the streams in the given range. It covers fewer if they do not all fit, but always at
  * least one.
  */
-function digestWithin(store: MessageStore, within: DigestRange): DigestRange & Pick<AntiEntropyDigest, 'streams'> {
+function digestWithin(
+  store: MessageStore,
+  within: DigestRange,
+): DigestRange & Pick<AntiEntropyDigest, 'streams'> {
   const all = sortedStreams(store).filter(([key]) => isWithin(key, within));
   let rangeCount = 0;
   const end = all.findIndex(([, { ranges }], i) => {

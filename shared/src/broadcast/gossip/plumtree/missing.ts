@@ -1,6 +1,6 @@
 import { type NodeId, note } from '../../../core/index.js';
 import { maxMissingMessages, maxMissingPerPeer } from '../limits.js';
-import { type Announcement, toMessageId, type MessageId, messageKey } from '../messages.js';
+import { type Announcement, type MessageId, messageKey, toMessageId } from '../messages.js';
 import { hasReceived } from '../receipt/streams.js';
 import type { MissingMessage, TreeState } from '../state.js';
 import { type OverlayStep, send, setTimer, timers } from '../step.js';

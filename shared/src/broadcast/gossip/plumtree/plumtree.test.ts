@@ -1,7 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { maxAnnouncements, maxGraftAnswers, maxMissingMessages, maxMissingPerPeer } from '../limits.js';
 import { toMessageId } from '../messages.js';
-import { makeBroadcast, deliveriesIn, makeGossip, receiversOf, sentMessages, TestNode } from '../testing/node.js';
+import {
+  deliveriesIn,
+  makeBroadcast,
+  makeGossip,
+  receiversOf,
+  sentMessages,
+  TestNode,
+} from '../testing/node.js';
 
 const first = makeBroadcast('x', 1);
 const ihave = (sequence: number, round = 1) =>
@@ -30,7 +37,9 @@ describe('eager push', () => {
   it('answers a duplicate with PRUNE and then sends only announcements on that link', () => {
     const node = TestNode.withNeighbours(['b', 'c']);
     node.deliver('b', makeGossip(first));
-    expect(sentMessages(node.deliver('c', makeGossip(first)))).toEqual([{ to: 'c', message: { type: 'prune' } }]);
+    expect(sentMessages(node.deliver('c', makeGossip(first)))).toEqual([
+      { to: 'c', message: { type: 'prune' } },
+    ]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c'] });
     expect(receiversOf(node.deliver('b', makeGossip(makeBroadcast('x', 2))), 'gossip')).toEqual([]);
     expect(sentMessages(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
@@ -179,7 +188,11 @@ describe('missing messages', () => {
     node.now += 200;
     expect(node.timeout('missing')).toEqual([
       { type: 'note', code: 'graft', data: { to: 'c', origin: 'x', originIncarnation: 1, sequence: 2 } },
-      { to: 'c', type: 'send', message: { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 } },
+      {
+        to: 'c',
+        type: 'send',
+        message: { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 },
+      },
       { type: 'setTimer', timer: 'missing', afterMs: 100 },
     ]);
   });
@@ -221,7 +234,9 @@ describe('messages that leave the tree unchanged', () => {
     const node = TestNode.withNeighbours(['b']);
     node.deliver('b', makeGossip(first));
     expect(node.deliver('stranger', { type: 'graft', message: toMessageId(first), round: 1 })).toEqual([]);
-    expect(node.deliver('b', { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 })).toEqual([]);
+    expect(
+      node.deliver('b', { type: 'graft', message: toMessageId(makeBroadcast('x', 2)), round: 1 }),
+    ).toEqual([]);
   });
 });
 

@@ -32,7 +32,11 @@ export function onIncarnationDurable(step: Step, write: WriteId): readonly Broad
  * Assigns an id to a user's broadcast and replies to the request. Returns null if the broadcast must wait or
  * is refused.
  */
-export function acceptLocalBroadcast(step: Step, request: RequestId, payload: Uint8Array): BroadcastMessage | null {
+export function acceptLocalBroadcast(
+  step: Step,
+  request: RequestId,
+  payload: Uint8Array,
+): BroadcastMessage | null {
   const { origin, options } = step.state;
   if (payload.length > options.payloadBytesMax) {
     step.effects.push({ type: 'refuse', request, error: 'too-large' });
@@ -44,11 +48,20 @@ export function acceptLocalBroadcast(step: Step, request: RequestId, payload: Ui
   return null;
 }
 
-function assignIdAndReply({ state, effects }: Step, request: RequestId, payload: Uint8Array): BroadcastMessage {
+function assignIdAndReply(
+  { state, effects }: Step,
+  request: RequestId,
+  payload: Uint8Array,
+): BroadcastMessage {
   const { self, origin } = state;
   const sequence = origin.nextSequence;
   origin.nextSequence += 1;
-  const message: BroadcastMessage = { origin: self, originIncarnation: origin.incarnation, sequence, payload };
+  const message: BroadcastMessage = {
+    origin: self,
+    originIncarnation: origin.incarnation,
+    sequence,
+    payload,
+  };
   effects.push({ type: 'reply', request, result: encodeBroadcastReply(message) });
   return message;
 }

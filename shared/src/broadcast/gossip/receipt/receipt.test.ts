@@ -4,8 +4,15 @@ import { maxHeldMessages, maxIncarnationsPerOrigin, maxOrigins, maxRangesPerStre
 import type { GossipMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import { createState, type StreamState } from '../state.js';
-import { makeBroadcast, deliveriesIn, makeGossip, deliveredSequences, TestNode } from '../testing/node.js';
-import { addToRanges, addRangeUpTo, areValidRanges, rangesContain, isMissingAny, type Ranges } from './ranges.js';
+import { deliveredSequences, deliveriesIn, makeBroadcast, makeGossip, TestNode } from '../testing/node.js';
+import {
+  addRangeUpTo,
+  addToRanges,
+  areValidRanges,
+  isMissingAny,
+  type Ranges,
+  rangesContain,
+} from './ranges.js';
 import { abandonOldestGap, hasReceived, markReceived } from './streams.js';
 
 const numbers = fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 40 });

@@ -19,7 +19,11 @@ export function receiveBroadcast(step: Step, message: BroadcastMessage, round: n
     note(step, 'origin-refused', { origin: message.origin });
     return false;
   }
-  for (let gap = abandonOldestGap(stream, maxRangesPerStream); gap !== null; gap = abandonOldestGap(stream, maxRangesPerStream))
+  for (
+    let gap = abandonOldestGap(stream, maxRangesPerStream);
+    gap !== null;
+    gap = abandonOldestGap(stream, maxRangesPerStream)
+  )
     noteGap(step, stream, gap);
   storeMessage(store, message, round, options);
   if (!options.fifo) deliver(step, message);
@@ -76,7 +80,11 @@ function skipGap(step: Step, stream: StreamState): void {
   deliverInOrder(step, stream);
 }
 
-function noteGap(step: Step, { origin, originIncarnation }: StreamState, gap: { from: number; to: number }): void {
+function noteGap(
+  step: Step,
+  { origin, originIncarnation }: StreamState,
+  gap: { from: number; to: number },
+): void {
   note(step, 'gap-given-up', { origin, incarnation: originIncarnation, ...gap });
 }
 

@@ -1,9 +1,14 @@
-import { type BroadcastMessage, isInStream, type StreamId, type MessageId, messageKey } from '../messages.js';
+import { type BroadcastMessage, isInStream, type MessageId, messageKey, type StreamId } from '../messages.js';
 import type { GossipOptions } from '../options.js';
 import type { MessageStore, StoredMessage } from '../state.js';
 
 /** Stores a message for peers that may request it, evicting the oldest messages when the store is full. */
-export function storeMessage(store: MessageStore, message: BroadcastMessage, round: number, options: GossipOptions): void {
+export function storeMessage(
+  store: MessageStore,
+  message: BroadcastMessage,
+  round: number,
+  options: GossipOptions,
+): void {
   const key = messageKey(message);
   store.stored[key] = { message, round };
   store.order.push(key);

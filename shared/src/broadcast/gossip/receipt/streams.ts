@@ -1,8 +1,8 @@
 import { assert, compareIds, type NodeId } from '../../../core/index.js';
 import { maxIncarnationsPerOrigin, maxOrigins } from '../limits.js';
-import { isInStream, type StreamId, type MessageId, streamKey } from '../messages.js';
+import { isInStream, type MessageId, type StreamId, streamKey } from '../messages.js';
 import type { MessageStore, StreamState } from '../state.js';
-import { addToRanges, addRangeUpTo, rangesContain } from './ranges.js';
+import { addRangeUpTo, addToRanges, rangesContain } from './ranges.js';
 import { dropStreamMessages } from './store.js';
 
 /** Returns whether the message has been received. Messages from a forgotten incarnation count as received. */
@@ -78,7 +78,14 @@ function openStream(store: MessageStore, { origin, originIncarnation }: StreamId
   incarnations.sort((a, b) => a - b);
   const oldest = incarnations.length > maxIncarnationsPerOrigin ? incarnations.shift() : undefined;
   if (oldest !== undefined) forgetStream(store, { origin, originIncarnation: oldest });
-  const stream: StreamState = { origin, originIncarnation, ranges: [], nextDelivery: 1, held: 0, waitsSince: null };
+  const stream: StreamState = {
+    origin,
+    originIncarnation,
+    ranges: [],
+    nextDelivery: 1,
+    held: 0,
+    waitsSince: null,
+  };
   store.streams[streamKey(stream)] = stream;
   return stream;
 }

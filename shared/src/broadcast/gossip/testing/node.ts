@@ -112,7 +112,10 @@ export function sentMessages(effects: readonly GossipEffect[]): readonly SentMes
 }
 
 /** Returns the nodes to which the effects send a message of this type. */
-export function receiversOf(effects: readonly GossipEffect[], type: GossipMessage['type']): readonly NodeId[] {
+export function receiversOf(
+  effects: readonly GossipEffect[],
+  type: GossipMessage['type'],
+): readonly NodeId[] {
   return sentMessages(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
 }
 

@@ -34,7 +34,11 @@ export const makeBroadcastMessage = (...messages: readonly BroadcastRecord[]): R
   type: 'broadcast',
   messages,
 });
-export const makeAcknowledgement = (origin: string, upTo: number, ahead: readonly number[] = []): ReliableMessage => ({
+export const makeAcknowledgement = (
+  origin: string,
+  upTo: number,
+  ahead: readonly number[] = [],
+): ReliableMessage => ({
   type: 'acknowledge',
   holdings: [{ origin, upTo, ahead: [...ahead] }],
 });

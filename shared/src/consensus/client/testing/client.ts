@@ -45,7 +45,10 @@ export class TestClient {
   }
 
   receive(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
-    const numbered = responses.map((response) => ({ ...response, request: firstIncarnationBase + response.request }));
+    const numbered = responses.map((response) => ({
+      ...response,
+      request: firstIncarnationBase + response.request,
+    }));
     return this.step({
       type: 'deliver',
       from,
@@ -62,7 +65,8 @@ export class TestClient {
 function formatEffect(effect: Effect<ClientMessage>): string {
   if (effect.type !== 'send') return formatEffects([effect])[0] ?? '';
   const { to, message } = effect;
-  if (message.type === 'controlRequest') return `${to} <- ${message.request - firstIncarnationBase} ${message.action.kind}`;
+  if (message.type === 'controlRequest')
+    return `${to} <- ${message.request - firstIncarnationBase} ${message.action.kind}`;
   return message.type === 'clientRequests'
     ? `${to} <- ${message.requests.map(formatRequest).join(', ')}`
     : message.type;

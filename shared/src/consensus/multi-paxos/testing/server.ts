@@ -1,5 +1,5 @@
 import type { Effect } from '../../../core/index.js';
-import { bytes, ProcessHarness, sentMessages, formatEffects } from '../../../testing/index.js';
+import { bytes, formatEffects, ProcessHarness, sentMessages } from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import type { MultiPaxosMessage, SlotProposal } from '../messages.js';
 import { multiPaxosServer } from '../multi-paxos.js';

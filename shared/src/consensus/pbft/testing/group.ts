@@ -16,7 +16,7 @@ import type { PbftMessage, ReplyMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
-import { makeRequest } from './lies.js';
+import { makeRequest } from './message-builders.js';
 
 type PbftEvent = ProcessEvent<PbftMessage>;
 type EventBody = PbftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
@@ -222,7 +222,11 @@ export class TestGroup {
    * Sends `count` requests to the primary one at a time, delivering the messages that `reaches` allows after
    * each.
    */
-  orderRequests(count: number, primary: NodeId, reaches: (flight: InFlightMessage) => boolean = () => true): void {
+  orderRequests(
+    count: number,
+    primary: NodeId,
+    reaches: (flight: InFlightMessage) => boolean = () => true,
+  ): void {
     for (let i = 0; i < count; i++) {
       this.sendRequest('client', primary);
       this.settle(reaches);
@@ -244,9 +248,12 @@ export class TestGroup {
   }
 
   /** Returns the undelivered messages of the given type. */
-  inFlightOfType<Type extends PbftMessage['type']>(type: Type): readonly (InFlightMessage & { message: { type: Type } })[] {
+  inFlightOfType<Type extends PbftMessage['type']>(
+    type: Type,
+  ): readonly (InFlightMessage & { message: { type: Type } })[] {
     return this.flights.filter(
-      (flight): flight is InFlightMessage & { message: { type: Type } & PbftMessage } => flight.message.type === type,
+      (flight): flight is InFlightMessage & { message: { type: Type } & PbftMessage } =>
+        flight.message.type === type,
     );
   }
 

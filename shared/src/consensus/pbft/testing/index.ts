@@ -1,4 +1,4 @@
-export * from './client-desk.js';
 export * from './group.js';
-export * from './lies.js';
+export * from './message-builders.js';
+export * from './test-client.js';
 export * from './transcript.js';

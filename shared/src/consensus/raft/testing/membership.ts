@@ -1,10 +1,10 @@
-import type { NodeId, Epoch } from '../../../core/index.js';
+import type { Epoch, NodeId } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
 import type { RaftState } from '../state.js';
 import type { InFlightMessage, TestCluster } from './cluster.js';
-import { deliver, persisted, createServer } from './step.js';
+import { createServer, deliver, persisted } from './step.js';
 
 export const stableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
   voters,
@@ -12,7 +12,10 @@ export const stableConfiguration = (...voters: readonly NodeId[]): Configuration
   learners: [],
 });
 
-export const jointConfiguration = (voters: readonly NodeId[], incoming: readonly NodeId[]): Configuration => ({
+export const jointConfiguration = (
+  voters: readonly NodeId[],
+  incoming: readonly NodeId[],
+): Configuration => ({
   voters,
   incoming,
   learners: [],

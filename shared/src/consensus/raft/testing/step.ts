@@ -1,9 +1,9 @@
 import {
   type DiskContents,
   type Effect,
+  type Epoch,
   emptyDisk,
   type ProcessEvent,
-  type Epoch,
 } from '../../../core/index.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';

@@ -27,7 +27,10 @@ export const transaction = (epoch: number, counter: number): Transaction => ({
 
 const emptyHistory: HistoryPosition = { epoch: 0, zxid: initialZxid };
 
-export const voteFor = (leader: string, history: HistoryPosition = emptyHistory): Vote => ({ leader, ...history });
+export const voteFor = (leader: string, history: HistoryPosition = emptyHistory): Vote => ({
+  leader,
+  ...history,
+});
 
 /** Builds an election notification. By default the sender is looking, has two-way contact and has no vote. */
 export const notification = (overrides: Partial<Notification> = {}): Notification => ({

@@ -1,0 +1,116 @@
+import { decodeValue, deflate, encodeValue, inflate, WireError } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { recordedActionNames } from './intercept-actions.js';
+
+/**
+ * A recorded call of `window.quorate` by the host of a simulation, such as `crash` or `faults.add`, with its
+ * time and arguments.
+ */
+export type RecordedAction = {
+  /** Virtual time of the call. */
+  readonly atMs: number;
+  readonly action: string;
+  readonly given: readonly unknown[];
+};
+
+/**
+ * A pseudo-action that pauses all nodes at the same instant. A normal pause takes time to reach every tab.
+ */
+export const holdAction = 'hold';
+
+/**
+ * Actions that do not count as changes, because they mainly affect the passage of time or what is displayed.
+ */
+const passiveActions: ReadonlySet<string> = new Set([
+  holdAction,
+  'pause',
+  'resume',
+  'pace.set',
+  'openSession',
+  'groups.show',
+]);
+
+/**
+ * Whether an action changes the outcome of the run, as opposed to only pausing, advancing or displaying it.
+ */
+export function changesOutcome({ action, given: [first] }: RecordedAction): boolean {
+  const isRunUntil = action === 'step' && typeof first === 'object' && first !== null && 'until' in first;
+  return !isRunUntil && !passiveActions.has(action);
+}
+
+/** Returns whether the action starts a new cluster, for the whole room or for groups. */
+export function startsRun({ action }: RecordedAction): boolean {
+  return action === 'start' || action === 'groups.split';
+}
+
+/** Whether two actions came from the same user gesture, such as the two directions of one link cut. */
+export function isSameGesture(a: RecordedAction, b: RecordedAction): boolean {
+  return a.atMs === b.atMs && a.action === b.action;
+}
+
+/** Returns the actions that change the outcome, keeping only the first action of each user gesture. */
+export function listChanges(entries: readonly RecordedAction[]): readonly RecordedAction[] {
+  return entries.filter(changesOutcome).filter((entry, i, all) => {
+    const before = all[i - 1];
+    return before === undefined || !isSameGesture(entry, before);
+  });
+}
+
+/**
+ * The user's actions in a simulation and the virtual time reached. Replaying the log from the same initial
+ * room reproduces the same state.
+ */
+export type ActionLog = { readonly actions: readonly RecordedAction[]; readonly nowMs: number };
+
+/** Maximum virtual duration of an action log in a URL. Longer logs would take minutes to replay. */
+export const maxActionLogMs = 3_600_000;
+/**
+ * Maximum size of a decompressed action log. A URL for a log of this size can still be shared through
+ * messaging apps.
+ */
+const maxDecodedBytes = 64 * 1024;
+
+const ActionLogSchema = v.object({
+  nowMs: v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
+  actions: v.array(
+    v.tuple([
+      v.pipe(v.number(), v.minValue(0), v.maxValue(maxActionLogMs)),
+      v.pipe(
+        v.string(),
+        v.check((name) => name === holdAction || recordedActionNames.has(name)),
+      ),
+      // Arguments are keyed by position, so that undefined arguments can be omitted.
+      v.record(v.pipe(v.string(), v.regex(/^\d$/)), v.unknown()),
+    ]),
+  ),
+});
+
+/** Encodes an action log as compressed, URL-safe Base64. The log is truncated to `maxActionLogMs`. */
+export function encodeActionLog({ actions, nowMs }: ActionLog): string {
+  const value = {
+    nowMs: Math.min(nowMs, maxActionLogMs),
+    actions: actions
+      .filter(({ atMs }) => atMs <= maxActionLogMs)
+      .map(({ atMs, action, given }) => [atMs, action, { ...given }]),
+  };
+  const encoded = btoa(String.fromCharCode(...deflate(encodeValue(value))));
+  return encoded.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+}
+
+/** Decodes the output of `encodeActionLog`. Returns null if the text is not a valid action log. */
+export function decodeActionLog(encoded: string): ActionLog | null {
+  try {
+    const binary = atob(encoded.replaceAll('-', '+').replaceAll('_', '/'));
+    const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+    const read = v.safeParse(ActionLogSchema, decodeValue(inflate(bytes, maxDecodedBytes)));
+    if (!read.success) return null;
+    const { actions, nowMs } = read.output;
+    return {
+      nowMs,
+      actions: actions.map(([atMs, action, given]) => ({ atMs, action, given: Object.assign([], given) })),
+    };
+  } catch (error) {
+    if (error instanceof WireError || error instanceof DOMException) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,249 @@
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import {
+  type ActionLog,
+  changesOutcome,
+  isSameGesture,
+  listChanges,
+  type RecordedAction,
+} from './action-log.js';
+import { type ReplayCheckpointOptions, ReplayCheckpoints } from './replay-checkpoints.js';
+import { Simulation } from './simulation.js';
+import { maxInFlightMs } from './trace-buffer.js';
+
+/** Virtual time replayed in one chunk, between opportunities to yield to the page. */
+const replayChunkMs = 1_000;
+/**
+ * Maximum number of inactive simulations kept in memory. Other branches are replayed from their action logs
+ * when they are shown again.
+ */
+const maxCachedSimulations = 3;
+const maxBranches = 100;
+
+/** One branch of a playground run: an action log and, if it is in memory, its simulation. */
+export type Branch = {
+  readonly id: number;
+  /** The id of the parent branch, or null for the root. */
+  readonly from: number | null;
+  /** Number of leading actions shared with the parent branch. */
+  readonly common: number;
+  /** The parent's action that this branch omits, or null if it omits none. */
+  readonly leftOut: RecordedAction | null;
+  readonly log: ActionLog;
+  readonly simulation: Simulation | null;
+};
+
+/**
+ * The branches as restored after a page reload: the metadata of the current branch, and all other branches
+ * with their action logs.
+ */
+export type SavedBranches = {
+  readonly shown: Omit<Branch, 'log' | 'simulation'>;
+  readonly others: readonly Omit<Branch, 'simulation'>[];
+};
+
+/**
+ * Called during a replay with the completed fraction, and with 1 at the end. It may yield to the page.
+ * Resolving to `stop` ends the replay at the current point.
+ */
+export type ReplayProgressListener = (fraction: number) => Promise<'stop' | undefined>;
+
+/**
+ * Manages the branches of a playground run, so that the user can undo an action or continue from an earlier
+ * time. Branches are kept until the next run starts.
+ */
+export class BranchManager {
+  readonly #createRoom: () => SimulatedRoom;
+  readonly #checkpoints: ReplayCheckpoints;
+  readonly #onProgress: ReplayProgressListener;
+  #all: readonly Branch[] = [];
+  #active: { readonly branch: Branch; readonly simulation: Simulation } | null = null;
+  /** The current simulation's `runStart` when it was last checked. */
+  #runStart = 0;
+  #isReplaying = false;
+
+  /** `createRoom` must return an identical initial room on every call. */
+  constructor(
+    createRoom: () => SimulatedRoom,
+    checkpoints: ReplayCheckpointOptions,
+    onProgress: ReplayProgressListener = async () => undefined,
+  ) {
+    this.#createRoom = createRoom;
+    this.#checkpoints = new ReplayCheckpoints(createRoom, checkpoints);
+    this.#onProgress = onProgress;
+  }
+
+  /** All branches, in creation order. */
+  get all(): readonly Branch[] {
+    return this.#all;
+  }
+
+  /** The id of the current branch, or null before `restore` has completed. */
+  get current(): number | null {
+    return this.#active?.branch.id ?? null;
+  }
+
+  /** The current simulation, or null while a replay is in progress. */
+  get simulation(): Simulation | null {
+    return this.#isReplaying ? null : (this.#active?.simulation ?? null);
+  }
+
+  /** The changes made in the current run, oldest first. Only these can be undone or left out. */
+  get changes(): readonly RecordedAction[] {
+    return this.simulation === null
+      ? []
+      : listChanges(this.simulation.actions.slice(this.simulation.runStart));
+  }
+
+  /** If a new run has started, discards the other branches, which belong to the previous run, and returns true. */
+  resetOnNewRun(): boolean {
+    const { simulation } = this;
+    if (simulation === null || this.#active === null || simulation.runStart === this.#runStart) return false;
+    const branch = { ...this.#active.branch, from: null, common: 0, leftOut: null };
+    this.#all = [branch];
+    this.#active = { branch, simulation };
+    this.#runStart = simulation.runStart;
+    return true;
+  }
+
+  /** Replays an action log and makes it the current branch. Without `saved`, it becomes the only branch. */
+  async restore(log: ActionLog, saved: SavedBranches | null = null): Promise<void> {
+    const { shown, others } = saved ?? { shown: { id: 1, from: null, common: 0, leftOut: null }, others: [] };
+    this.#all = others.map((other) => ({ ...other, simulation: null }));
+    await this.#switchTo({ ...shown, log, simulation: null });
+  }
+
+  /** Creates a branch at the virtual time `nowMs` and shows it paused. */
+  async branchAt(nowMs: number): Promise<void> {
+    const before = this.simulation?.actions.filter(({ atMs }) => atMs < nowMs);
+    if (before !== undefined) await this.#branch({ actions: before, nowMs });
+  }
+
+  /** Creates a branch just before the most recent change. */
+  async undo(): Promise<void> {
+    const actions = this.simulation?.actions ?? [];
+    const undone = this.changes.at(-1);
+    if (undone !== undefined)
+      await this.#branch({ actions: actions.slice(0, actions.indexOf(undone)), nowMs: undone.atMs });
+  }
+
+  /** Creates a branch that omits one action, and replays it up to the current time. */
+  async leaveOut(left: RecordedAction): Promise<void> {
+    if (this.simulation === null) return;
+    const { actions, nowMs } = this.simulation;
+    await this.#branch({ actions: actions.filter((action) => !isSameGesture(action, left)), nowMs }, left);
+  }
+
+  async show(id: number): Promise<void> {
+    const branch = this.#all.find((each) => each.id === id);
+    if (branch !== undefined && id !== this.current) await this.#switchTo(branch);
+  }
+
+  /**
+   * Returns the action in which a branch first differs from its parent, or null if it does not differ yet.
+   */
+  divergingAction({ simulation, log, common, leftOut }: Branch): RecordedAction | null {
+    return leftOut ?? (simulation?.actions ?? log.actions).slice(common).find(changesOutcome) ?? null;
+  }
+
+  /** Advances the replay checkpoints by one chunk. Resolves to false if there is nothing to do. */
+  async advanceCheckpoints(): Promise<boolean> {
+    return this.simulation !== null && (await this.#checkpoints.advance(this.simulation));
+  }
+
+  async #branch({ actions, nowMs }: ActionLog, leftOut: RecordedAction | null = null): Promise<void> {
+    const left = this.#active?.branch;
+    if (left === undefined) return;
+    await this.#switchTo({
+      id: Math.max(...this.#all.map(({ id }) => id)) + 1,
+      from: this.#isUnchanged(left) ? left.from : left.id,
+      common: actions.length,
+      leftOut,
+      log: { actions, nowMs },
+      simulation: null,
+    });
+  }
+
+  /** Whether a branch has no change of its own, so that it is only an earlier state of its parent. */
+  #isUnchanged(branch: Branch): boolean {
+    return branch.from !== null && this.divergingAction(branch) === null;
+  }
+
+  async #switchTo(branch: Branch): Promise<void> {
+    if (this.#isReplaying) return;
+    this.#isReplaying = true;
+    try {
+      const left = this.#active;
+      // Pause the branch that is being left, because only the visible branch advances.
+      await left?.simulation.pauseNow();
+      const simulation = branch.simulation ?? (await this.#replay(branch.log, left?.simulation ?? null));
+      const isThere = simulation.nowMs >= branch.log.nowMs;
+      // After a page reload, a running branch keeps running.
+      if (left !== null && branch.from !== null) await simulation.pauseNow();
+      if (isThere) await this.#loadParent(branch.from);
+      const isLeft = (each: Branch): boolean => each.id === left?.branch.id;
+      const others = this.#all.filter(
+        (each) => each.id !== branch.id && !(isLeft(each) && this.#isUnchanged(each)),
+      );
+      const shown = { ...branch, simulation };
+      this.#all = [...evictOldBranches(others, branch.from), shown].sort((a, b) => a.id - b.id);
+      this.#active = { branch: shown, simulation };
+      this.#runStart = simulation.runStart;
+    } finally {
+      this.#isReplaying = false;
+    }
+  }
+
+  /**
+   * Loads the parent branch's simulation, which the UI compares with the current branch. It stays unloaded if
+   * the user stops the replay.
+   */
+  async #loadParent(id: number | null): Promise<void> {
+    const branch = this.#all.find((each) => each.id === id);
+    if (branch === undefined || branch.simulation !== null) return;
+    const simulation = await this.#replay(branch.log, null);
+    if (simulation.nowMs < branch.log.nowMs) return;
+    await simulation.pauseNow();
+    this.#all = this.#all.map((each) => (each === branch ? { ...branch, simulation } : each));
+  }
+
+  async #replay({ actions, nowMs }: ActionLog, from: Simulation | null): Promise<Simulation> {
+    // Start far enough back that the replay itself records the messages that are in flight at the target
+    // time.
+    const checkpoint = from && this.#checkpoints.take({ actions, nowMs: nowMs - maxInFlightMs }, from);
+    const simulation = checkpoint ?? new Simulation(this.#createRoom());
+    simulation.recordTrace(checkpoint && from);
+    const fromMs = simulation.nowMs;
+    try {
+      while (
+        simulation.nowMs < nowMs &&
+        (await this.#onProgress((simulation.nowMs - fromMs) / (nowMs - fromMs))) !== 'stop'
+      )
+        await simulation.replay(actions, Math.min(nowMs, simulation.nowMs + replayChunkMs));
+    } finally {
+      await this.#onProgress(1);
+    }
+    return simulation;
+  }
+}
+
+/**
+ * Drops the oldest branches beyond the limit and releases old simulations. The newest simulations and that of
+ * the parent `from` stay in memory.
+ */
+function evictOldBranches(branches: readonly Branch[], from: number | null): readonly Branch[] {
+  const byPriority = branches.toSorted((a, b) => Number(a.id === from) - Number(b.id === from));
+  const cached = new Set(
+    byPriority.filter(({ simulation }) => simulation !== null).slice(-maxCachedSimulations),
+  );
+  return branches
+    .slice(1 - maxBranches)
+    .map((branch) =>
+      branch.simulation === null || cached.has(branch)
+        ? branch
+        : {
+            ...branch,
+            log: { actions: branch.simulation.actions, nowMs: branch.simulation.nowMs },
+            simulation: null,
+          },
+    );
+}

@@ -1,0 +1,71 @@
+/** Names of all `window.quorate` methods that change state and are therefore recorded. */
+export const recordedActionNames: ReadonlySet<string> = new Set([
+  'start',
+  'stop',
+  'reconfigure',
+  'transferLeadership',
+  'unsafeRecovery',
+  'submit',
+  'openSession',
+  'submitAt',
+  'watch',
+  'broadcast',
+  'propose',
+  'permit',
+  'setWords',
+  'hideWord',
+  'showWord',
+  'endRoom',
+  'crash',
+  'restart',
+  'reveal',
+  'calm',
+  'pause',
+  'resume',
+  'stopSignaling',
+  'resumeSignaling',
+  'step',
+  'pace.set',
+  'faults.set',
+  'faults.add',
+  'faults.remove',
+  'faults.clear',
+  'lies.add',
+  'lies.remove',
+  'groups.split',
+  'groups.stop',
+  'groups.show',
+  'members.appoint',
+  'members.dismiss',
+  'members.rename',
+  'members.remove',
+  'members.readmit',
+  'questions.ask',
+  'questions.answer',
+  'questions.talk',
+  'questions.close',
+  'questions.tell',
+  'questions.withdraw',
+]);
+
+/** Handles an intercepted API call and returns its result. `execute` invokes the original method. */
+type ActionInterceptor = (action: string, args: readonly unknown[], execute: () => unknown) => unknown;
+
+/** Returns a proxy of the API that routes every state-changing method through `intercept`. */
+export function interceptActions<Api extends object>(
+  api: Api,
+  intercept: ActionInterceptor,
+  prefix = '',
+): Api {
+  return new Proxy(api, {
+    get(target, key) {
+      const value: unknown = Reflect.get(target, key, target);
+      const name = `${prefix}${String(key)}`;
+      if (typeof value === 'object' && value !== null) return interceptActions(value, intercept, `${name}.`);
+      if (typeof value !== 'function') return value;
+      return recordedActionNames.has(name)
+        ? (...args: readonly unknown[]) => intercept(name, args, () => value.apply(target, args))
+        : value.bind(target);
+    },
+  });
+}

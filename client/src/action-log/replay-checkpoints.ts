@@ -1,0 +1,83 @@
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { ActionLog } from './action-log.js';
+import { Simulation } from './simulation.js';
+
+/** Virtual time that a checkpoint advances in one step, which takes a few milliseconds of real time. */
+const chunkMs = 200;
+
+export type ReplayCheckpointOptions = {
+  /** Maximum number of checkpoints. Each uses several megabytes. */
+  readonly maxCount: number;
+  /** Minimum virtual time between two checkpoints. */
+  readonly minGapMs: number;
+};
+
+/**
+ * Keeps background simulations at evenly spaced times behind the visible one. Rewinding then replays only
+ * from the nearest earlier checkpoint. Checkpoints on an abandoned branch are kept while there is capacity,
+ * because users often return to it.
+ */
+export class ReplayCheckpoints {
+  readonly #createRoom: () => SimulatedRoom;
+  readonly #options: ReplayCheckpointOptions;
+  #simulations: readonly Simulation[] = [];
+  /**
+   * Duration of the longest branch so far. The spacing is derived from it, so a short branch does not move
+   * the checkpoints.
+   */
+  #longestMs = 0;
+
+  constructor(createRoom: () => SimulatedRoom, options: ReplayCheckpointOptions) {
+    this.#createRoom = createRoom;
+    this.#options = options;
+  }
+
+  /**
+   * Advances or creates the checkpoint behind the widest gap by one step, so that the gaps left by taken
+   * checkpoints do not merge. Resolves to false if there is nothing to do.
+   */
+  async advance({ actions, nowMs }: ActionLog): Promise<boolean> {
+    const { maxCount, minGapMs } = this.#options;
+    this.#longestMs = Math.max(this.#longestMs, nowMs);
+    const gapMs = Math.max(minGapMs, this.#longestMs / (maxCount + 1));
+    const behind = this.#checkpointsOn({ actions, nowMs });
+    // While there is capacity, a new checkpoint can start behind the earliest one.
+    const gaps = [...behind, ...(behind.length < maxCount ? [null] : [])].map((simulation, i) => ({
+      simulation,
+      ms: (behind[i - 1]?.nowMs ?? nowMs) - (simulation?.nowMs ?? 0),
+    }));
+    const [widest] = gaps.sort((a, b) => b.ms - a.ms);
+    if (widest === undefined || widest.ms < gapMs + chunkMs) return false;
+    if (widest.simulation === null) this.#addCheckpoint(behind);
+    else await widest.simulation.replay(actions, widest.simulation.nowMs + chunkMs);
+    return true;
+  }
+
+  /** Removes and returns the latest checkpoint that lies on both action logs, or null if there is none. */
+  take(one: ActionLog, other: ActionLog): Simulation | null {
+    const nearest = this.#checkpointsOn(one).find((simulation) => simulation.isPrefixOf(other)) ?? null;
+    this.#simulations = this.#simulations.filter((simulation) => simulation !== nearest);
+    return nearest;
+  }
+
+  /** Returns the checkpoints that lie on this action log, latest first. */
+  #checkpointsOn(log: ActionLog): readonly Simulation[] {
+    return this.#simulations
+      .filter((simulation) => simulation.isPrefixOf(log))
+      .sort((a, b) => b.nowMs - a.nowMs);
+  }
+
+  /**
+   * Adds a checkpoint at time zero. At capacity, it evicts the earliest checkpoint that belongs to another
+   * branch.
+   */
+  #addCheckpoint(wanted: readonly Simulation[]): void {
+    const [spare] = this.#simulations
+      .filter((simulation) => !wanted.includes(simulation))
+      .sort((a, b) => a.nowMs - b.nowMs);
+    const isFull = this.#simulations.length >= this.#options.maxCount;
+    const simulation = new Simulation(this.#createRoom());
+    simulation.skipDetailedTrace();
+    this.#simulations = [...this.#simulations.filter((each) => !isFull || each !== spare), simulation];
+  }
+}

@@ -1,0 +1,127 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+import { expect, test } from 'vitest';
+import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
+import { decodeActionLog, encodeActionLog, maxActionLogMs, type RecordedAction } from './action-log.js';
+import { recordedActionNames } from './intercept-actions.js';
+import { Simulation } from './simulation.js';
+
+const createRoom = () => createSimulatedRoom(4, 1);
+const pace = 1 / 10;
+
+/** Collects all trace events of a simulation from now on. */
+function collectEvents({ sim }: Simulation): readonly TraceEvent[] {
+  const heard: TraceEvent[] = [];
+  sim.host.room.trace.telemetry.on((events) => heard.push(...events));
+  return heard;
+}
+
+/** Runs a simulation with several actions, while polling the trace as the UI would. */
+async function createHistory(): Promise<{
+  readonly simulation: Simulation;
+  readonly events: readonly TraceEvent[];
+}> {
+  const simulation = new Simulation(createRoom());
+  const events = collectEvents(simulation);
+  simulation.recordTrace();
+  const { quorate, sim } = simulation;
+  const [, second = '', third = ''] = sim.tabs.map(({ id }) => id);
+  const wait = async (ms: number): Promise<void> => {
+    for (let passedMs = 0; passedMs < ms; passedMs += 7.3) {
+      await simulation.advance(7.3);
+      quorate.trace();
+      quorate.safety();
+    }
+  };
+  const started = quorate.start({ protocol: 'raft' }).then(() => quorate.pace.set(pace));
+  await wait(6_000);
+  await started;
+  const watched = quorate.watch('/a', () => undefined);
+  const done = [quorate.submit({ op: 'put', path: '/a', value: 1 }), quorate.crash(second)];
+  await wait(2_000);
+  await Promise.all([watched, ...done]);
+  await expect(quorate.crash('nobody')).rejects.toThrow();
+  const isCut = quorate.faults.add({ kind: 'cut', from: third, to: '*' });
+  await wait(3_000);
+  await isCut;
+  return { simulation, events };
+}
+
+test('replaying a decoded action log reproduces the same trace and room documents', async () => {
+  const { simulation, events } = await createHistory();
+  expect(events.length).toBeGreaterThan(500);
+  const log = decodeActionLog(encodeActionLog(simulation));
+  const other = new Simulation(createRoom());
+  const replayedEvents = collectEvents(other);
+  await other.replay(log?.actions ?? [], log?.nowMs ?? 0);
+  expect(replayedEvents).toEqual(events);
+  expect(other.sim.tabs.map(({ version }) => version)).toEqual(
+    simulation.sim.tabs.map(({ version }) => version),
+  );
+});
+
+test('pauseNow stops all nodes at the exact current time', async () => {
+  const { simulation } = await createHistory();
+  const atMs = 7_000;
+  const branch = new Simulation(createRoom());
+  await branch.replay(simulation.actions, atMs);
+  await branch.pauseNow();
+  expect(branch.quorate.status().paused).toBe(true);
+  expect(Math.max(...branch.quorate.trace().map((event) => event.atMs))).toBeLessThan(atMs);
+});
+
+test('a simulation that skipped detailed events recovers the full trace, without duplicates, from another one', async () => {
+  const { simulation } = await createHistory();
+  const sent = simulation.trace.all.findLast(({ type }) => type === 'sent') ?? expect.fail();
+  // At this time the event has occurred but has not reached the host yet.
+  const unreportedMs = simulation.nowMs - (simulation.sim.host.room.page.wallMs() - sent.wallMs) + 1;
+  for (const sinceMs of [1_000, 7_000, unreportedMs]) {
+    const checkpoint = new Simulation(createRoom());
+    checkpoint.skipDetailedTrace();
+    await checkpoint.replay(simulation.actions, sinceMs);
+    expect(checkpoint.quorate.trace().filter(({ type }) => type === 'sent')).toEqual([]);
+    checkpoint.recordTrace(simulation);
+    await checkpoint.replay(simulation.actions, simulation.nowMs);
+    expect(checkpoint.trace.all).toEqual(simulation.trace.all);
+    expect(checkpoint.quorate.safety()?.rules).toEqual(simulation.quorate.safety()?.rules);
+  }
+});
+
+test('round-trips a valid action log and decodes invalid text as null', () => {
+  const createAction = (action: string): RecordedAction => ({
+    atMs: 5,
+    action,
+    given: ['a', undefined, { b: 1 }],
+  });
+  const log = { actions: [createAction('crash')], nowMs: 10 };
+  expect(decodeActionLog(encodeActionLog(log))).toEqual(log);
+  expect(decodeActionLog(encodeActionLog({ ...log, actions: [createAction('constructor')] }))).toBeNull();
+  expect(decodeActionLog(encodeActionLog({ ...log, nowMs: -1 }))).toBeNull();
+  for (const encoded of ['', '%', 'AAAA', 'abc', encodeActionLog(log).slice(2)])
+    expect(decodeActionLog(encoded)).toBeNull();
+});
+
+test('every API method is either recorded or read-only', () => {
+  const { quorate } = createRoom().host;
+  const readOnlyMethods = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(
+    ' ',
+  );
+  const callsOf = (api: object, within = ''): string[] =>
+    Object.getOwnPropertyNames(Object.getPrototypeOf(api)).flatMap((name) =>
+      name === 'constructor' ? [] : [`${within}${name}`],
+    );
+  const parts = Object.entries(quorate).flatMap(([name, part]) =>
+    name === 'pace' ? ['pace.set'] : callsOf(part, `${name}.`),
+  );
+  const members = Object.keys(quorate.members).map((name) => `members.${name}`);
+  const all = [...callsOf(quorate), ...parts.filter((name) => !name.startsWith('members.')), ...members];
+  expect(new Set(all)).toEqual(new Set([...recordedActionNames, ...readOnlyMethods]));
+});
+
+test('truncates an action log that exceeds the maximum duration when encoding it', () => {
+  const [early, late] = [1_000, maxActionLogMs + 1].map(
+    (atMs): RecordedAction => ({ atMs, action: 'calm', given: [] }),
+  );
+  if (early === undefined || late === undefined) throw new Error('expected two actions');
+  const written = encodeActionLog({ actions: [early, late], nowMs: maxActionLogMs + 2 });
+  expect(decodeActionLog(written)).toEqual({ actions: [early], nowMs: maxActionLogMs });
+});

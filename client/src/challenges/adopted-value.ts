@@ -1,0 +1,70 @@
+import type { Challenge } from './challenge.js';
+import { findLastEvent, fireAndForget, isolateNode, partitionFaults, startProtocol } from './helpers.js';
+
+const pace = 1 / 20;
+/** Extra latency of the acceptor that holds the value, so that its promises arrive after the others. */
+const extraDelayMs = 100;
+/** Time before a node that knows of an accepted value completes the proposal on its own. */
+const askMs = 2_000;
+
+/**
+ * Paxos challenge: get a value chosen that only one crashed acceptor has accepted and that no proposer is
+ * requesting any more.
+ */
+export const adoptedValueChallenge: Challenge = {
+  tabs: 6,
+  setUp: async (sim) => {
+    const { host } = sim;
+    const [first, holder, ...rest] = await startProtocol(sim, 'paxos', { askMs });
+    if (first === undefined || holder === undefined) throw new RangeError('expected five voters');
+    await sim.waitFor(host.quorate.pace.set(pace));
+    await fireAndForget(first.quorate.propose('red'));
+    sim.advanceUntil(() => first.quorate.status().role === 'proposing');
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [first, holder])));
+    sim.advanceUntil(() => (holder.quorate.status().lastIndex ?? 0) > 0);
+    for (const { id } of [first, holder]) await sim.waitFor(host.quorate.crash(id));
+    sim.advance(1_000);
+    return [holder, ...rest, first];
+  },
+  moves: [
+    {
+      name: 'asksBlue',
+      durationMs: 500,
+      play: (_lesson, [, one]) => fireAndForget(one?.quorate.propose('blue') ?? Promise.resolve()),
+    },
+    {
+      name: 'openAgain',
+      durationMs: 100,
+      play: (sim, [holder]) => sim.waitFor(sim.host.quorate.restart(holder?.id)),
+    },
+    { name: 'cutOff', durationMs: 0, play: (sim, [, , other]) => isolateNode(sim, other) },
+    {
+      name: 'repair',
+      durationMs: 100,
+      play: (sim, [holder]) =>
+        sim.waitFor(
+          sim.host.quorate.faults.set([{ kind: 'delay', from: holder?.id ?? '', to: '*', ms: extraDelayMs }]),
+        ),
+    },
+  ],
+  evaluate: (sim, actors) => {
+    const events = sim.host.quorate.trace();
+    const chosen = events.find((event) => event.type === 'note' && event.code === 'chosen');
+    if (chosen?.type !== 'note') {
+      const isAsking = actors.some(({ quorate }) => quorate.status().role === 'preparing');
+      if (!isAsking) return { is: 'open', because: null };
+      const turn = findLastEvent(sim, (event) => event.type === 'note' && event.code === 'promised');
+      return { is: 'open', because: 'tooFew', turn };
+    }
+    const free = events.findLast(
+      (event) =>
+        event.type === 'note' &&
+        (event.code === 'value-free' || event.code === 'value-bound') &&
+        event.data['ballot'] === chosen.data['ballot'],
+    );
+    const turn = free === undefined ? undefined : { event: free, nodes: [free.node] };
+    return chosen.data['value'] === 'red'
+      ? { is: 'solved', because: 'bound', turn }
+      : { is: 'lost', because: 'free', turn };
+  },
+};

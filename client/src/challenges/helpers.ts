@@ -1,0 +1,131 @@
+import type { FaultInput } from '@quorate/shared/faults';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { StartOptions } from '../api/types.js';
+import { cutsBetween } from '../narration/index.js';
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import type { DecisiveEvent } from './challenge.js';
+
+/* Helpers for setting up challenges and inspecting their simulated rooms. */
+
+/** Starts a protocol with every tab except the host as a voter, and returns the voters. */
+export async function startProtocol(
+  sim: SimulatedRoom,
+  protocol: string,
+  options: StartOptions['options'] = {},
+): Promise<readonly VirtualTab[]> {
+  const voters = sim.tabs.slice(1);
+  await sim.waitFor(sim.host.quorate.start({ protocol, voters: voters.map(({ id }) => id), options }));
+  return voters;
+}
+
+/** Waits until there is a leader, and returns the voters with the leader first. */
+export function waitForLeaderFirst(
+  sim: SimulatedRoom,
+  voters: readonly VirtualTab[],
+): readonly [VirtualTab, ...VirtualTab[]] {
+  sim.advanceUntil(() => voters.some(isLeader));
+  const leader = voters.find(isLeader) ?? sim.host;
+  return [leader, ...voters.filter((tab) => tab !== leader)];
+}
+
+/** A speed slow enough to pause while an entry is still being replicated. */
+const slow = 1 / 20;
+
+/**
+ * Submits a message at the leader, and advances time until the leader has appended it but no follower has.
+ */
+export async function appendAtLeaderOnly(
+  sim: SimulatedRoom,
+  { quorate }: VirtualTab,
+  message: string,
+): Promise<void> {
+  // Open the client's session first, so that the next log entry is the message itself.
+  await sim.waitFor(quorate.broadcast('hello'));
+  sim.advance(1_000);
+  await sim.waitFor(sim.host.quorate.pace.set(slow));
+  const { lastIndex } = quorate.status();
+  await fireAndForget(quorate.broadcast(message));
+  sim.advanceUntil(() => (quorate.status().lastIndex ?? 0) > (lastIndex ?? 0));
+}
+
+/**
+ * Starts a call without waiting for it, and ignores its failure. Use it for requests that may never complete.
+ */
+export function fireAndForget(call: Promise<unknown>): Promise<void> {
+  call.catch(() => undefined);
+  return Promise.resolve();
+}
+
+/** Whether a tab's node has not crashed. */
+export function isNodeRunning({ host }: SimulatedRoom, { id }: VirtualTab): boolean {
+  return host.quorate.room().tabs.some((tab) => tab.id === id && tab.nodeState !== 'crashed');
+}
+
+/**
+ * Maps each broadcast, keyed by its origin, sequence number and text, to the nodes that have delivered it.
+ */
+export function deliveriesByMessage({ host }: SimulatedRoom): ReadonlyMap<string, ReadonlySet<string>> {
+  const deliveries = new Map<string, Set<string>>();
+  for (const event of host.quorate.trace()) {
+    if (event.type !== 'delivery') continue;
+    const key = `${event.origin} ${event.originIncarnation} ${event.sequence} ${event.preview}`;
+    deliveries.set(key, (deliveries.get(key) ?? new Set()).add(event.node));
+  }
+  return deliveries;
+}
+
+/** Returns the first trace event in which any node delivered this message, or undefined if none has. */
+export function findFirstDelivery({ host }: SimulatedRoom, message: string): TraceEvent | undefined {
+  return host.quorate.trace().find((event) => event.type === 'delivery' && event.preview === message);
+}
+
+/** Returns the last trace event that matches the predicate, as the decisive event of an attempt. */
+export function findLastEvent(
+  { host }: SimulatedRoom,
+  is: (event: TraceEvent) => boolean,
+): DecisiveEvent | undefined {
+  const event = host.quorate.trace().findLast(is);
+  return event === undefined ? undefined : { event, nodes: [event.node] };
+}
+
+/** Returns the last event in which a node reported a peer as down. */
+export function findLastCrash(sim: SimulatedRoom): DecisiveEvent | undefined {
+  return findLastEvent(sim, (event) => event.type === 'peer' && !event.up);
+}
+
+/** Returns the last event in which a node delivered a message. */
+export function findLastDelivery(sim: SimulatedRoom): DecisiveEvent | undefined {
+  return findLastEvent(sim, ({ type }) => type === 'delivery');
+}
+
+const leaderRoles: ReadonlySet<string | null> = new Set(['leader', 'leading', 'primary']);
+
+/** Whether a tab's node is in the leader role, according to its own state. */
+export function isLeader({ quorate }: VirtualTab): boolean {
+  return leaderRoles.has(quorate.status().role);
+}
+
+/** Returns the cut faults that partition the given tabs from all other tabs. */
+export function partitionFaults({ tabs }: SimulatedRoom, among: readonly VirtualTab[]) {
+  const others = tabs.filter((tab) => !among.includes(tab));
+  return cutsBetween(
+    among.map(({ id }) => id),
+    others.map(({ id }) => id),
+  );
+}
+
+/** Partitions one tab from all others, in both directions. */
+export async function isolateNode(sim: SimulatedRoom, tab: VirtualTab | undefined): Promise<void> {
+  await addFaults(sim, tab === undefined ? [] : partitionFaults(sim, [tab]));
+}
+
+/** Adds the faults unless all of them are already active, so that repeating a move cannot reach the room's limit on faults. */
+export async function addFaults(sim: SimulatedRoom, faults: readonly FaultInput[]): Promise<void> {
+  const { room, quorate } = sim.host;
+  const active = room.runInView?.faults.map(({ fault }) => fault) ?? [];
+  const isActive = (fault: FaultInput): boolean =>
+    active.some((other) => Object.entries(fault).every(([key, value]) => Reflect.get(other, key) === value));
+  if (faults.every(isActive)) return;
+  for (const fault of faults) await sim.waitFor(quorate.faults.add(fault));
+}

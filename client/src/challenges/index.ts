@@ -1,0 +1,38 @@
+import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
+import { createSimulatedRoom, type SimulatedRoom } from '../simulated-room/simulated-room.js';
+import { studentNameKey } from './answers.js';
+import type { Challenge } from './challenge.js';
+
+export { type ChallengeName, challengeNames, challenges } from './all.js';
+export {
+  type ChallengeAnswer,
+  formatAnswerLine,
+  maxMoves,
+  normaliseStudentName,
+  parseAnswerLines,
+} from './answers.js';
+export { ChallengeAttempt } from './attempt.js';
+export type { Challenge, ChallengeVerdict } from './challenge.js';
+
+const seed = 1;
+const teacher = 'Kim';
+const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
+
+/** A challenge and a fresh simulated room in which to attempt it. */
+export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: SimulatedRoom };
+
+/**
+ * Creates a student's own variant of a challenge. The name seeds the roles, the simulation and the order of
+ * the moves, so one student's solution rarely works for another.
+ */
+export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
+  const rng = seedRandom(seed, studentNameKey(name));
+  const names = [teacher, ...shuffled(rng, students)];
+  const sim = createSimulatedRoom(challenge.tabs, nextUint32(rng), { names, isFast: true });
+  return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, sim };
+}
+
+function shuffled<Item>(rng: RandomState, items: readonly Item[]): readonly Item[] {
+  const keyed = items.map((item) => ({ item, at: nextFloat(rng) }));
+  return keyed.sort((a, b) => a.at - b.at).map(({ item }) => item);
+}

@@ -1,0 +1,88 @@
+import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import type { Challenge } from './challenge.js';
+import {
+  findFirstDelivery,
+  findLastDelivery,
+  fireAndForget,
+  isLeader,
+  isNodeRunning,
+  startProtocol,
+} from './helpers.js';
+
+/**
+ * PBFT challenge: make two correct replicas diverge. One faulty replica out of four is tolerated, so it takes
+ * two.
+ */
+export const pbftDivergenceChallenge: Challenge = {
+  tabs: 5,
+  shows: 'heard',
+  setUp: async (sim) => {
+    const { host } = sim;
+    const voters = await startProtocol(sim, 'pbft');
+    // Open each client's session first, so that later log entries are the messages themselves.
+    for (const { quorate } of voters) await sim.waitFor(quorate.broadcast('hello'));
+    sim.advance(1_000);
+    const first = voters.findIndex(isLeader);
+    const actors = [...voters.slice(first), ...voters.slice(0, first)];
+    await sim.waitFor(host.quorate.crash(actors[1]?.id));
+    sim.advance(1_000);
+    return actors;
+  },
+  moves: [
+    { name: 'leaderEquivocates', durationMs: 0, play: (sim, [leader]) => makeEquivocate(sim, leader) },
+    { name: 'otherEquivocates', durationMs: 0, play: (sim, [, other]) => makeEquivocate(sim, other) },
+    {
+      name: 'openAgain',
+      durationMs: 300,
+      play: (sim, [, other]) => sim.waitFor(sim.host.quorate.restart(other?.id)),
+    },
+    {
+      name: 'twoWords',
+      durationMs: 1_000,
+      play: async (_lesson, [, , ...correct]) => {
+        const words = ['tea', 'pizza'];
+        for (const [i, { quorate }] of correct.entries())
+          await fireAndForget(quorate.broadcast(words[i] ?? ''));
+      },
+    },
+  ],
+  evaluate: (sim, [, other, ...correct]) => {
+    const [one = [], two = []] = correct.map((tab) => deliveriesAt(sim, tab));
+    const event = one.find(
+      (delivery, i) => two[i] !== undefined && messageKey(two[i]) !== messageKey(delivery),
+    );
+    if (event !== undefined) return { is: 'solved', because: 'twoLied', turn: { event, nodes: [] } };
+    const { byzantineNodes } = sim.host.quorate.room();
+    const isDelivered = findFirstDelivery(sim, 'tea') !== undefined;
+    // Making a node Byzantine produces no trace event, so there is nothing to point to before the first
+    // delivery.
+    const turn = isDelivered ? findLastDelivery(sim) : undefined;
+    if (byzantineNodes.length === 1) return { is: 'open', because: 'oneLies', turn };
+    if (byzantineNodes.length === 2)
+      return one.length === two.length
+        ? { is: 'open', because: 'twoLie' }
+        : { is: 'open', because: 'isBehind', turn: findLastDelivery(sim) };
+    if (isDelivered) return { is: 'open', because: 'nobodyLies', turn };
+    return { is: 'open', because: other !== undefined && isNodeRunning(sim, other) ? null : 'isDown' };
+  },
+};
+
+/** Makes a node equivocate. Does nothing if the node has crashed. */
+async function makeEquivocate(sim: SimulatedRoom, tab: VirtualTab | undefined): Promise<void> {
+  if (tab !== undefined && isNodeRunning(sim, tab))
+    await sim.waitFor(sim.host.quorate.byzantine.add(tab.id, 'equivocating'));
+}
+
+/** Returns a node's delivery events, in order. */
+function deliveriesAt({ host }: SimulatedRoom, { id }: VirtualTab) {
+  return host.quorate
+    .trace()
+    .flatMap((event) =>
+      event.type === 'delivery' && event.instance === 'server' && event.node === id ? [event] : [],
+    );
+}
+
+function messageKey({ origin, preview }: { readonly origin: string; readonly preview: string }): string {
+  return `${origin} ${preview}`;
+}

@@ -1,0 +1,55 @@
+import type { VirtualTab } from '../simulated-room/virtual-tab.js';
+import type { Challenge } from './challenge.js';
+import {
+  appendAtLeaderOnly,
+  findFirstDelivery,
+  isolateNode,
+  partitionFaults,
+  startProtocol,
+  waitForLeaderFirst,
+} from './helpers.js';
+
+/**
+ * Cluster time that each cut move takes. The election continues meanwhile, and finishes after little more
+ * than two such moves.
+ */
+const cutMs = 60;
+
+/**
+ * ZAB challenge: commit an entry that only the crashed leader has on disk, before the other nodes establish a
+ * new epoch without it.
+ */
+export const rescuedEntryChallenge: Challenge = {
+  tabs: 6,
+  setUp: async (sim) => {
+    const { host } = sim;
+    const [leader, ...rest] = waitForLeaderFirst(sim, await startProtocol(sim, 'zab'));
+    await appendAtLeaderOnly(sim, leader, 'pizza');
+    await sim.waitFor(host.quorate.faults.set(partitionFaults(sim, [leader])));
+    await sim.waitFor(host.quorate.crash(leader.id));
+    const isElected = ({ quorate }: VirtualTab): boolean => quorate.status().role === 'prospective-leader';
+    sim.advanceUntil(() => rest.some(isElected));
+    return [leader, ...rest.filter((tab) => !isElected(tab))];
+  },
+  moves: [
+    {
+      name: 'openAgain',
+      durationMs: 500,
+      play: (sim, [leader]) => sim.waitFor(sim.host.quorate.restart(leader?.id)),
+    },
+    { name: 'cutOne', durationMs: cutMs, play: (sim, [, one]) => isolateNode(sim, one) },
+    { name: 'cutOther', durationMs: cutMs, play: (sim, [, , other]) => isolateNode(sim, other) },
+    { name: 'repair', durationMs: 500, play: (sim) => sim.waitFor(sim.host.quorate.faults.clear()) },
+  ],
+  evaluate: (sim, [leader]) => {
+    const decided = findFirstDelivery(sim, 'pizza');
+    if (decided !== undefined)
+      return { is: 'solved', because: 'knewMost', turn: { event: decided, nodes: [] } };
+    const event = sim.host.quorate
+      .trace()
+      .findLast((each) => each.type === 'note' && each.code === 'established');
+    return event === undefined || event.node === leader?.id
+      ? { is: 'open', because: null }
+      : { is: 'lost', because: 'newEpoch', turn: { event, nodes: [event.node] } };
+  },
+};

@@ -1,0 +1,45 @@
+import type { Challenge, ChallengeVerdict } from './challenge.js';
+import { addFaults, fireAndForget } from './helpers.js';
+import { findNextElection, forceElectionTimeout, setUpLeaderlessRaft } from './leaderless.js';
+
+/** Time left until the rival's election timeout when the challenge begins. */
+const remainingTimeoutMs = 10;
+/** Extra latency of the underdog's messages. */
+const extraDelayMs = 40;
+const slowMs = 120;
+
+/**
+ * Raft challenge: make the node with the longest election timeout win against a rival that is about to time
+ * out.
+ */
+export const underdogElectionChallenge: Challenge = {
+  tabs: 6,
+  setUp: async (sim) => {
+    const waiting = await setUpLeaderlessRaft(sim, remainingTimeoutMs);
+    const [rival, ...rest] = waiting;
+    const last = rest.at(-1);
+    if (rival === undefined || last === undefined) throw new RangeError('expected four running nodes');
+    await sim.waitFor(
+      sim.host.quorate.faults.add({ kind: 'delay', from: last.id, to: '*', ms: extraDelayMs }),
+    );
+    return [last, rival];
+  },
+  moves: [
+    { name: 'stands', durationMs: 0, play: (sim, [underdog]) => forceElectionTimeout(sim, underdog) },
+    {
+      name: 'slowRival',
+      durationMs: 0,
+      play: (sim, [, rival]) =>
+        addFaults(sim, [{ kind: 'delay', from: rival?.id ?? '', to: '*', ms: slowMs }]),
+    },
+    { name: 'goOn', durationMs: 400, play: () => fireAndForget(Promise.resolve()) },
+  ],
+  evaluate: (sim, [underdog]): ChallengeVerdict => {
+    const election = findNextElection(sim);
+    if (election === null) return { is: 'open', because: null };
+    const { winner, turn } = election;
+    return winner === underdog?.id
+      ? { is: 'solved', because: 'requestArrivedFirst', turn }
+      : { is: 'lost', because: 'tookVote', turn };
+  },
+};

@@ -1,0 +1,151 @@
+import { type ActionLog, decodeActionLog, encodeActionLog } from '../action-log/action-log.js';
+import {
+  type ChallengeName,
+  challengeNames,
+  challenges,
+  maxMoves,
+  normaliseStudentName,
+} from '../challenges/index.js';
+import { runStrings } from '../strings/index.js';
+import type { PlaygroundNavigation, QuizState } from '../views/index.js';
+import { withVersionParam } from './url-version.js';
+
+export const defaultTabCount = 5;
+const maxTabs = 40;
+
+/**
+ * The state of a challenge page, as in `?exercise=lostWord&name=Minji&moves=0.2.1&tries=2`. `?answers` opens
+ * the grading view.
+ */
+export type ChallengeRoute = {
+  readonly challenge: ChallengeName;
+  /** The student's name, which seeds their variant of the challenge. It is empty if none was given. */
+  readonly name: string;
+  readonly moves: readonly number[];
+  readonly tries: number;
+  /** Whether the page shows the teacher's view for grading submitted answers. */
+  readonly isGrading?: boolean;
+};
+
+/** The state of a playground page without a challenge. `?free=9` requests nine tabs. */
+export type PlaygroundRoute = { readonly tabs: number };
+
+/** Parses the query string of the playground page. Invalid values are dropped or replaced by defaults. */
+export function parsePlaygroundRoute(search: string): ChallengeRoute | PlaygroundRoute {
+  const params = new URLSearchParams(search);
+  const [first = null] = challengeNames;
+  const challenge = challengeNames.find((name) => name === params.get('exercise')) ?? first;
+  if (challenge === null || params.has('free')) {
+    const tabs = Math.trunc(Number(params.get('free')));
+    return { tabs: tabs >= 1 && tabs <= maxTabs ? tabs : defaultTabCount };
+  }
+  const known = challenges[challenge].moves.length;
+  const moves = (params.get('moves') ?? '')
+    .split('.')
+    .filter((each) => /^\d$/.test(each))
+    .map(Number);
+  return {
+    challenge,
+    name: normaliseStudentName(params.get('name') ?? ''),
+    moves: moves.filter((move) => move < known).slice(0, maxMoves),
+    tries: Math.max(1, Math.trunc(Number(params.get('tries')) || 1)),
+    ...(params.has('answers') ? { isGrading: true } : {}),
+  };
+}
+
+/**
+ * Parses a quiz URL such as `?node=raft&seed=3&given=yes.no`. Returns null if the URL does not request a
+ * quiz.
+ */
+export function parseQuizRoute(search: string): QuizState | null {
+  const params = new URLSearchParams(search);
+  if (!params.has('node')) return null;
+  const seed = Number(params.get('seed'));
+  return {
+    protocol: params.get('node') === 'paxos' ? 'paxos' : 'raft',
+    seed: Number.isSafeInteger(seed) && seed > 0 ? seed : 1,
+    given: /^[a-z]+(?:\.[a-z]+){0,7}$/.exec(params.get('given') ?? '')?.[0].split('.') ?? [],
+  };
+}
+
+/** Builds the query string of a quiz, the inverse of `parseQuizRoute`. */
+export function formatQuizQuery({ protocol, seed, given }: QuizState): string {
+  return `?node=${protocol}&seed=${seed}${given.length === 0 ? '' : `&given=${given.join('.')}`}`;
+}
+
+/**
+ * Separates the screen name from the action log in the URL fragment, which browsers do not send to the
+ * server.
+ */
+const actionLogSeparator = '~';
+
+/**
+ * Matches the prefix of the action log that selects a past position: `2.5@` is halfway between the third and
+ * fourth timeline events. Older links also have a run number, as in `1:2.5@`, where 0 is the current run.
+ */
+const pastPositionPattern = /^(?:(\d+):)?([\d.]+)@/;
+
+/**
+ * The playground state stored in a URL: the action log, and the past timeline position being viewed, if any.
+ */
+export type PlaygroundUrlState = { readonly log: ActionLog; readonly past: number | null };
+
+/**
+ * Parses the playground state in a URL fragment. Returns the initial state if the fragment has none, or null
+ * if it is corrupt.
+ */
+export function parsePlaygroundHash(hash: string): PlaygroundUrlState | null {
+  const [, written = ''] = hash.split(actionLogSeparator);
+  if (written === '') return initialPlaygroundState;
+  const [mark = '', run = '0', place] = pastPositionPattern.exec(written) ?? [];
+  const log = decodeActionLog(written.slice(mark.length));
+  const past = run === '0' && Number(place) >= 0 ? Number(place) : null;
+  return log === null ? null : { log, past };
+}
+
+export const initialPlaygroundState: PlaygroundUrlState = { log: { actions: [], nowMs: 0 }, past: null };
+
+/** Returns the removed feature that a link was made with, or null if there is none. */
+export function detectRemovedFeature(hash: string): 'savedRun' | 'earlierRun' | null {
+  const [, written = '', savedRun] = hash.split(actionLogSeparator);
+  if (savedRun !== undefined) return 'savedRun';
+  return (pastPositionPattern.exec(written)?.[1] ?? '0') === '0' ? null : 'earlierRun';
+}
+
+/**
+ * Writes the playground state to the URL. The other branches go into `history.state`, so they survive a
+ * reload but are not part of a shared link.
+ */
+export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBranches: unknown): void {
+  const mark = past === null ? '' : `${Number(past.toFixed(5))}@`;
+  const [screen = ''] = location.hash.split(actionLogSeparator);
+  const hash = `${screen || '#'}${actionLogSeparator}${mark}${encodeActionLog(log)}`;
+  history.replaceState(savedBranches, '', `${location.pathname}${withVersionParam(location.search)}${hash}`);
+}
+
+export function formatChallengeQuery({ challenge, name, moves, tries }: ChallengeRoute): string {
+  const params = new URLSearchParams({ exercise: challenge });
+  if (name !== '') params.set('name', name);
+  if (moves.length > 0) params.set('moves', moves.join('.'));
+  if (tries > 1) params.set('tries', String(tries));
+  return `?${params}`;
+}
+
+/**
+ * Navigates to the same page with a new query string. If the server is no longer reachable, it throws and
+ * leaves the current page open.
+ */
+export async function navigateTo(search: string): Promise<void> {
+  if (window.location.protocol !== 'file:')
+    await fetch(window.location.pathname, { method: 'HEAD' }).catch(() => {
+      throw new Error(runStrings.peek().challenges.isGone);
+    });
+  window.location.assign(search);
+}
+
+export const playgroundNavigation: PlaygroundNavigation = {
+  open: (challenge) => navigateTo(`?${new URLSearchParams({ exercise: challenge })}`),
+  openAnswers: () => navigateTo('?answers'),
+  openPlayground: (tabs = defaultTabCount) => navigateTo(`?free=${tabs}`),
+  openQuiz: () => navigateTo('?node=raft'),
+};

@@ -1,0 +1,248 @@
+import { signal } from '@preact/signals';
+import { beforeEach, expect, test, vi } from 'vitest';
+import {
+  leadersOf,
+  type PollTopic,
+  recapForLateJoiner,
+  resolvePoll,
+  suggestPolls,
+  type TimelineEvent,
+} from '../narration/index.js';
+import { simulatedRoomCode } from '../simulated-room/simulated-room.js';
+import {
+  activeSecretScenario,
+  type ByzantineScenario,
+  startByzantineScenario,
+} from '../views/cluster/byzantine-scenarios.js';
+import { describeCurrentState } from '../views/cluster/HeadlineBar.js';
+import { crashMidBroadcast, crashMidProposal } from '../views/cluster/mid-send-crashes.js';
+import { startSplitVoteScenario } from '../views/cluster/split-vote.js';
+import { startStaleReadScenario } from '../views/cluster/stale-read-scenario.js';
+import { closePollAndResume } from '../views/polls/close-poll.js';
+import { pollContextOf } from '../views/polls/poll-context.js';
+import { pauseForScenarioPolls } from '../views/polls/scenario-pauses.js';
+import { reducers } from '../views/reducers.js';
+import { Screen } from '../views/screen.js';
+import { SimulatedApp } from './simulated-app.js';
+import { advanceUntilFound, stubBrowser } from './testing/virtual-browser.js';
+import { uiFixtures } from './ui-fixtures.js';
+
+/*
+ * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
+ * screen, in a simulated room.
+ */
+
+beforeEach(() => stubBrowser());
+
+const narrationOf = (screen: Screen) => screen.store.now.value.narration;
+
+/**
+ * Starts a protocol at classroom speed, and returns the host's screen once all nodes are running and any
+ * leader is elected.
+ */
+async function openHostScreen(protocol: string, tabs: number): Promise<Screen> {
+  const app = new SimulatedApp(tabs);
+  await app.host('Ada');
+  const screen = new Screen(app, signal(reducers));
+  await app.sim.waitFor(app.quorate.start({ protocol }));
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await advanceUntilFound('all nodes are running', () => narrationOf(screen).members.size === tabs);
+  if (screen.kind === 'log')
+    await advanceUntilFound('a leader is elected', () => leadersOf(narrationOf(screen)).length === 1);
+  return screen;
+}
+
+/**
+ * Waits until the scenario pauses for a poll on this topic, opens the poll, resumes the run, and returns the
+ * correct choice.
+ */
+async function runPoll(screen: Screen, topic: PollTopic): Promise<string | undefined> {
+  const { quorate } = screen.app;
+  const question = await advanceUntilFound(`the run pauses for ${topic}`, () => {
+    const isPaused = screen.scenarioName.value !== null && quorate.status().paused;
+    return isPaused && suggestPolls(pollContextOf(screen)).find((each) => each.topic === topic);
+  });
+  screen.act(() => quorate.polls.open(question));
+  const open = await advanceUntilFound('the poll is open', () => screen.poll.value);
+  screen.act(() => closePollAndResume(screen, open));
+  await advanceUntilFound('the run resumes', () => !quorate.status().paused);
+  const sinceMs = performance.now();
+  const right = await advanceUntilFound(`${topic} is answered`, () => {
+    const answer = resolvePoll(question, {
+      ...pollContextOf(screen),
+      watchedMs: performance.now() - sinceMs,
+    });
+    return answer === null ? null : { answer };
+  });
+  return right.answer === 'none' ? right.answer : question.choices[right.answer];
+}
+
+/** Maximum number of timeline events in a scenario, so that a class can follow it. */
+const maxTimelineEvents = 7;
+
+/**
+ * Waits for as many timeline events as `kinds` lists, and asserts that the timeline has exactly these kinds
+ * in order.
+ */
+async function expectTimeline(screen: Screen, ...kinds: readonly TimelineEvent['kind'][]): Promise<void> {
+  expect(kinds.length).toBeLessThanOrEqual(maxTimelineEvents);
+  await advanceUntilFound(kinds.join(), () => narrationOf(screen).events.length >= kinds.length);
+  expect(narrationOf(screen).events.map(({ kind }) => kind)).toEqual(kinds);
+  expect(screen.actionError.value).toBeNull();
+}
+
+const othersOf = (screen: Screen, than: string | undefined) =>
+  screen.nodes.value.filter((node) => node !== than);
+
+function draw(screen: Screen, scenario: ByzantineScenario, leader: string): void {
+  screen.act(async () => {
+    await startByzantineScenario(screen, scenario, leader);
+    pauseForScenarioPolls(screen, scenario);
+  });
+}
+
+test('the split-vote scenario shows the leader’s crash and then one new leader', async () => {
+  const screen = await openHostScreen('raft', 5);
+  screen.act(() => startSplitVoteScenario(screen));
+  await runPoll(screen, 'who-wins');
+  await expectTimeline(screen, 'leads', 'crashed', 'leads');
+});
+
+test('starting another scenario dismisses the previous poll result', async () => {
+  const screen = await openHostScreen('raft', 3);
+  const { quorate } = screen.app;
+  const [leader = ''] = leadersOf(narrationOf(screen));
+  pauseForScenarioPolls(screen, 'crash');
+  screen.act(() => quorate.crash(leader));
+  await runPoll(screen, 'who-leads');
+  screen.act(() => quorate.polls.reveal(0));
+  await advanceUntilFound('the result is revealed', () => screen.poll.value?.phase === 'told');
+  pauseForScenarioPolls(screen, 'minority');
+  await advanceUntilFound('the poll is dismissed', () => screen.poll.value === null);
+});
+
+test('the headline reports a frozen leader as silent, then as gone, and the timeline shows its return', async () => {
+  const screen = await openHostScreen('raft', 5);
+  const { app } = screen;
+  if (!(app instanceof SimulatedApp)) throw new Error('expected a simulated app');
+  const phone = app.sim.tab(1);
+  if (leadersOf(narrationOf(screen))[0] !== phone.id)
+    await app.sim.waitFor(app.quorate.transferLeadership(phone.id));
+  // A frozen node would not report that it has become the leader.
+  await advanceUntilFound(
+    'the phone is the leader',
+    () => leadersOf(narrationOf(screen)).join() === phone.id,
+  );
+  phone.freeze();
+  await advanceUntilFound('another node is elected', () => leadersOf(narrationOf(screen)).length === 2);
+  await advanceUntilFound('the headline reports the silence', () =>
+    describeCurrentState(screen)?.why.startsWith('Nothing is heard of '),
+  );
+  phone.kill();
+  await advanceUntilFound('the phone is reported as gone', () =>
+    describeCurrentState(screen)?.text.endsWith(' is gone.'),
+  );
+  phone.open();
+  await advanceUntilFound('the phone is back', () => narrationOf(screen).events.at(-1)?.kind === 'back');
+});
+
+test('the slow-clock scenario makes the old leader serve a stale read', async () => {
+  const screen = await openHostScreen('multi-paxos', 3);
+  const [leader = ''] = leadersOf(narrationOf(screen));
+  screen.act(() => startStaleReadScenario(screen, leader, othersOf(screen, leader)));
+  expect(await runPoll(screen, 'what-is-read')).toBe('pizza');
+  await expectTimeline(screen, 'leads', 'decided', 'cut', 'leads', 'decided');
+});
+
+test('the Byzantine scenario shows the primary’s equivocation, and the poll identifies it', async () => {
+  const screen = await openHostScreen('pbft', 4);
+  const [leader = ''] = leadersOf(narrationOf(screen));
+  draw(screen, 'liar', leader);
+  expect(await runPoll(screen, 'who-lies')).toBe(leader);
+  await expectTimeline(screen, 'leads', 'decided', 'equivocation', 'decided');
+});
+
+test.each([
+  ['silent', 'is-next-decided', 'yes', ['decided']],
+  ['conspiracy', 'same-for-all', 'no', ['equivocation', 'decided']],
+] as const)(
+  'the %s scenario produces the expected poll answer and timeline once commands are submitted',
+  async (scenario, topic, answer, moments) => {
+    const screen = await openHostScreen('pbft', 4);
+    const [leader = ''] = leadersOf(narrationOf(screen));
+    draw(screen, scenario, leader);
+    expect(await runPoll(screen, topic)).toBe(answer);
+    await expectTimeline(screen, 'leads', ...moments);
+  },
+);
+
+test.each(['silent', 'conspiracy'] as const)(
+  'shows a note for the secret %s scenario until its faults are cleared',
+  async (scenario) => {
+    const screen = await openHostScreen('pbft', 4);
+    const [leader = ''] = leadersOf(narrationOf(screen));
+    expect(activeSecretScenario(screen)).toBeNull();
+    draw(screen, scenario, leader);
+    expect(await advanceUntilFound('the note appears', () => activeSecretScenario(screen))).toBe(scenario);
+    screen.act(() => screen.app.quorate.clearFaults(screen.run));
+    await advanceUntilFound('the note disappears', () => activeSecretScenario(screen) === null);
+  },
+);
+
+test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
+  const screen = await openHostScreen('best-effort', 5);
+  pauseForScenarioPolls(screen, 'half-way');
+  screen.act(() => crashMidBroadcast(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
+  expect(await runPoll(screen, 'will-hear')).toBe('no');
+  await expectTimeline(screen, 'cut', 'said', 'crashed', 'back');
+});
+
+test('reliable broadcast delivers to all nodes even if the sender crashes part-way', async () => {
+  const screen = await openHostScreen('reliable', 5);
+  pauseForScenarioPolls(screen, 'half-way');
+  screen.act(() => crashMidBroadcast(screen.app.quorate, othersOf(screen, screen.self?.id), 'hello'));
+  await expectTimeline(screen, 'cut', 'said', 'crashed', 'delivered-by-all');
+});
+
+test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
+  const screen = await openHostScreen('paxos', 5);
+  pauseForScenarioPolls(screen, 'value');
+  screen.act(() => crashMidProposal(screen.app.quorate, othersOf(screen, screen.self?.id), 'red'));
+  await expectTimeline(screen, 'cut', 'asks', 'proposes', 'crashed');
+  const { sim, quorate } = screen.app as SimulatedApp;
+  await advanceUntilFound('the run is paused', () => quorate.status().paused);
+  sim
+    .tab(4)
+    .quorate.propose('blue')
+    .catch((cause: unknown) => expect.fail(String(cause)));
+  await sim.waitFor(quorate.resume());
+  expect(await runPoll(screen, 'which-value')).toBe('red');
+  await expectTimeline(screen, 'cut', 'asks', 'proposes', 'crashed', 'asks', 'proposes', 'chosen');
+});
+
+/** Returns the screen of a non-voting phone that joins after the named fixture has run. */
+async function lateJoinerScreen(name: string): Promise<Screen> {
+  vi.stubGlobal('innerWidth', 390);
+  const app = new SimulatedApp(6, 5);
+  await app.join(simulatedRoomCode, 'Jun');
+  await app.rejoinAfter(uiFixtures[name] ?? expect.fail(`there is no fixture named ${name}`));
+  return new Screen(app, signal(reducers));
+}
+
+test.each([
+  ['leader-crashed', ['decided', 'crashed']],
+  ['met-again', ['leads', 'decided']],
+  ['two-lead', ['cut', 'leads', 'decided']],
+])(
+  '%s: a late-joining phone sees a summary of earlier events although it traces only its own node',
+  async (name, kinds) => {
+    const screen = await lateJoinerScreen(name);
+    const summary = await advanceUntilFound('the summary is available', () => {
+      const { lateJoin } = screen;
+      const moments =
+        lateJoin.value === null ? [] : recapForLateJoiner(narrationOf(screen), lateJoin.value.joinedMs);
+      return moments.length === kinds.length && moments;
+    });
+    expect(summary.map(({ kind }) => kind)).toEqual(kinds);
+  },
+);

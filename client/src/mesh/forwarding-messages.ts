@@ -1,0 +1,77 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { MeshViolation } from '../framing/index.js';
+
+/*
+ * The mesh's own messages on the control lane, which let two unlinked tabs signal through other tabs. Each
+ * starts with this byte. No value of the wire codec starts with it, so other frames cannot be mistaken for
+ * these.
+ */
+export const MESH_FRAME_TAG = 0xc1;
+/** Larger forwarding frames are rejected without being decoded. A session description is at most 32 KiB. */
+export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
+/**
+ * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
+ * a diameter of four or five.
+ */
+export const MAX_HOPS = 8;
+
+const node = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+/** A message id: the originating page's session id plus a counter. */
+const id = v.pipe(v.string(), v.minLength(1), v.maxLength(96));
+/** The number of links that the message crossed before the current one. */
+const hops = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(MAX_HOPS - 1));
+const route = { id, from: node, to: node, hops };
+
+const schema = v.variant('kind', [
+  /**
+   * A route request that searches for a tab linked to `to`. It is flooded once to all neighbours, and each
+   * remembers where it came from.
+   */
+  v.object({ kind: v.literal('find'), ...route }),
+  /** A route reply. It follows the reverse path of the `find` with this id and reports a route to `to`. */
+  v.object({ kind: v.literal('found'), id, to: node }),
+  /** A signal that travels along a discovered route. Only `to` interprets `data`. */
+  v.object({ kind: v.literal('pass'), ...route, generation: CounterSchema, data: v.unknown() }),
+  /**
+   * A route error. It returns to `from` along the reverse path and reports that there is no longer a route to
+   * `to`.
+   */
+  v.object({ kind: v.literal('lost'), from: node, to: node }),
+]);
+
+export type ForwardingMessage = v.InferOutput<typeof schema>;
+
+export function isForwardingFrame(frame: Uint8Array): boolean {
+  // A frame that starts with this byte twice is a path marker (see paths/markers.ts).
+  return frame[0] === MESH_FRAME_TAG && frame[1] !== MESH_FRAME_TAG;
+}
+
+export function encodeForwarding(message: ForwardingMessage): Uint8Array<ArrayBuffer> {
+  const encoded = encodeValue(message);
+  const frame = new Uint8Array(encoded.length + 1);
+  frame[0] = MESH_FRAME_TAG;
+  frame.set(encoded, 1);
+  return frame;
+}
+
+/** Decodes and validates a frame for which `isForwardingFrame` is true. */
+export function decodeForwarding(frame: Uint8Array): ForwardingMessage | MeshViolation {
+  if (frame.length > MAX_FORWARDING_FRAME_BYTES) {
+    return new MeshViolation('oversized', `a forwarded signal of ${frame.length} bytes is too large`);
+  }
+  let value: unknown;
+  try {
+    value = decodeValue(frame.subarray(1));
+  } catch (error) {
+    return new MeshViolation('malformed', `cannot decode forwarded signal: ${String(error)}`);
+  }
+  const result = v.safeParse(schema, value, { abortEarly: true });
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  return new MeshViolation(
+    'malformed',
+    `invalid forwarded signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
+  );
+}

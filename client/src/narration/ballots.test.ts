@@ -1,0 +1,48 @@
+import { emptyLogObservation, type Observation } from '@quorate/shared/core';
+import { expect, test } from 'vitest';
+import { paxosProgressOf, paxosStateOf } from './ballots.js';
+
+const node = (detail: Observation['detail']) =>
+  paxosStateOf({ ...emptyLogObservation, role: 'acceptor', detail: { quorum: 2, ...detail } });
+const accepted = (ballot: number, text: string, by = 'a') =>
+  node({
+    promised: ballot,
+    accepted: ballot,
+    acceptedValue: text,
+    acceptedBy: by,
+    acceptedDigest: text,
+  });
+const chosen = (text: string) => node({ chosenValue: text, chosenBy: 'a', chosenDigest: text });
+
+test('reads the promised ballot, accepted value and chosen value from an observation', () => {
+  expect(node({ promised: 3, accepted: 0 })).toEqual({
+    promised: 3,
+    accepted: null,
+    chosen: null,
+    quorum: 2,
+    isAcceptor: true,
+  });
+  expect(node({}).isAcceptor).toBe(false);
+  expect(accepted(4, 'red').accepted).toEqual({ ballot: 4, value: { text: 'red', by: 'a', digest: 'red' } });
+});
+
+test('counts the votes for a value separately for each ballot', () => {
+  expect(paxosProgressOf([node({}), node({})])).toEqual({ kind: 'nothing' });
+  const nodes = [accepted(1, 'red'), accepted(5, 'blue'), accepted(5, 'blue'), accepted(6, 'blue')];
+  expect(paxosProgressOf(nodes)).toMatchObject({
+    kind: 'accepted',
+    ballot: 5,
+    votes: 2,
+    value: { text: 'blue' },
+  });
+});
+
+test('lists the chosen value once, or both values if a Byzantine node caused two to be chosen', () => {
+  expect(paxosProgressOf([chosen('red'), chosen('red'), node({})])).toMatchObject({
+    learnerCount: 2,
+    values: [{ text: 'red' }],
+  });
+  expect(paxosProgressOf([chosen('red'), chosen('blue')])).toMatchObject({
+    values: [{ text: 'red' }, { text: 'blue' }],
+  });
+});

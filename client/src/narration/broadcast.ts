@@ -1,0 +1,99 @@
+import type { MessageId } from '@quorate/shared/trace';
+import type { TrackedBroadcast } from './broadcast-events.js';
+import { headlineHoldMs, type NodeStatusChange, statusChangeOf } from './headline.js';
+import type { Narration } from './narration.js';
+
+/**
+ * The headline for a broadcast protocol. `of` is the number of running nodes, and `has` is how many of them
+ * have delivered the message.
+ */
+export type BroadcastHeadline =
+  | { readonly kind: 'nothing' }
+  | (Pick<TrackedBroadcast, 'origin' | 'text'> & { readonly has: number; readonly of: number } & (
+        | { readonly kind: 'delivered-by-all' }
+        /**
+         * The message is still spreading. If `isSenderDown`, its sender has crashed, but some nodes may yet
+         * receive it.
+         */
+        | { readonly kind: 'spreads'; readonly isSenderDown: boolean }
+        /**
+         * The sender has crashed and no other node relays the message, so some nodes will never deliver it.
+         */
+        | { readonly kind: 'half-way' }
+      ))
+  | (NodeStatusChange & { readonly up: number });
+
+/** The name of the running protocol and the messages that are still in flight. */
+export type BroadcastContext = {
+  readonly protocol: string | null;
+  readonly inFlight: ReadonlyMap<MessageId, unknown>;
+};
+
+/**
+ * Returns whether only the original sender transmits a message in this protocol, as in best-effort broadcast.
+ */
+export function hasNoRelaying(protocol: string | null | undefined): boolean {
+  return protocol === 'best-effort';
+}
+
+/**
+ * How long to wait after a sender crashes for its last messages to appear in the trace, in ms on this tab's
+ * clock.
+ */
+const crashSettleMs = 1_000;
+
+/**
+ * Returns the headline for a broadcast run: a recent crash or restart, or else how many nodes have delivered
+ * the latest message. `nowMs` is on this tab's clock.
+ */
+export function broadcastHeadline(
+  narration: Narration,
+  context: BroadcastContext,
+  nowMs: number,
+): BroadcastHeadline {
+  const { members, broadcasts, events } = narration;
+  const running = [...members].flatMap(([node, { isUp }]) => (isUp ? [node] : []));
+  const last = [...broadcasts.values()].at(-1);
+  const counted = last && {
+    origin: last.origin,
+    text: last.text,
+    has: running.filter((node) => last.deliveredBy.has(node)).length,
+    of: running.length,
+  };
+  if (last !== undefined && counted !== undefined && isPartiallyDelivered(narration, last, context, nowMs))
+    return { kind: 'half-way', ...counted };
+  const isIncomplete = counted !== undefined && counted.has < counted.of;
+  const lastEvent = events.at(-1);
+  // With no node running, "all have delivered it" would be true only vacuously.
+  const statusChange =
+    running.length === 0 || nowMs - (lastEvent?.seenMs ?? 0) < headlineHoldMs
+      ? statusChangeOf(narration, lastEvent)
+      : null;
+  if (statusChange !== null && !(isIncomplete && statusChange.nodes.includes(counted.origin)))
+    return { ...statusChange, up: running.length };
+  if (counted === undefined) return { kind: 'nothing' };
+  if (!isIncomplete) return { kind: 'delivered-by-all', ...counted };
+  return { kind: 'spreads', ...counted, isSenderDown: members.get(counted.origin)?.isUp === false };
+}
+
+/**
+ * Returns whether some running node will never deliver the broadcast: the protocol does not relay, the sender
+ * has crashed, and none of the sender's messages is still in flight.
+ */
+export function isPartiallyDelivered(
+  { members, events }: Narration,
+  { origin, incarnation, deliveredBy }: TrackedBroadcast,
+  { protocol, inFlight }: BroadcastContext,
+  nowMs: number,
+): boolean {
+  const sender = members.get(origin);
+  const crash = events.findLast((event) => event.kind === 'crashed' && event.nodes.includes(origin));
+  return (
+    hasNoRelaying(protocol) &&
+    sender !== undefined &&
+    (!sender.isUp || sender.incarnation > incarnation) &&
+    nowMs - (crash?.seenMs ?? 0) >= crashSettleMs &&
+    [...members].some(([node, { isUp }]) => isUp && !deliveredBy.has(node)) &&
+    ![...inFlight.keys()].some((message) => message.startsWith(`${origin}:${incarnation}:`))
+  );
+}

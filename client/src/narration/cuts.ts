@@ -1,0 +1,77 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { Narration } from './narration.js';
+import { connectedComponents } from './network-partitions.js';
+import type { EventTime, TimelineEvent } from './timeline-events.js';
+
+/** A list of directed links that are cut. */
+export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
+
+/** The cut links that each node last reported, with the incarnation that made the report. */
+export type ReportedCuts = ReadonlyMap<NodeId, { readonly incarnation: number; readonly links: CutLinks }>;
+
+/**
+ * Returns the set of cut links that a majority of the running nodes report, or null if no set has a majority.
+ * A node that learns of a cut late therefore does not change the result.
+ */
+export function majorityCutLinks({ members, cuts }: Pick<Narration, 'members' | 'cuts'>): CutLinks | null {
+  const running = [...members].filter(([, { isUp }]) => isUp);
+  const reported = running.map(([node, { incarnation }]) => {
+    const last = cuts.get(node);
+    return last?.incarnation === incarnation ? last.links : [];
+  });
+  return (
+    reported.find(
+      (one) => reported.filter((other) => areSameLinks(one, other)).length * 2 > reported.length,
+    ) ?? null
+  );
+}
+
+/**
+ * Returns a timeline event if the set of cut links has changed, or null otherwise. Healing a link to a
+ * crashed node does not count as a change.
+ */
+export function timelineEventOfCut(
+  { members, cut }: Narration,
+  links: CutLinks,
+  when: EventTime,
+): TimelineEvent | null {
+  const isIn = (all: CutLinks, [from, to]: CutLinks[number]): boolean =>
+    all.some(([a, b]) => a === from && b === to);
+  const hasNewCut = links.some((link) => !isIn(cut, link));
+  const hasHealedLink = cut.some(
+    (link) => !isIn(links, link) && link.every((node) => members.get(node)?.isUp),
+  );
+  return hasNewCut || hasHealedLink ? { ...when, kind: 'cut', links } : null;
+}
+
+export function areSameLinks(one: CutLinks, other: CutLinks): boolean {
+  return one.join() === other.join();
+}
+
+/** Describes how the cut links divide the voters. */
+export type PartitionShape =
+  | { readonly kind: 'none' }
+  /** A minority of `nodes` is partitioned from the rest. */
+  | { readonly kind: 'away'; readonly nodes: readonly NodeId[] }
+  /** The voters are split into `count` groups: either more than two, or two of equal size. */
+  | { readonly kind: 'parts'; readonly count: number }
+  /** A single link is cut, in one direction or both. */
+  | { readonly kind: 'link'; readonly from: NodeId; readonly to: NodeId; readonly isBidirectional: boolean }
+  /** Several links are cut, but all voters are still connected by some path. */
+  | { readonly kind: 'links' };
+
+export function classifyPartition(links: CutLinks, voters: readonly NodeId[]): PartitionShape {
+  const isCut = (from: NodeId, to: NodeId): boolean => links.some(([a, b]) => a === from && b === to);
+  const groups = connectedComponents(voters, (from, to) => !isCut(from, to)).toSorted(
+    (a, b) => a.length - b.length,
+  );
+  const [least = [], next = []] = groups;
+  if (groups.length > 2 || (groups.length === 2 && least.length === next.length))
+    return { kind: 'parts', count: groups.length };
+  if (groups.length === 2) return { kind: 'away', nodes: least };
+  const [first, ...others] = links.filter(([from, to]) => from < to || !isCut(to, from));
+  if (first === undefined) return { kind: 'none' };
+  const [from, to] = first;
+  return others.length > 0 ? { kind: 'links' } : { kind: 'link', from, to, isBidirectional: isCut(to, from) };
+}

@@ -1,0 +1,18 @@
+import type { Narration } from './narration.js';
+
+/**
+ * The narration of a run in which nothing has happened yet. It has its own module so that a page can use it
+ * before the narration code has loaded.
+ */
+export const emptyNarration: Narration = {
+  members: new Map(),
+  cuts: new Map(),
+  cut: [],
+  uncommitted: new Map(),
+  committed: new Map(),
+  proposals: new Map(),
+  votes: new Map(),
+  leaseReads: new Map(),
+  broadcasts: new Map(),
+  events: [],
+};

@@ -1,0 +1,60 @@
+import type { Observation } from '@quorate/shared/core';
+import { expect, test } from 'vitest';
+import { emptyNarration } from './empty-narration.js';
+import { headlineHoldMs, headlineOf } from './headline.js';
+import { applyNodeDown, type MemberState, type Narration } from './narration.js';
+
+const voters = ['n1', 'n2', 'n3'];
+const quorum = { voters, needed: 2 };
+const lateMs = 60_000;
+
+function narrationOf(members: {
+  readonly [node: string]: readonly [role: string, epoch: number];
+}): Narration {
+  const all = Object.entries(members).map(([node, [role, epoch]]): [string, MemberState] => [
+    node,
+    { incarnation: 1, isUp: true, role, epoch, observation: null },
+  ]);
+  return { ...emptyNarration, members: new Map(all) };
+}
+
+test('reports an election instead of the old leader once there is a candidate in a newer term', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
+  expect(headlineOf(narration, quorum, lateMs)).toEqual({ kind: 'asks', nodes: ['n2'], epoch: 7 });
+});
+
+test('does not report the crash of a node that is no longer a voter', () => {
+  const narration = narrationOf({
+    n1: ['leader', 5],
+    n2: ['follower', 5],
+    n3: ['follower', 5],
+    n4: ['follower', 5],
+  });
+  const gone = applyNodeDown(narration, 'n4', { atMs: 0, seenMs: 0 });
+  expect(headlineOf(gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind).toBe('crashed');
+  expect(headlineOf(gone, quorum, lateMs)?.kind).toBe('leads');
+});
+
+test('keeps an overwritten entry in the headline for the hold time even if its retry commits at once', () => {
+  const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const n3 = { incarnation: 1, isUp: true, role: 'follower', epoch: 5, observation };
+  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 4, seenMs: 0 };
+  const withOverwrite: Narration = {
+    ...narration,
+    members: new Map(narration.members).set('n3', n3),
+    events: [
+      { kind: 'struck', atMs: 0, seenMs: lateMs, node: 'n3', entry },
+      { kind: 'decided', atMs: 1, seenMs: lateMs + 100, count: 1, entry: { ...entry, index: 4, epoch: 5 } },
+    ],
+  };
+  expect(headlineOf(withOverwrite, quorum, lateMs + 1_000)?.kind).toBe('struck');
+  expect(headlineOf(withOverwrite, quorum, lateMs + headlineHoldMs)?.kind).toBe('decided');
+});
+
+test('counts at least a quorum as holding a committed entry whose reports are late', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
+  const events: Narration['events'] = [{ kind: 'decided', atMs: 0, seenMs: 0, count: 1, entry }];
+  expect(headlineOf({ ...narration, events }, quorum, lateMs)).toMatchObject({ kind: 'decided', holders: 2 });
+});

@@ -1,0 +1,231 @@
+import type { NodeId } from '@quorate/shared/core';
+import { type CommandEntry, hasEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
+import { isEntryRetried, isLeading, type Narration } from './narration.js';
+import { prepareProgressOf } from './prepare-progress.js';
+import type { ReceivedProposal } from './proposals.js';
+import type { TimelineEvent } from './timeline-events.js';
+
+/** The voters of a run and the number of them that form a quorum. */
+export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };
+
+/**
+ * The one-sentence summary shown at the top of the screen, with the data for its explanation. `up` counts the
+ * running voters, and `holders` counts the voters that store the entry.
+ */
+export type Headline =
+  | { readonly kind: 'leads'; readonly node: NodeId; readonly epoch: number; readonly votes: number }
+  /** Two nodes act as leader: `stale` is the old leader, which has not yet learned of the newer epoch. */
+  | { readonly kind: 'two-lead'; readonly node: NodeId; readonly epoch: number; readonly stale: NodeId }
+  | { readonly kind: 'too-few'; readonly up: number }
+  | { readonly kind: 'leaderless'; readonly crashed: NodeId | null }
+  /** Raft: `nodes` are candidates in the same term. */
+  | { readonly kind: 'asks'; readonly nodes: readonly NodeId[]; readonly epoch: number }
+  | { readonly kind: 'waits'; readonly entry: CommandEntry; readonly holders: number }
+  /** PBFT: a command is in the prepare phase and has `prepareCount` prepares. */
+  | { readonly kind: 'agreeing'; readonly entry: SubmittedCommand; readonly prepareCount: number }
+  /** `node` has equivocated: it sent conflicting proposals to two other nodes. */
+  | {
+      readonly kind: 'equivocation';
+      readonly node: NodeId;
+      readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
+    }
+  /** `isRetry`: an earlier entry with the same command was overwritten. */
+  | {
+      readonly kind: 'decided';
+      readonly entry: CommandEntry;
+      readonly count: number;
+      readonly holders: number;
+      readonly isRetry: boolean;
+    }
+  | {
+      readonly kind: 'struck';
+      readonly entry: CommandEntry;
+      readonly node: NodeId;
+      readonly isRetried: boolean;
+    }
+  | (NodeStatusChange & { readonly up: number });
+
+/** A group of nodes that have crashed or restarted. */
+export type NodeStatusChange = { readonly kind: 'crashed' | 'back'; readonly nodes: readonly NodeId[] };
+
+/**
+ * How long an event such as a new leader stays in the headline, and how long an entry may be uncommitted
+ * before the headline reports it as waiting, in real-time ms.
+ */
+export const headlineHoldMs = 6_000;
+
+/**
+ * Returns the current headline for a log-based protocol, or null if there is nothing to report. In order of
+ * priority, it reports a newly elected leader, a condition that blocks all commits, or the latest event that
+ * still applies. `nowMs` is on this tab's clock.
+ */
+export function headlineOf(
+  fullNarration: Narration,
+  { voters, needed }: QuorumConfig,
+  nowMs: number,
+): Headline | null {
+  // Ignore nodes that are no longer voters.
+  const members = new Map([...fullNarration.members].filter(([node]) => voters.includes(node)));
+  const narration = { ...fullNarration, members };
+  const leaders = leadersOf(narration);
+  const up = voters.filter((node) => narration.members.get(node)?.isUp).length;
+  const elected = narration.events.findLast((event) => event.kind === 'leads' && event.node === leaders[0]);
+  // Keep showing two rival leaders until one of them commits an entry.
+  const hasRivalLeaders = leaders.length > 1 && narration.events.at(-1)?.kind !== 'decided';
+  if (elected !== undefined && (hasRivalLeaders || nowMs - elected.seenMs < headlineHoldMs))
+    return leaderHeadline(narration, leaders);
+  if (narration.members.size > 0 && up < needed) return { kind: 'too-few', up };
+  const [leader] = leaders;
+  if (leader === undefined) return leaderlessHeadline(narration);
+  const election = electionHeadline(narration);
+  // An election in a newer term overrides a node that still reports itself as leader, such as a locked phone.
+  if (election !== null && election.epoch > (members.get(leader)?.epoch ?? 0)) return election;
+  const late = [...narration.uncommitted.values()].findLast(
+    (entry) => nowMs - entry.seenMs >= headlineHoldMs && isStoredOnRunningNode(narration, entry),
+  );
+  const last = latestRelevantEvent(narration, leaders, nowMs);
+  const preparing = prepareProgressOf(narration).find(({ seenMs }) => nowMs - seenMs >= headlineHoldMs);
+  if (preparing !== undefined && preparing.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
+    return { kind: 'agreeing', entry: preparing.command, prepareCount: preparing.prepareCount };
+  if (late !== undefined && late.seenMs + headlineHoldMs > (last?.seenMs ?? 0))
+    return { kind: 'waits', entry: late, holders: countHolders(narration, voters, late) };
+  switch (last?.kind) {
+    case 'decided':
+      return {
+        kind: 'decided',
+        entry: last.entry,
+        count: last.count,
+        // A quorum has stored every committed entry, even if some of their reports have not arrived yet.
+        holders: Math.max(needed, countHolders(narration, voters, last.entry)),
+        isRetry: narration.events.some(
+          (each) =>
+            each.kind === 'struck' &&
+            isSameRequest(each.entry, last.entry) &&
+            isEntryRetried(narration, each.entry),
+        ),
+      };
+    case 'struck':
+      return {
+        kind: 'struck',
+        entry: last.entry,
+        node: last.node,
+        isRetried: isEntryRetried(narration, last.entry),
+      };
+    case 'equivocation':
+      return { kind: 'equivocation', node: last.node, proposals: last.proposals };
+    default: {
+      const statusChange = statusChangeOf(narration, last);
+      return statusChange === null ? leaderHeadline(narration, leaders) : { ...statusChange, up };
+    }
+  }
+}
+
+/**
+ * Returns the latest timeline event that still applies. A recent overwrite takes priority over the commit
+ * that follows it: the client usually retries at once, and the commit would hide the overwrite.
+ */
+function latestRelevantEvent(
+  narration: Narration,
+  leaders: readonly NodeId[],
+  nowMs: number,
+): TimelineEvent | undefined {
+  const current = narration.events.filter((event) => isEventCurrent(narration, leaders, event));
+  const [before, last] = [current.at(-2), current.at(-1)];
+  const isRecentOverwrite = before?.kind === 'struck' && nowMs - before.seenMs < headlineHoldMs;
+  return last?.kind === 'decided' && isRecentOverwrite ? before : last;
+}
+
+/** Returns the running nodes that consider themselves leader, newest epoch first. */
+export function leadersOf({ members }: Narration): readonly NodeId[] {
+  const leading = [...members].filter(([, member]) => isLeading(member));
+  return leading.sort(([, a], [, b]) => b.epoch - a.epoch).map(([node]) => node);
+}
+
+function leaderHeadline({ members, votes }: Narration, [node, stale]: readonly NodeId[]): Headline | null {
+  if (node === undefined) return null;
+  const epoch = members.get(node)?.epoch ?? 0;
+  if (stale !== undefined && (members.get(stale)?.epoch ?? 0) < epoch)
+    return { kind: 'two-lead', node, epoch, stale };
+  // The trace does not record the leader's vote for itself, so add it here.
+  return { kind: 'leads', node, epoch, votes: new Set(votes.get(`${node}/${epoch}`)).add(node).size };
+}
+
+function electionHeadline({ members }: Narration): Extract<Headline, { readonly kind: 'asks' }> | null {
+  const election = [...members].filter(([, { isUp, role }]) => isUp && role === 'candidate');
+  const epoch = Math.max(0, ...election.map(([, member]) => member.epoch));
+  const nodes = election.flatMap(([node, member]) => (member.epoch === epoch ? node : []));
+  return nodes.length === 0 ? null : { kind: 'asks', nodes, epoch };
+}
+
+function leaderlessHeadline(narration: Narration): Headline | null {
+  const { members, events } = narration;
+  if (members.size === 0) return null;
+  const election = electionHeadline(narration);
+  if (election !== null) return election;
+  const last = events.findLast(
+    (event) => event.kind === 'leads' || (event.kind === 'crashed' && event.leader !== null),
+  );
+  const leader = last?.kind === 'crashed' ? last.leader : null;
+  return { kind: 'leaderless', crashed: members.get(leader ?? '')?.isUp === false ? leader : null };
+}
+
+/**
+ * Returns the nodes of a crash or restart event that are still down or still up, respectively. Returns null
+ * if there are none.
+ */
+export function statusChangeOf(
+  { members }: Narration,
+  event: TimelineEvent | undefined,
+): NodeStatusChange | null {
+  if (event?.kind !== 'crashed' && event?.kind !== 'back') return null;
+  const { kind } = event;
+  const all = kind === 'crashed' ? event.nodes : [event.node];
+  const nodes = all.filter((node) => members.get(node)?.isUp === (kind === 'back'));
+  return nodes.length === 0 ? null : { kind, nodes };
+}
+
+/**
+ * Returns whether a timeline event still describes the cluster. For example, a crash no longer does once the
+ * node has restarted.
+ */
+export function isEventCurrent(
+  narration: Narration,
+  [leader]: readonly NodeId[],
+  event: TimelineEvent,
+): boolean {
+  const { members } = narration;
+  switch (event.kind) {
+    case 'leads':
+      return event.node === leader;
+    case 'crashed':
+    case 'back':
+      return statusChangeOf(narration, event) !== null;
+    case 'struck': {
+      const observation = members.get(event.node)?.observation ?? null;
+      return observation !== null && hasEntry(observation, event.entry) === false;
+    }
+    case 'decided':
+    case 'equivocation':
+      return true;
+    default:
+      // The remaining kinds of event never appear in the headline of a leader-based protocol.
+      return false;
+  }
+}
+
+/**
+ * Counts the voters that store the entry. An index that a snapshot covers is committed and counts as stored.
+ */
+function countHolders({ members }: Narration, voters: readonly NodeId[], entry: CommandEntry): number {
+  return voters.filter((node) => {
+    const observation = members.get(node)?.observation ?? null;
+    return observation !== null && hasEntry(observation, entry) !== false;
+  }).length;
+}
+
+/** Returns whether a running node stores the entry, so that it can still be committed. */
+function isStoredOnRunningNode({ members }: Narration, entry: CommandEntry): boolean {
+  return [...members.values()].some(
+    ({ isUp, observation }) => isUp && observation !== null && hasEntry(observation, entry) === true,
+  );
+}

@@ -1,0 +1,58 @@
+import type { TimelineEvent } from './timeline-events.js';
+import { timelinePositionAt } from './timeline-position.js';
+
+/**
+ * A range of timeline positions with the epochs of its leaders, newest first. There are two epochs until an
+ * old leader learns of the new one. In leaderless Paxos, the epoch is the highest ballot so far.
+ */
+export type LeadershipSpan = {
+  readonly from: number;
+  readonly to: number;
+  readonly epochs: readonly number[];
+};
+
+/**
+ * A gap between two leaders that is shorter than this counts as a handover and is not drawn, because the
+ * evenly spaced timeline would exaggerate it.
+ */
+const maxHandoverMs = 50;
+
+/**
+ * Splits the timeline between positions `first` and `end` into spans that each have a constant set of
+ * leaders.
+ */
+export function leadershipSpansOf(
+  events: readonly TimelineEvent[],
+  nowMs: number,
+  first: number,
+  end: number,
+): readonly LeadershipSpan[] {
+  const led = events.flatMap((event, from) => {
+    if (event.kind !== 'leads' && event.kind !== 'asks') return [];
+    const to =
+      event.kind === 'leads' ? endOf(events, event.untilMs, nowMs) : preemptedAt(events, from, event.epoch);
+    return to <= first || from >= end ? [] : [{ from, to, epoch: event.epoch }];
+  });
+  const within = (position: number): number => Math.min(end, Math.max(first, position));
+  const positions = [first, end, ...led.flatMap(({ from, to }) => [within(from), within(to)])];
+  const borders = [...new Set(positions)].sort((a, b) => a - b);
+  return borders.slice(1).map((to, i) => {
+    const from = borders[i] ?? first;
+    const there = led.filter((each) => each.from <= from && each.to >= to);
+    return { from, to, epochs: there.map(({ epoch }) => epoch).sort((a, b) => b - a) };
+  });
+}
+
+/** Returns the timeline position at which a higher ballot began. */
+function preemptedAt(events: readonly TimelineEvent[], from: number, ballot: number): number {
+  const next = events.findIndex((each, i) => i > from && each.kind === 'asks' && each.epoch > ballot);
+  return next < 0 ? events.length : next;
+}
+
+/** Returns the timeline position at which a leadership ended. */
+function endOf(events: readonly TimelineEvent[], untilMs: number | null, nowMs: number): number {
+  if (untilMs === null) return events.length;
+  const next = events.findIndex(({ kind, atMs }) => kind === 'leads' && atMs >= untilMs);
+  const isHandedOver = (events[next]?.atMs ?? Infinity) - untilMs < maxHandoverMs;
+  return isHandedOver ? next : timelinePositionAt(events, untilMs, nowMs);
+}

@@ -1,0 +1,126 @@
+import { majority, type NodeId, type Observation } from '@quorate/shared/core';
+import { runnableProtocols } from '@quorate/shared/manifest';
+import { expect, test } from 'vitest';
+import { type CommandEntry, hasEntry } from './command-entry.js';
+import { type Headline, headlineOf } from './headline.js';
+import { type MergedLog, mergeLogs } from './merged-log.js';
+import { recapForLateJoiner } from './recap.js';
+import { type ActualNodeStates, narrateSeeds } from './testing/simulated.js';
+import type { TimelineEvent } from './timeline-events.js';
+
+const isFull = process.env['QUORATE_FULL'] === '1';
+
+test.each(runnableProtocols('log'))(
+  '%s: every headline, recap and merged log matches the actual state of the simulated nodes',
+  (name) => {
+    const headlineKinds = new Set<string>();
+    let forks = 0;
+    narrateSeeds(name, isFull ? 200 : 1, ({ seed, narration, when, voters, recent }) => {
+      const history = mergeLogs(narration, voters);
+      forks += history.branches.length > 1 ? 1 : 0;
+      if (!recent.some((truth) => matchesLogs(history, truth)))
+        expect({ seed, when, history, recent }).toBe('true');
+      for (const event of recapForLateJoiner(narration, Number.POSITIVE_INFINITY))
+        if (!recent.some((truth) => isStillTrue(event, truth)))
+          expect({ seed, when, event, recent }).toBe('true');
+      const headline = headlineOf(narration, { voters, needed: majority(voters.length) }, when.seenMs);
+      if (headline === null) return;
+      headlineKinds.add(headline.kind);
+      if (!recent.some((truth) => isTrue(headline, truth)))
+        expect({ seed, when, headline, recent }).toBe('true');
+    });
+    for (const kind of ['leads', 'decided']) expect(headlineKinds).toContain(kind);
+    if (isFull && name === 'raft') expect(forks).toBeGreaterThan(0);
+  },
+);
+
+/**
+ * Returns whether each node listed for a branch stores its entries, and no entry shown as uncommitted is
+ * committed.
+ */
+function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): boolean {
+  const states = [...nodes.values()].filter((state) => state !== null);
+  return branches.every(({ segments, upToDate }) =>
+    segments.every((piece) => {
+      if (piece.kind === 'wordless') return true;
+      const { entry, isCommitted } = piece;
+      // In Multi-Paxos, each node may hold the command under a different ballot.
+      const has = (state: Observation): boolean =>
+        hasEntry(state, entry) !== false ||
+        (isCommitted && (state.accepted ?? []).some(([slot]) => slot === entry.index));
+      const holders = upToDate.flatMap((node) => nodes.get(node) ?? []);
+      const isKnown = states.some(
+        (state) => state.commitIndex >= entry.index && hasEntry(state, entry) === true,
+      );
+      return holders.every(has) && (isCommitted || !isKnown);
+    }),
+  );
+}
+
+function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
+  switch (event.kind) {
+    case 'leads': {
+      // The report that this leader stepped down may be delayed. Its successor gets a separate event.
+      const isNext = (state: Observation | null): boolean =>
+        state !== null && state.leader !== null && state.epoch > event.epoch;
+      return isTrue({ ...event, votes: 0 }, truth) || ![...truth.nodes.values()].some(isNext);
+    }
+    case 'decided':
+      // The commit was checked when it appeared as a headline. It remains true even if every node that stores
+      // the entry is down.
+      return true;
+    case 'crashed':
+      return event.nodes.length > 0 && event.nodes.every((node) => truth.nodes.get(node) === null);
+    default:
+      // Nodes report cuts exactly as they were injected.
+      return event.kind === 'cut';
+  }
+}
+
+function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
+  const states = [...nodes.values()].filter((state) => state !== null);
+  const leads = (node: NodeId, epoch?: number): boolean => {
+    const state = nodes.get(node);
+    return (
+      state?.leader === node && state.votesNeeded === undefined && (epoch ?? state.epoch) === state.epoch
+    );
+  };
+  const has = (entry: CommandEntry): boolean => states.some((state) => hasEntry(state, entry) !== false);
+  const isDecided = (entry: CommandEntry): boolean =>
+    states.some((state) => state.commitIndex >= entry.index && hasEntry(state, entry) === true);
+  switch (headline.kind) {
+    case 'leads':
+      return leads(headline.node, headline.epoch);
+    case 'two-lead':
+      return leads(headline.node, headline.epoch) && leads(headline.stale);
+    case 'asks':
+      return headline.nodes.every((node) => {
+        const state = nodes.get(node);
+        return state?.role === 'candidate' && state.epoch === headline.epoch;
+      });
+    case 'leaderless':
+      return [...nodes.keys()].every((node) => !leads(node));
+    case 'too-few':
+      return states.length === headline.up;
+    case 'waits':
+      return has(headline.entry) && !isDecided(headline.entry);
+    case 'agreeing': {
+      const executed = Math.max(...states.map(({ slots }) => slots?.executed ?? 0));
+      const open = states.flatMap(({ slots }) => slots?.shown ?? []);
+      return open.some(({ sequence, prepares }) => sequence > executed && prepares === headline.prepareCount);
+    }
+    // These runs have no Byzantine nodes.
+    case 'equivocation':
+      return false;
+    case 'decided':
+      return has(headline.entry);
+    case 'struck': {
+      const state = nodes.get(headline.node) ?? null;
+      return state !== null && hasEntry(state, headline.entry) === false;
+    }
+    case 'crashed':
+      return headline.nodes.every((node) => nodes.get(node) === null) && states.length === headline.up;
+    case 'back':
+      return headline.nodes.every((node) => nodes.get(node) !== null) && states.length === headline.up;
+  }
+}

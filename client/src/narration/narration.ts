@@ -1,0 +1,348 @@
+import {
+  type Epoch,
+  evictOldest,
+  type Index,
+  type NodeId,
+  type Observation,
+  serverInstance,
+} from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { timelineEventOfPaxosNote } from './ballot-events.js';
+import { applyDelivery, type TrackedBroadcast } from './broadcast-events.js';
+import { type CommandEntry, hasEntry, isSameRequest, pathOfPut, summarizeCommand } from './command-entry.js';
+import { type CutLinks, majorityCutLinks, type ReportedCuts, timelineEventOfCut } from './cuts.js';
+import { type AcceptedProposals, addProposal, findEquivocation } from './proposals.js';
+import { appendTimelineEvent, type EventTime, endLeadership, type TimelineEvent } from './timeline-events.js';
+
+/** The state of one node, as far as the narration needs it. */
+export type MemberState = {
+  readonly incarnation: number;
+  readonly isUp: boolean;
+  readonly role: string;
+  readonly epoch: Epoch;
+  readonly observation: Observation | null;
+};
+
+/**
+ * A summary of what has happened in a run, derived from the trace. It is immutable, and updates reuse the
+ * parts that do not change.
+ */
+export type Narration = {
+  readonly members: ReadonlyMap<NodeId, MemberState>;
+  readonly cuts: ReportedCuts;
+  /** The links that are currently cut. */
+  readonly cut: CutLinks;
+  /** Entries that no node has reported as committed, keyed by index and epoch, oldest first. */
+  readonly uncommitted: ReadonlyMap<string, CommandEntry>;
+  /** The most recently committed entries, keyed by log index. */
+  readonly committed: ReadonlyMap<Index, CommandEntry>;
+  /** PBFT: the proposals that replicas have accepted from a primary. */
+  readonly proposals: AcceptedProposals;
+  /** The nodes that voted in each election, keyed by candidate and term. */
+  readonly votes: ReadonlyMap<string, ReadonlySet<NodeId>>;
+  /**
+   * For each node, the highest committed index known to this tab when the node last served a read from its
+   * lease.
+   */
+  readonly leaseReads: ReadonlyMap<NodeId, Index>;
+  /** The most recent messages of a broadcast protocol, keyed by broadcast name. */
+  readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;
+  /** The timeline events, oldest first. */
+  readonly events: readonly TimelineEvent[];
+};
+
+/** Limits on the size of the narration's maps. The oldest items are evicted first. */
+const maxUncommitted = 64;
+const maxCommitted = 512;
+const maxElections = 32;
+
+/**
+ * The protocols' names for the leader role. The role decides, because a candidate may also report itself as
+ * the leader.
+ */
+const leadingRoles: ReadonlySet<string> = new Set(['leader', 'leading', 'primary']);
+
+export function isLeading({ isUp, role }: MemberState): boolean {
+  return isUp && leadingRoles.has(role);
+}
+
+type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
+
+/** Returns the narration updated with one trace event. This function is pure. */
+export function applyTraceEvent(narration: Narration, event: TraceEvent, when: EventTime): Narration {
+  // When the runtime itself fails, its `crashed` event names no instance.
+  if (event.instance !== serverInstance && event.type !== 'crashed') return narration;
+  switch (event.type) {
+    case 'started':
+      return applyStart(narration, event, event.recovered, when);
+    case 'crashed':
+      return isFromOldIncarnation(narration, event) ? narration : applyNodeDown(narration, event.node, when);
+    case 'stopped':
+      return isFromOldIncarnation(narration, event) ? narration : applyStop(narration, event.node, when);
+    case 'role':
+      return applyRole(narration, event, event, when);
+    case 'state':
+      return applyState(narration, event, event.observation, when);
+    case 'keyframe':
+      return event.observation === null ? narration : applyState(narration, event, event.observation, when);
+    case 'written':
+      return applyWrittenEntries(narration, event.entries, when);
+    case 'proposed':
+      return applyProposal(narration, event, when);
+    case 'cuts': {
+      const cuts = new Map(narration.cuts).set(event.node, event);
+      const cut = majorityCutLinks({ ...narration, cuts }) ?? narration.cut;
+      return withTimelineEvent({ ...narration, cuts, cut }, timelineEventOfCut(narration, cut, when));
+    }
+    case 'delivery':
+      return withTimelineEvent(...applyDelivery(narration, event, when));
+    case 'note':
+      return applyNote(narration, event, when);
+    default:
+      return narration;
+  }
+}
+
+/** Marks a node as crashed, either because it reported a crash or because the room lost contact with it. */
+export function applyNodeDown(narration: Narration, node: NodeId, when: EventTime): Narration {
+  const member = narration.members.get(node);
+  if (member?.isUp !== true) return narration;
+  const leader = isLeading(member) ? node : null;
+  const gone = withMember(narration, node, { ...member, isUp: false }, when);
+  return withTimelineEvent(gone, { ...when, kind: 'crashed', nodes: [node], leader });
+}
+
+/** Marks a node as down without recording a crash, because the run has ended or the node was removed. */
+function applyStop(narration: Narration, node: NodeId, when: EventTime): Narration {
+  const member = narration.members.get(node);
+  return member?.isUp !== true ? narration : withMember(narration, node, { ...member, isUp: false }, when);
+}
+
+function isFromOldIncarnation({ members }: Narration, { node, incarnation }: NodeIncarnation): boolean {
+  return incarnation < (members.get(node)?.incarnation ?? 0);
+}
+
+/**
+ * Marks a node as up after the room regains contact with it, for example when a phone is unlocked. If the
+ * node's worker restarted, a `started` event reports the same return again.
+ */
+export function applyNodeReturn(narration: Narration, node: NodeId, when: EventTime): Narration {
+  const member = narration.members.get(node);
+  if (member === undefined || member.isUp) return narration;
+  const back = withMember(narration, node, { ...member, isUp: true, role: '' }, when);
+  return withTimelineEvent(back, { ...when, kind: 'back', node });
+}
+
+/** Returns whether the room has regained contact with the node but the node has not reported a role since. */
+function hasJustReturned({ isUp, role }: MemberState): boolean {
+  return isUp && role === '';
+}
+
+function applyStart(
+  narration: Narration,
+  { node, incarnation }: NodeIncarnation,
+  isRecovered: boolean,
+  when: EventTime,
+): Narration {
+  const member = narration.members.get(node);
+  if (member !== undefined && incarnation <= member.incarnation) return narration;
+  const fresh = { incarnation, isUp: true, role: '', epoch: 0, observation: null };
+  const begun = withMember(narration, node, fresh, when);
+  const isRestart = isRecovered && member !== undefined && !hasJustReturned(member);
+  return isRestart ? withTimelineEvent(begun, { ...when, kind: 'back', node }) : begun;
+}
+
+function applyRole(
+  narration: Narration,
+  { node, incarnation }: NodeIncarnation,
+  { role, epoch }: Pick<Observation, 'role' | 'epoch'>,
+  when: EventTime,
+): Narration {
+  const member = narration.members.get(node);
+  if (incarnation < (member?.incarnation ?? 0)) return narration;
+  const before = member?.incarnation === incarnation ? member : undefined;
+  if (before?.role === role && before.epoch === epoch) return narration;
+  const now: MemberState = {
+    incarnation,
+    isUp: before?.isUp ?? true,
+    role,
+    epoch,
+    observation: before?.observation ?? null,
+  };
+  const next = withMember(narration, node, now, when);
+  return isLeading(now)
+    ? withTimelineEvent(next, { ...when, kind: 'leads', node, epoch, untilMs: null })
+    : next;
+}
+
+function applyState(
+  narration: Narration,
+  who: NodeIncarnation,
+  observation: Observation,
+  when: EventTime,
+): Narration {
+  const { node, incarnation } = who;
+  const withRole = applyRole(narration, who, observation, when);
+  const member = withRole.members.get(node);
+  if (member === undefined || member.incarnation !== incarnation) return withRole;
+  const seen = withMember(withRole, node, { ...member, observation }, when);
+  return detectCommits(detectOverwrites(seen, node, member.observation, when), when);
+}
+
+/** Adds a timeline event for each entry that the node has discarded since its previous observation. */
+function detectOverwrites(
+  narration: Narration,
+  node: NodeId,
+  before: Observation | null,
+  when: EventTime,
+): Narration {
+  const now = narration.members.get(node)?.observation ?? null;
+  if (before === null || now === null) return narration;
+  let next = narration;
+  for (const entry of narration.uncommitted.values()) {
+    // Nothing is lost if the same request is already committed, after a client's retry or a Multi-Paxos
+    // re-proposal.
+    const isDecided = [...narration.committed.values()].some((other) => isSameRequest(other, entry));
+    if (isDecided || hasEntry(before, entry) !== true || hasEntry(now, entry) !== false) continue;
+    // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
+    const isAcceptedAgain = [...narration.uncommitted.values()].some(
+      (other) => other.index === entry.index && isSameRequest(other, entry) && hasEntry(now, other) === true,
+    );
+    if (!isAcceptedAgain) next = withTimelineEvent(next, { ...when, kind: 'struck', node, entry });
+  }
+  return next;
+}
+
+/** Returns whether the client has submitted this entry's command again, so that it also appears at another index. */
+export function isEntryRetried({ uncommitted, committed }: Narration, entry: CommandEntry): boolean {
+  return [...uncommitted.values(), ...committed.values()].some(
+    (other) => other.epoch > entry.epoch && other.index !== entry.index && isSameRequest(other, entry),
+  );
+}
+
+function applyWrittenEntries(
+  narration: Narration,
+  entries: Extract<TraceEvent, { readonly type: 'written' }>['entries'],
+  when: EventTime,
+): Narration {
+  const uncommitted = new Map(narration.uncommitted);
+  const { seenMs } = when;
+  for (const [index, epoch, author, command, request] of entries) {
+    const entry = {
+      index,
+      epoch,
+      author,
+      text: summarizeCommand(command),
+      path: pathOfPut(command),
+      request,
+      seenMs,
+    };
+    const decided = narration.committed.get(index);
+    // A partitioned leader may write a different entry at a committed index, and that entry stays
+    // uncommitted. A committed entry may also be proposed again.
+    const isKnown = decided !== undefined && (decided.epoch === epoch || isSameRequest(decided, entry));
+    if (!isKnown) uncommitted.set(`${index}/${epoch}`, entry);
+  }
+  evictOldest(uncommitted, maxUncommitted);
+  return detectCommits({ ...narration, uncommitted }, when);
+}
+
+function applyProposal(
+  narration: Narration,
+  event: Extract<TraceEvent, { readonly type: 'proposed' }>,
+  when: EventTime,
+): Narration {
+  const { node, epoch } = event;
+  const proposals = addProposal(narration.proposals, node, event, when.seenMs);
+  const next = { ...narration, proposals };
+  const led = narration.events.findLast(
+    (timelineEvent) => timelineEvent.kind === 'leads' && timelineEvent.epoch === epoch,
+  );
+  if (led?.kind !== 'leads') return next;
+  const conflict = findEquivocation(proposals, epoch, led.node);
+  return conflict === null
+    ? next
+    : withTimelineEvent(next, { ...when, kind: 'equivocation', node: led.node, epoch, proposals: conflict });
+}
+
+/**
+ * Moves entries that are now known to be committed. An entry and its commit can be reported in either order.
+ */
+function detectCommits(narration: Narration, when: EventTime): Narration {
+  let next = narration;
+  for (const [place, entry] of narration.uncommitted) {
+    if (next.committed.has(entry.index) || !isDecided(narration, entry)) continue;
+    const uncommitted = new Map(next.uncommitted);
+    uncommitted.delete(place);
+    // A retried request is executed only once.
+    if ([...next.committed.values()].some((other) => isSameRequest(other, entry))) {
+      next = { ...next, uncommitted };
+      continue;
+    }
+    const committed = new Map(next.committed).set(entry.index, entry);
+    evictOldest(committed, maxCommitted);
+    next = withTimelineEvent(
+      { ...next, uncommitted, committed },
+      { ...when, kind: 'decided', entry, count: 1 },
+    );
+  }
+  return next;
+}
+
+/** Returns whether some node stores the entry at or below its commit index. */
+function isDecided({ members }: Narration, entry: CommandEntry): boolean {
+  for (const { observation } of members.values())
+    if (
+      observation !== null &&
+      observation.commitIndex >= entry.index &&
+      hasEntry(observation, entry) === true
+    )
+      return true;
+  return false;
+}
+
+function applyNote(
+  narration: Narration,
+  event: Extract<TraceEvent, { readonly type: 'note' }>,
+  when: EventTime,
+): Narration {
+  switch (event.code) {
+    case 'vote-granted':
+      return applyVote(narration, event.node, event.data);
+    case 'read-by-lease': {
+      const decided = Math.max(0, ...narration.committed.keys());
+      if (narration.leaseReads.get(event.node) === decided) return narration;
+      return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, decided) };
+    }
+    default:
+      return withTimelineEvent(narration, timelineEventOfPaxosNote(narration, event, when));
+  }
+}
+
+function applyVote(
+  narration: Narration,
+  voter: NodeId,
+  { to, term }: { readonly [key: string]: unknown },
+): Narration {
+  const election = `${String(to)}/${String(term)}`;
+  const votes = new Map(narration.votes);
+  votes.set(election, new Set([...(votes.get(election) ?? []), voter]));
+  evictOldest(votes, maxElections);
+  return { ...narration, votes };
+}
+
+function withMember(narration: Narration, node: NodeId, member: MemberState, { atMs }: EventTime): Narration {
+  const before = narration.members.get(node);
+  const isStillLeading = isLeading(member) && member.epoch === before?.epoch;
+  const events =
+    before !== undefined && isLeading(before) && !isStillLeading
+      ? endLeadership(narration.events, node, atMs)
+      : narration.events;
+  return { ...narration, members: new Map(narration.members).set(node, member), events };
+}
+
+function withTimelineEvent(narration: Narration, timelineEvent: TimelineEvent | null): Narration {
+  return timelineEvent === null
+    ? narration
+    : { ...narration, events: appendTimelineEvent(narration.events, timelineEvent) };
+}

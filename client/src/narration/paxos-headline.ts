@@ -1,0 +1,129 @@
+import type { NodeId } from '@quorate/shared/core';
+import { isSameValue, type PaxosNodeState, paxosStateOf, type ReportedValue } from './ballots.js';
+import { headlineHoldMs, type NodeStatusChange, type QuorumConfig, statusChangeOf } from './headline.js';
+import type { Narration } from './narration.js';
+
+/** The progress of the highest ballot or, if no node is proposing, the value accepted so far (if any). */
+type BallotProgress =
+  | { readonly kind: 'nothing' }
+  /** Phase 1. `preempted` is the proposer whose lower ballot the acceptors now reject. */
+  | {
+      readonly kind: 'asks';
+      readonly node: NodeId;
+      readonly ballot: number;
+      readonly promises: number;
+      readonly preempted: NodeId | null;
+    }
+  /**
+   * Phase 2. `isBound` means that an acceptor had already accepted this value, so the proposer had to adopt
+   * it.
+   */
+  | {
+      readonly kind: 'proposes';
+      readonly node: NodeId;
+      readonly ballot: number;
+      readonly value: string;
+      readonly isBound: boolean;
+      readonly votes: number;
+    }
+  | { readonly kind: 'accepted'; readonly value: string };
+
+/**
+ * The headline for single-decree Paxos. There are `of` acceptors, and `needed` of them form a quorum. The
+ * other counts include running nodes only.
+ */
+export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
+  | BallotProgress
+  | { readonly kind: 'too-few'; readonly up: number }
+  | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
+  | (NodeStatusChange & { readonly up: number; readonly chosen: string | null })
+);
+
+type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: PaxosNodeState | null };
+
+/**
+ * Returns the headline for single-decree Paxos. In order of priority, it reports a recent crash or restart,
+ * the chosen value, the lack of a quorum, or the progress of the highest ballot. `nowMs` is on this tab's
+ * clock.
+ */
+export function paxosHeadline(narration: Narration, quorum: QuorumConfig, nowMs: number): PaxosHeadline {
+  const acceptors = acceptorsOf(narration, quorum);
+  const up = acceptors.filter(({ isUp }) => isUp).length;
+  const needed = acceptors.find(({ ballots }) => ballots !== null)?.ballots?.quorum ?? quorum.needed;
+  const counts = { of: acceptors.length, needed };
+  const accepted = runningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
+  const chosen = findChosenValue(narration);
+  const state = chosen === null ? ballotProgressOf(narration, quorum) : null;
+  const last = narration.events.at(-1);
+  const statusChange = nowMs - (last?.seenMs ?? 0) < headlineHoldMs ? statusChangeOf(narration, last) : null;
+  // A value that a crashed proposer left accepted but not chosen matters more than the crash itself.
+  if (statusChange !== null && (up >= needed || chosen !== null) && state?.kind !== 'accepted')
+    return { ...counts, ...statusChange, up, chosen: chosen?.text ?? null };
+  if (chosen !== null) {
+    const { text: value, by } = chosen;
+    // A majority accepted the value, even if some of those acceptors are down now.
+    const votes = Math.max(needed, accepted.filter((each) => isSameValue(each.value, chosen)).length);
+    return { ...counts, kind: 'chosen', value, by, votes };
+  }
+  return up < needed || state === null ? { ...counts, kind: 'too-few', up } : { ...counts, ...state };
+}
+
+function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotProgress {
+  const running = runningAcceptors(narration, quorum);
+  const accepted = running.flatMap(({ ballots }) => ballots.accepted ?? []);
+  const votesUnder = (ballot: number): number => accepted.filter((each) => each.ballot === ballot).length;
+  const [newest, older] = proposersOf(narration);
+  if (newest === undefined) {
+    const [highest] = accepted.sort((a, b) => b.ballot - a.ballot);
+    if (highest === undefined) return { kind: 'nothing' };
+    return { kind: 'accepted', value: highest.value.text };
+  }
+  const { node, ballot, role } = newest;
+  const proposal = narration.events.findLast(
+    (event) => event.kind === 'proposes' && event.node === node && event.epoch === ballot,
+  );
+  if (role === 'proposing' && proposal?.kind === 'proposes') {
+    const { value, isBound } = proposal;
+    return { kind: 'proposes', node, ballot, value, isBound, votes: votesUnder(ballot) };
+  }
+  const promises = running.filter(({ ballots }) => ballots.promised === ballot).length;
+  return { kind: 'asks', node, ballot, promises, preempted: older?.node ?? null };
+}
+
+/** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */
+export function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedValue | null {
+  for (const { observation } of members.values()) {
+    const chosen = observation === null ? null : paxosStateOf(observation).chosen;
+    if (chosen !== null) return chosen;
+  }
+  return null;
+}
+
+/** Returns the voters that act as acceptors, which excludes proposer-only nodes. */
+function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly Acceptor[] {
+  return voters.flatMap((node) => {
+    const member = members.get(node);
+    const ballots = member?.observation == null ? null : paxosStateOf(member.observation);
+    return ballots?.isAcceptor === false ? [] : [{ node, isUp: member?.isUp ?? false, ballots }];
+  });
+}
+
+/** Returns the running acceptors that have reported their Paxos state. */
+export function runningAcceptors(
+  narration: Narration,
+  quorum: QuorumConfig,
+): readonly { readonly node: NodeId; readonly ballots: PaxosNodeState }[] {
+  return acceptorsOf(narration, quorum).flatMap(({ node, isUp, ballots }) =>
+    isUp && ballots !== null ? [{ node, ballots }] : [],
+  );
+}
+
+type Proposer = { readonly node: NodeId; readonly role: string; readonly ballot: number };
+
+/** Returns the running proposers that have a ballot in progress, highest ballot first. */
+function proposersOf({ members }: Narration): readonly Proposer[] {
+  return [...members]
+    .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))
+    .map(([node, { role, epoch }]) => ({ node, role, ballot: epoch }))
+    .sort((a, b) => b.ballot - a.ballot);
+}

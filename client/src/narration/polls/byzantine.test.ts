@@ -1,0 +1,105 @@
+import { emptyLogObservation } from '@quorate/shared/core';
+import { expect, test } from 'vitest';
+import { emptyNarration } from '../empty-narration.js';
+import type { Narration } from '../narration.js';
+import {
+  type ByzantineKnowledge,
+  minColludersToBreakSafety,
+  type PollTopic,
+  resolvePoll,
+  suggestPolls,
+} from './index.js';
+
+const nodes = ['ada', 'jun', 'lea', 'oto'];
+const quorum = { voters: nodes, needed: 3 };
+const noByzantineNodes: ByzantineKnowledge = {
+  secret: new Map(),
+  revealed: new Set(),
+  proved: new Set(),
+  unsignedClaims: [],
+  hasDiverged: false,
+};
+
+/**
+ * Builds a narration in which Ada is primary, the nodes in `up` are running, and all nodes have executed the
+ * given number of commands.
+ */
+function narrationWith(commandCount: number, up: readonly string[] = nodes): Narration {
+  const member = (node: string) => {
+    const role = node === 'ada' ? 'primary' : 'backup';
+    const observation = { ...emptyLogObservation, role, appliedIndex: commandCount, detail: {} };
+    return { incarnation: 1, isUp: up.includes(node), role, epoch: 0, observation };
+  };
+  const entry = (index: number) =>
+    ({ index, epoch: 0, author: 'kim', text: 'tea', request: `${index}`, seenMs: 0 }) as const;
+  return {
+    ...emptyNarration,
+    members: new Map(nodes.map((node) => [node, member(node)] as const)),
+    committed: new Map(Array.from({ length: commandCount }, (_, i) => [i + 1, entry(i + 1)] as const)),
+  };
+}
+
+function ask(topic: PollTopic, byzantine: ByzantineKnowledge) {
+  const scene = {
+    protocol: 'pbft',
+    narration: narrationWith(1),
+    quorum,
+    electionTimeouts: new Map(),
+    sendersInFlight: new Set<string>(),
+    byzantine,
+  };
+  const question = suggestPolls(scene).find((each) => each.topic === topic);
+  return question === undefined
+    ? undefined
+    : (narration: Narration, watchedMs: number, now = byzantine) => {
+        const right = resolvePoll(question, {
+          protocol: 'pbft',
+          narration,
+          quorum,
+          byzantine: now,
+          watchedMs,
+        });
+        return right === null || right === 'none' ? right : question.choices[right];
+      };
+}
+
+test('resolves the poll on two colluders among four nodes as divergence, agreement or no progress', () => {
+  const colluders = new Map([['ada', ['colluding']]]);
+  expect(ask('same-for-all', { ...noByzantineNodes, secret: colluders })).toBeUndefined();
+  const byzantine = { ...noByzantineNodes, secret: new Map([...colluders, ['jun', ['colluding']]]) };
+  const answer = ask('same-for-all', byzantine);
+  expect(answer?.(narrationWith(2), 1_000)).toBeNull();
+  expect(answer?.(narrationWith(2), 1_000, { ...byzantine, hasDiverged: true })).toBe('no');
+  expect(answer?.(narrationWith(3), 20_000)).toBe('yes');
+  expect(answer?.(narrationWith(1), 20_000)).toBeNull();
+  expect(answer?.(narrationWith(1), 90_000)).toBe('neither');
+});
+
+test('computes how many colluders form a quorum with each half of the correct nodes', () => {
+  const sizes = [4, 5, 6, 7].map((size) => {
+    const voters = Array.from({ length: size }, (_, i) => `${i}`);
+    const tolerated = Math.floor((size - 1) / 3);
+    return minColludersToBreakSafety({ voters, needed: Math.ceil((size + tolerated + 1) / 2) });
+  });
+  expect(sizes).toEqual([2, 3, 2, 3]);
+});
+
+test('resolves the poll on a silent node as committed, unless another node has also crashed', () => {
+  expect(ask('is-next-decided', noByzantineNodes)).toBeUndefined();
+  const answer = ask('is-next-decided', { ...noByzantineNodes, secret: new Map([['jun', ['silent']]]) });
+  expect(answer?.(narrationWith(1), 20_000)).toBeNull();
+  expect(answer?.(narrationWith(2), 1_000)).toBe('yes');
+  expect(answer?.(narrationWith(1, ['ada', 'jun', 'lea']), 1_000)).toBeNull();
+  expect(answer?.(narrationWith(1, ['ada', 'jun', 'lea']), 20_000)).toBe('no');
+});
+
+test('does not name an accused node as Byzantine without signed proof', () => {
+  const unsignedClaims = [['ada', 'jun', 'lea']] as const;
+  const answer = ask('who-lies', { ...noByzantineNodes, unsignedClaims });
+  expect(answer?.(narrationWith(1), 1_000)).toBe('nobody-knows');
+  expect(answer?.(narrationWith(1), 1_000, noByzantineNodes)).toBeNull();
+  expect(answer?.(narrationWith(1), 90_000, noByzantineNodes)).toBe('nobody-knows');
+  expect(
+    answer?.(narrationWith(1), 1_000, { ...noByzantineNodes, unsignedClaims, proved: new Set(['ada']) }),
+  ).toBe('ada');
+});

@@ -1,0 +1,112 @@
+import type { NodeId } from '@quorate/shared/core';
+import { leadersOf, type QuorumConfig } from '../headline.js';
+import type { Narration } from '../narration.js';
+import { prepareProgressOf } from '../prepare-progress.js';
+import { countRunningVoters, lastCommittedIndex } from './lookups.js';
+import {
+  type ByzantineKnowledge,
+  choiceIndex,
+  giveUpMs,
+  noProgressMs,
+  type PollTemplates,
+} from './poll-template.js';
+
+/**
+ * Returns the number of colluding Byzantine nodes that suffices to form a quorum with each half of the
+ * correct nodes.
+ */
+export function minColludersToBreakSafety({ voters, needed }: QuorumConfig): number {
+  return 2 * needed - voters.length;
+}
+
+/**
+ * Poll templates about Byzantine behaviour. They never name a Byzantine node that only the host knows about.
+ */
+export const byzantinePolls = {
+  /** Offered when two nodes claim that a third sent them conflicting messages. */
+  'who-lies': {
+    offer: ({ narration, byzantine }) => {
+      const accused = latestAccusation(narration, byzantine);
+      if (accused === null || byzantine?.revealed.has(accused[0]) === true) return null;
+      // After a violation the screens mark every node that is proven Byzantine.
+      if (byzantine?.hasDiverged === true && byzantine.proved.has(accused[0])) return null;
+      return { about: accused, choices: [accused[0], 'one-of-them', 'nobody-knows'] };
+    },
+    answer: ({ about: [node = ''], choices }, { byzantine, watchedMs }) => {
+      if (byzantine?.proved.has(node)) return choiceIndex(choices, node);
+      // With signed messages, proof arrives quickly. Without proof, the two accusers could be the Byzantine
+      // ones.
+      const isUnsignedClaim = byzantine?.unsignedClaims.some(([accused]) => accused === node) === true;
+      return isUnsignedClaim || watchedMs >= giveUpMs ? choiceIndex(choices, 'nobody-knows') : null;
+    },
+  },
+  /** Offered when more nodes collude than the protocol tolerates. */
+  'same-for-all': {
+    offer: ({ narration, quorum, byzantine }) => {
+      const colluders = secretNodesWith(byzantine, 'colluding');
+      if (
+        colluders.length < minColludersToBreakSafety(quorum) ||
+        byzantine?.hasDiverged === true ||
+        leadersOf(narration).length === 0
+      )
+        return null;
+      return {
+        about: [String(colluders.length), String(lastCommittedIndex(narration))],
+        choices: ['yes', 'no', 'neither'],
+      };
+    },
+    answer: ({ about: [, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
+      if (byzantine?.hasDiverged === true) return choiceIndex(choices, 'no');
+      if (watchedMs < noProgressMs) return null;
+      const newCommits = [...narration.committed.keys()]
+        .filter((index) => index > Number(before))
+        .sort((a, b) => a - b);
+      if (newCommits.length === 0) return watchedMs < giveUpMs ? null : choiceIndex(choices, 'neither');
+      // At least two new commands are needed to compare their order.
+      const second = newCommits[1] ?? Number.POSITIVE_INFINITY;
+      const states = quorum.voters.flatMap((node) => narration.members.get(node)?.observation ?? []);
+      return states.every(({ appliedIndex }) => appliedIndex >= second) ? choiceIndex(choices, 'yes') : null;
+    },
+  },
+  /** Offered when a node is secretly silent. */
+  'is-next-decided': {
+    offer: ({ narration, byzantine }) => {
+      const [leader] = leadersOf(narration);
+      const epoch = narration.members.get(leader ?? '')?.epoch;
+      if (
+        secretNodesWith(byzantine, 'silent').length === 0 ||
+        epoch === undefined ||
+        prepareProgressOf(narration).length > 0
+      )
+        return null;
+      return {
+        about: [String(epoch), String(lastCommittedIndex(narration))],
+        choices: ['yes', 'new-leader', 'no'],
+      };
+    },
+    answer: ({ about: [epoch, before], choices }, { narration, quorum, byzantine, watchedMs }) => {
+      const next = [...narration.committed.values()].find(({ index }) => index > Number(before));
+      if (next !== undefined) return choiceIndex(choices, next.epoch > Number(epoch) ? 'new-leader' : 'yes');
+      const silent = secretNodesWith(byzantine, 'silent').filter((node) => narration.members.get(node)?.isUp);
+      const isStuck =
+        countRunningVoters(narration, quorum) - silent.length < quorum.needed && watchedMs >= noProgressMs;
+      return isStuck ? choiceIndex(choices, 'no') : null;
+    },
+  },
+} satisfies PollTemplates;
+
+/** Returns the most recently accused node followed by its two accusers, or null if there is no accusation. */
+function latestAccusation(
+  { events }: Narration,
+  byzantine: ByzantineKnowledge | undefined,
+): readonly [NodeId, NodeId, NodeId] | null {
+  const last = events.findLast(({ kind }) => kind === 'equivocation');
+  if (last?.kind === 'equivocation') return [last.node, last.proposals[0].to, last.proposals[1].to];
+  return byzantine?.unsignedClaims.at(-1) ?? null;
+}
+
+function secretNodesWith(byzantine: ByzantineKnowledge | undefined, strategy: string): readonly NodeId[] {
+  return [...(byzantine?.secret ?? [])].flatMap(([node, strategies]) =>
+    strategies.includes(strategy) ? [node] : [],
+  );
+}

@@ -1,0 +1,59 @@
+import { leadersOf } from '../headline.js';
+import { isLeading } from '../narration.js';
+import { countRunningVoters, filterMembers, lastMissingCommand } from './lookups.js';
+import { choiceIndex, noProgressMs, type PollTemplates } from './poll-template.js';
+
+/** Poll templates about the next leader. */
+export const electionPolls = {
+  /** Offered when at least two nodes are candidates in the same term. */
+  'who-wins': {
+    offer: ({ narration }) => {
+      const asking = filterMembers(narration, ({ isUp, role }) => isUp && role === 'candidate');
+      const epoch = Math.max(...asking.map(([, member]) => member.epoch));
+      const rivals = asking.filter(([, member]) => member.epoch === epoch).map(([node]) => node);
+      if (rivals.length < 2 || leadersOf(narration).length > 0) return null;
+      return { about: [String(epoch)], choices: [...rivals, 'nobody'] };
+    },
+    answer: ({ about: [epoch], choices }, { narration }) => {
+      const [leader] = filterMembers(
+        narration,
+        (member) => isLeading(member) && member.epoch === Number(epoch),
+      );
+      if (leader !== undefined) return choiceIndex(choices, leader[0]);
+      const isOver =
+        filterMembers(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
+      return isOver ? choiceIndex(choices, 'nobody') : null;
+    },
+  },
+  /** Offered when the leader has crashed. */
+  'who-leads': {
+    offer: ({ narration, protocol, quorum, electionTimeouts, sendersInFlight, isStuck }) => {
+      const last = narration.events.findLast(({ kind }) => kind === 'leads');
+      if (last?.kind !== 'leads' || leadersOf(narration).length > 0 || isStuck === true) return null;
+      // Wait for the leader's last heartbeat: it resets the election timeouts, which determine the first
+      // candidate.
+      if (sendersInFlight.has(last.node) && narration.members.get(last.node)?.isUp === false) return null;
+      const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
+      const isEven = up.every(
+        (node) => lastMissingCommand(narration, { ...quorum, voters: up }, node) === null,
+      );
+      // ZAB elects the node with the most complete log. If all logs are equal, students cannot predict the
+      // winner.
+      if (protocol === 'zab' && isEven) return null;
+      // PBFT backups run their view-change timer only while a request is pending.
+      return !up.some((node) => electionTimeouts.has(node))
+        ? null
+        : { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] };
+    },
+    answer: ({ about: [, epoch], choices }, { narration, quorum, watchedMs }) => {
+      const [leader] = leadersOf(narration);
+      if (leader !== undefined)
+        return (narration.members.get(leader)?.epoch ?? 0) > Number(epoch)
+          ? choiceIndex(choices, leader)
+          : null;
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= noProgressMs
+        ? choiceIndex(choices, 'nobody')
+        : null;
+    },
+  },
+} satisfies PollTemplates;

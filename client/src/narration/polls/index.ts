@@ -1,0 +1,89 @@
+import type { PollInput, PollNodeState } from '../../api/types.js';
+import { broadcastPolls } from './broadcasts.js';
+import { byzantinePolls } from './byzantine.js';
+import { electionPolls } from './elections.js';
+import { logPolls } from './logs.js';
+import { lastMissingCommand, undeliveredBroadcast } from './lookups.js';
+import { paxosPolls } from './paxos.js';
+import type { PollContext, PollOutcome, PollOutcomeContext, PollTemplate } from './poll-template.js';
+import { readPolls } from './reads.js';
+
+export { minColludersToBreakSafety } from './byzantine.js';
+export type { ByzantineKnowledge, PollContext } from './poll-template.js';
+
+/** The topics of the built-in polls, in order of preference. */
+export const pollTopics = [
+  'who-wins',
+  'what-is-read',
+  'whose-word',
+  'is-lost',
+  'is-struck',
+  'who-lies',
+  'same-for-all',
+  'who-leads',
+  'when-decided',
+  'what-is-left',
+  'is-next-decided',
+  'which-value',
+  'will-hear',
+] as const;
+export type PollTopic = (typeof pollTopics)[number];
+
+const templates: { readonly [topic in PollTopic]: PollTemplate } = {
+  ...electionPolls,
+  ...byzantinePolls,
+  ...logPolls,
+  ...paxosPolls,
+  ...broadcastPolls,
+  ...readPolls,
+};
+
+/** A built-in poll that applies to the current state of a run. */
+export type SuggestedPoll = Required<PollInput> & { readonly topic: PollTopic };
+
+/**
+ * These polls concern one specific entry, so it would not help to show which other entries a node is missing.
+ */
+const singleEntryTopics: ReadonlySet<PollTopic> = new Set(['whose-word', 'is-struck', 'is-lost'] as const);
+
+/** Returns the built-in polls that apply to the current state of a run, best first. */
+export function suggestPolls(scene: PollContext): readonly SuggestedPoll[] {
+  return pollTopics.flatMap((topic) => {
+    const offered = templates[topic].offer(scene);
+    return offered === null
+      ? []
+      : [{ topic, ...offered, nodeStates: nodeFactsOf(scene, !singleEntryTopics.has(topic)) }];
+  });
+}
+
+/**
+ * Returns the index of the choice that the run has shown to be correct since the poll closed. Returns
+ * `'none'` if no choice matches the outcome, and null if there is no outcome yet.
+ */
+export function resolvePoll(
+  question: Pick<SuggestedPoll, 'about' | 'choices'> & { readonly topic: string },
+  since: PollOutcomeContext,
+): PollOutcome {
+  const topic = pollTopics.find((each) => each === question.topic);
+  return topic === undefined ? null : templates[topic].answer(question, since);
+}
+
+function nodeFactsOf(
+  { narration, quorum, electionTimeouts }: PollContext,
+  includesMissingEntry: boolean,
+): readonly PollNodeState[] {
+  const longest = Math.max(1, ...electionTimeouts.values());
+  return quorum.voters.map((node) => {
+    const isUp = narration.members.get(node)?.isUp ?? false;
+    const left = electionTimeouts.get(node);
+    return {
+      node,
+      isUp,
+      timeoutRemaining: isUp && left !== undefined ? Math.max(0, left / longest) : null,
+      missingCommand:
+        isUp && includesMissingEntry
+          ? (lastMissingCommand(narration, quorum, node) ?? undeliveredBroadcast(narration, node))
+          : null,
+    };
+  });
+}

@@ -1,0 +1,117 @@
+import { hasEntry } from '../command-entry.js';
+import { leadersOf } from '../headline.js';
+import { isEntryRetried } from '../narration.js';
+import {
+  countRunningVoters,
+  filterMembers,
+  findCommittedRequest,
+  isRequestCommitted,
+  isSuperseded,
+  lastMissingCommand,
+  newestUncommittedEntry,
+  requestKeyOf,
+} from './lookups.js';
+import { giveUpMs, type PollTemplates } from './poll-template.js';
+
+/** Poll templates about the fate of entries in a replicated log. */
+export const logPolls = {
+  /** Offered when two nodes act as leader and each has an entry that the other lacks. */
+  'whose-word': {
+    offer: ({ narration }) => {
+      const [leader, stale] = leadersOf(narration);
+      if (leader === undefined || stale === undefined) return null;
+      const [newer, older] = [
+        newestUncommittedEntry(narration, leader, stale),
+        newestUncommittedEntry(narration, stale, leader),
+      ];
+      if (newer === undefined || older === undefined || newer.text === older.text) return null;
+      return { about: [requestKeyOf(newer), requestKeyOf(older)], choices: [newer.text, older.text] };
+    },
+    answer: ({ about }, { narration }) => {
+      const first = about.findIndex((name) => findCommittedRequest(narration, name) !== undefined);
+      return first < 0 ? null : first;
+    },
+  },
+  /** Offered when an entry was overwritten and its client is still running, so that it will retry. */
+  'is-lost': {
+    offer: ({ narration }) => {
+      const last = narration.events.at(-1);
+      if (last?.kind !== 'struck' || isRequestCommitted(narration, last.entry)) return null;
+      // The retry is already on the screen.
+      if (isEntryRetried(narration, last.entry)) return null;
+      const { author, text, index } = last.entry;
+      if (narration.members.get(author)?.isUp === false) return null;
+      return {
+        about: [author, text, String(index), requestKeyOf(last.entry)],
+        choices: ['lost', 'behind', 'old-place'],
+      };
+    },
+    answer: ({ about: [, , index, name] }, { narration, quorum, watchedMs }) => {
+      const found = findCommittedRequest(narration, name);
+      // If the client's tab has reloaded in the meantime, it never retries.
+      if (found === undefined)
+        return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= giveUpMs ? 0 : null;
+      return found.index === Number(index) ? 2 : 1;
+    },
+  },
+  /** Offered when a node holds an entry at an index where the others have committed a different one. */
+  'is-struck': {
+    offer: ({ narration }) => {
+      for (const entry of narration.uncommitted.values()) {
+        if (!isSuperseded(narration, entry) || isRequestCommitted(narration, entry)) continue;
+        const [holder] = filterMembers(
+          narration,
+          ({ isUp, observation }) => isUp && observation !== null && hasEntry(observation, entry) === true,
+        );
+        if (holder !== undefined)
+          return {
+            about: [holder[0], entry.text, String(entry.index), String(entry.epoch)],
+            choices: ['stays', 'struck', 'both'],
+          };
+      }
+      return null;
+    },
+    answer: ({ about: [node = '', , index, epoch] }, { narration }) => {
+      const observation = narration.members.get(node)?.observation ?? null;
+      const place = { index: Number(index), epoch: Number(epoch), author: '', text: '', seenMs: 0 };
+      // A snapshot that covers the index holds the committed entry, so this entry was overwritten.
+      return observation !== null && hasEntry(observation, place) !== true ? 1 : null;
+    },
+  },
+  /** Offered when an entry is uncommitted and fewer than a quorum of voters are running. */
+  'when-decided': {
+    offer: ({ narration, quorum }) => {
+      if (countRunningVoters(narration, quorum) >= quorum.needed) return null;
+      const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
+      const entry = up
+        .map((node) => newestUncommittedEntry(narration, node, null))
+        .find((found) => found !== undefined);
+      if (entry === undefined) return null;
+      return {
+        about: [entry.author, entry.text, String(countRunningVoters(narration, quorum)), requestKeyOf(entry)],
+        choices: ['now', 'when-back', 'never'],
+      };
+    },
+    answer: ({ about: [, , up, name] }, { narration, quorum, watchedMs }) => {
+      if (findCommittedRequest(narration, name) !== undefined)
+        return countRunningVoters(narration, quorum) > Number(up) ? 1 : 0;
+      // A quorum is running again, but none of its nodes stores the entry.
+      return countRunningVoters(narration, quorum) >= quorum.needed && watchedMs >= giveUpMs ? 2 : null;
+    },
+  },
+  /** Offered when a crashed node has missed some entries. */
+  'what-is-left': {
+    offer: ({ narration, quorum }) => {
+      const [node] = quorum.voters.filter(
+        (voter) =>
+          narration.members.get(voter)?.isUp === false &&
+          lastMissingCommand(narration, quorum, voter) !== null,
+      );
+      return node === undefined ? null : { about: [node], choices: ['nothing', 'until-then', 'everything'] };
+    },
+    answer: ({ about: [node = ''] }, { narration }) =>
+      narration.members.get(node)?.isUp === true && narration.members.get(node)?.observation !== null
+        ? 1
+        : null,
+  },
+} satisfies PollTemplates;

@@ -1,0 +1,43 @@
+import { findChosenValue, runningAcceptors } from '../paxos-headline.js';
+import { countRunningVoters } from './lookups.js';
+import { choiceIndex, noProgressMs, type PollTemplates } from './poll-template.js';
+
+/** Poll templates for single-decree Paxos. */
+export const paxosPolls = {
+  /**
+   * Offered when a value's proposer has crashed, exactly a quorum of acceptors is running, one of them has
+   * accepted the value, and another node wants to propose a different value.
+   */
+  'which-value': {
+    offer: ({ narration, quorum }) => {
+      const running = runningAcceptors(narration, quorum);
+      const [held] = running
+        .flatMap(({ node, ballots: { accepted, quorum: needed } }) =>
+          accepted !== null && needed === running.length ? [{ node, ...accepted }] : [],
+        )
+        .sort((a, b) => b.ballot - a.ballot);
+      if (held === undefined || findChosenValue(narration) !== null) return null;
+      const { text: value, by } = held.value;
+      const members = [...narration.members].filter(([, { isUp }]) => isUp);
+      // Once a proposer is in phase 2, the screen already shows the answer.
+      if (members.some(([node, { role }]) => node === by || role === 'proposing')) return null;
+      const rivals = members.flatMap(([node, { observation }]) => {
+        const wanted = observation?.detail['wanted'];
+        return typeof wanted === 'string' && wanted !== value ? [{ node, wanted }] : [];
+      });
+      const [rival] = rivals;
+      if (rival === undefined) return null;
+      return {
+        about: [value, held.node, rival.node, rival.wanted],
+        choices: [value, rival.wanted, 'nothing'],
+      };
+    },
+    answer: ({ choices }, { narration, quorum, watchedMs }) => {
+      const chosen = findChosenValue(narration);
+      if (chosen !== null) return choiceIndex(choices, chosen.text);
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= noProgressMs
+        ? choiceIndex(choices, 'nothing')
+        : null;
+    },
+  },
+} satisfies PollTemplates;

@@ -1,0 +1,37 @@
+import type { Epoch } from '@quorate/shared/core';
+import type { SubmittedCommand } from './command-entry.js';
+import type { Narration } from './narration.js';
+
+/**
+ * A PBFT command in the prepare phase, with the lowest prepare count that any running replica reports for it.
+ * A replica that accepts the command but stays silent is not counted.
+ */
+export type PrepareProgress = {
+  readonly command: SubmittedCommand;
+  readonly epoch: Epoch;
+  readonly prepareCount: number;
+  readonly seenMs: number;
+};
+
+/**
+ * Returns the commands that no running replica has executed yet, ordered by sequence number. For each
+ * sequence number, it picks the proposal with the most prepares.
+ */
+export function prepareProgressOf({ proposals, members }: Narration): readonly PrepareProgress[] {
+  const shown = [...members.values()].flatMap(({ isUp, observation }) =>
+    isUp && observation?.slots !== undefined ? [observation.slots] : [],
+  );
+  const executed = Math.max(0, ...shown.map((slots) => slots.executed));
+  const found = new Map<number, PrepareProgress>();
+  for (const { sequence, digest, epoch, commands, seenMs } of proposals.values()) {
+    const [command] = commands;
+    if (command === undefined || sequence <= executed) continue;
+    const slots = shown.flatMap((each) =>
+      each.shown.filter((slot) => slot.sequence === sequence && slot.digest === digest),
+    );
+    const prepareCount = slots.length === 0 ? 0 : Math.min(...slots.map(({ prepares }) => prepares));
+    if (prepareCount > (found.get(sequence)?.prepareCount ?? 0))
+      found.set(sequence, { command, epoch, prepareCount, seenMs });
+  }
+  return [...found].sort(([a], [b]) => a - b).map(([, progress]) => progress);
+}

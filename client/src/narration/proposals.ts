@@ -1,0 +1,118 @@
+import type { Epoch, NodeId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { isSameRequest, type SubmittedCommand, summarizeCommand } from './command-entry.js';
+
+/**
+ * A PBFT proposal for one sequence number, with the replicas that accepted it. A correct primary sends the
+ * same proposal to all replicas.
+ */
+export type AcceptedProposal = {
+  readonly sequence: number;
+  readonly epoch: Epoch;
+  readonly digest: string;
+  /** The first few commands of the batch. Empty for the null request. */
+  readonly commands: readonly SubmittedCommand[];
+  readonly acceptedBy: ReadonlySet<NodeId>;
+  /** When this tab first saw the proposal, on its own clock. */
+  readonly seenMs: number;
+};
+/** Accepted proposals, keyed by view, sequence number and digest, oldest first. */
+export type AcceptedProposals = ReadonlyMap<string, AcceptedProposal>;
+
+const maxProposals = 256;
+/** Maximum number of conflicting proposals that are exempt from eviction, so that a violation can be explained for the rest of the run. */
+const maxPinned = 128;
+
+export function addProposal(
+  proposals: AcceptedProposals,
+  node: NodeId,
+  { sequence, epoch, digest, entries }: Extract<TraceEvent, { readonly type: 'proposed' }>,
+  seenMs: number,
+): AcceptedProposals {
+  const key = keyOf(epoch, sequence, digest);
+  const commands = entries.map(([author, command, request]) => ({
+    author,
+    text: summarizeCommand(command),
+    request,
+  }));
+  const known = proposals.get(key) ?? {
+    sequence,
+    epoch,
+    digest,
+    commands,
+    acceptedBy: new Set<NodeId>(),
+    seenMs,
+  };
+  const next = new Map(proposals).set(key, { ...known, acceptedBy: new Set([...known.acceptedBy, node]) });
+  if (next.size > maxProposals) evictOldest(next);
+  return next;
+}
+
+function keyOf(epoch: Epoch, sequence: number, digest: string): string {
+  return `${epoch}/${sequence}/${digest}`;
+}
+
+function evictOldest(proposals: Map<string, AcceptedProposal>): void {
+  const conflicting = conflictsIn([...proposals.values()]).flat();
+  const pinned = new Set(conflicting.slice(0, maxPinned));
+  const oldest = [...proposals].find(([, proposal]) => !pinned.has(proposal));
+  if (oldest !== undefined) proposals.delete(oldest[0]);
+}
+
+/** Returns the groups of different proposals for one sequence number in one view, in the order given. */
+function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly AcceptedProposal[])[] {
+  const slots = new Map<string, readonly AcceptedProposal[]>();
+  for (const proposal of proposals) {
+    const slot = `${proposal.epoch}/${proposal.sequence}`;
+    slots.set(slot, [...(slots.get(slot) ?? []), proposal]);
+  }
+  return [...slots.values()].filter(({ length }) => length > 1);
+}
+
+/** Returns the commands of a proposal as text: none for the null request, and null if the proposal is unknown. */
+export function commandsOfProposal(
+  proposals: AcceptedProposals,
+  epoch: Epoch,
+  sequence: number,
+  digest: string,
+): readonly string[] | null {
+  // A proposal holds only the first digits of its digest.
+  const found = [...proposals.values()].find(
+    (each) => each.epoch === epoch && each.sequence === sequence && digest.startsWith(each.digest),
+  );
+  return found?.commands.map(({ text }) => text) ?? null;
+}
+
+/** The first command that node `to` received from the primary, or null if it has received none. */
+export type ReceivedProposal = { readonly to: NodeId; readonly command: SubmittedCommand | null };
+
+/**
+ * Returns two nodes that received conflicting proposals from the leader in this epoch, starting at the first
+ * sequence number with a conflict. Returns null if there is no conflict.
+ */
+export function findEquivocation(
+  proposals: AcceptedProposals,
+  epoch: Epoch,
+  leader: NodeId,
+): readonly [ReceivedProposal, ReceivedProposal] | null {
+  const ofEpoch = [...proposals.values()].filter((proposal) => proposal.epoch === epoch);
+  const bySequence = ofEpoch.sort((a, b) => a.sequence - b.sequence);
+  for (const conflict of conflictsIn(bySequence)) {
+    const sequence = conflict[0]?.sequence ?? 0;
+    const [one, two] = conflict.flatMap(
+      ({ acceptedBy }) => [...acceptedBy].find((node) => node !== leader) ?? [],
+    );
+    if (one === undefined || two === undefined) continue;
+    const firstReceivedBy = (to: NodeId): ReceivedProposal => {
+      const received = bySequence.filter((each) => each.sequence >= sequence && each.acceptedBy.has(to));
+      return { to, command: received.flatMap(({ commands }) => commands)[0] ?? null };
+    };
+    const [first, second] = [firstReceivedBy(one), firstReceivedBy(two)];
+    if (first.command === null && second.command === null) continue;
+    if (first.command !== null && second.command !== null && isSameRequest(first.command, second.command))
+      continue;
+    // List the node that received a command first.
+    return first.command === null ? [second, first] : [first, second];
+  }
+  return null;
+}

@@ -1,0 +1,109 @@
+import { type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
+import {
+  faultKinds,
+  findSimulatedProtocol,
+  runSeed,
+  type SeedOptions,
+  simulatedRun,
+} from '@quorate/shared/sim';
+import type { MessageId, TraceEvent } from '@quorate/shared/trace';
+import { emptyNarration } from '../empty-narration.js';
+import type { QuorumConfig } from '../headline.js';
+import { applyNodeDown, applyTraceEvent, type Narration } from '../narration.js';
+import type { EventTime } from '../timeline-events.js';
+
+/** The actual state of every simulated node at one time. A node that was down maps to null. */
+export type ActualNodeStates = {
+  readonly atMs: number;
+  readonly nodes: ReadonlyMap<NodeId, Observation | null>;
+};
+
+/**
+ * The narration at one step of a simulation. `recent` holds the actual node states now and shortly before.
+ */
+export type NarrationSample = {
+  readonly seed: number;
+  readonly narration: Narration;
+  readonly when: EventTime;
+  readonly voters: QuorumConfig['voters'];
+  readonly recent: readonly ActualNodeStates[];
+  /** The messages in flight, with the times at which they were sent. */
+  readonly inFlight: ReadonlyMap<MessageId, number>;
+};
+
+type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
+
+/**
+ * Tolerance for late reports, in ms. A node reports its state after its step ends, and other nodes may step
+ * in between.
+ */
+const lagMs = 1;
+/** A class watches twenty times slower than real time, which produces more headlines per simulated second. */
+const timeScale = 1 / 20;
+/**
+ * Trace events about the network. They do not change the narration, because nodes report state changes
+ * separately.
+ */
+const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
+  'sent',
+  'arrived',
+  'delivered',
+  'lost',
+  'touched',
+  'peer',
+]);
+/**
+ * A message in flight for longer than this many ms of cluster time counts as lost, even on congested links.
+ */
+const maxFlightMs = 5_000;
+/** Faults that are excluded because an affected node cannot report its state promptly and accurately. */
+const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'liars']);
+const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
+
+/**
+ * Simulates seeds 1 to `seeds` with faults, and after each step calls `check` with the narration and the
+ * actual node states.
+ */
+export function narrateSeeds(
+  name: string,
+  seeds: number,
+  check: (sample: NarrationSample) => void,
+  steps = 2_000,
+): void {
+  const protocol = findSimulatedProtocol(name);
+  if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
+  for (let seed = 1; seed <= seeds; seed++) {
+    let narration: Narration = emptyNarration;
+    let recent: readonly ActualNodeStates[] = [];
+    const sentAtMs = new Map<MessageId, number>();
+    const onTrace = (events: readonly TraceEvent[], world: World): void => {
+      const atMs = world.scheduler.nowMs;
+      for (const event of events) {
+        if (event.type === 'sent') sentAtMs.set(event.message, atMs);
+        else if (event.type === 'delivered' || event.type === 'lost') sentAtMs.delete(event.message);
+      }
+      if (events.every(({ type }) => networkEventTypes.has(type))) return;
+      const when = { atMs, seenMs: atMs / timeScale };
+      const nodes = statesOf(world);
+      for (const event of events) narration = applyTraceEvent(narration, event, when);
+      for (const [id, state] of nodes) if (state === null) narration = applyNodeDown(narration, id, when);
+      recent = [...recent.filter((truth) => truth.atMs >= atMs - lagMs), { atMs, nodes }];
+      for (const [message, sentMs] of sentAtMs) {
+        if (atMs - sentMs <= maxFlightMs) break;
+        sentAtMs.delete(message);
+      }
+      check({ seed, narration, when, voters: world.nodes.map(({ id }) => id), recent, inFlight: sentAtMs });
+    };
+    runSeed({ protocol, nodes: 5, seed, steps, faults, onTrace });
+  }
+}
+
+/** Returns each node's actual state. A node counts as down until it has opened its disk. */
+function statesOf(world: World): ActualNodeStates['nodes'] {
+  return new Map(
+    world.nodes.map(({ id, runtime }) => {
+      const isRunning = runtime?.run(simulatedRun)?.instance(serverInstance)?.running === true;
+      return [id, isRunning ? world.observed(id) : null];
+    }),
+  );
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { appendTimelineEvent, type TimelineEvent } from './timeline-events.js';
+
+const crash = (node: string, seenMs: number): TimelineEvent => ({
+  kind: 'crashed',
+  nodes: [node],
+  leader: node === 'n2' ? node : null,
+  atMs: seenMs / 20,
+  seenMs,
+});
+const mergedCrashes = (...crashes: readonly TimelineEvent[]): unknown =>
+  crashes
+    .reduce<readonly TimelineEvent[]>(appendTimelineEvent, [])
+    .map((each) => each.kind === 'crashed' && [each.nodes.join(' '), each.leader]);
+
+test('merges simultaneous crashes into one event regardless of the order in which they are reported', () => {
+  const all = [['n1 n2 n3', 'n2']];
+  expect(mergedCrashes(crash('n1', 0), crash('n2', 100), crash('n3', 150))).toEqual(all);
+  expect(mergedCrashes(crash('n3', 0), crash('n2', 20), crash('n1', 90))).toEqual(all);
+  expect(mergedCrashes(crash('n3', 0), crash('n1', 5_000))).toEqual([
+    ['n3', null],
+    ['n1', null],
+  ]);
+});

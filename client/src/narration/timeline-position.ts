@@ -1,0 +1,64 @@
+import type { TimelineEvent } from './timeline-events.js';
+
+/**
+ * Trace events that follow a timeline event within this many ms of cluster time are displayed together with
+ * it.
+ */
+export const eventToleranceMs = 0.5;
+
+/*
+ * The timeline spaces events evenly, regardless of the time between them. Position 0 is the first event, and
+ * the position after the last event is the present.
+ */
+
+/** Converts a cluster time to a timeline position, interpolating linearly between events. */
+export function timelinePositionAt(events: readonly TimelineEvent[], atMs: number, nowMs: number): number {
+  const i = events.findLastIndex((event) => event.atMs <= atMs);
+  if (i < 0) return 0;
+  const from = events[i]?.atMs ?? 0;
+  const to = events[i + 1]?.atMs ?? nowMs;
+  return i + Math.min(1, (atMs - from) / Math.max(1, to - from));
+}
+
+/** Converts a timeline position to a cluster time. */
+export function timeAtPosition(events: readonly TimelineEvent[], position: number, nowMs: number): number {
+  const i = Math.min(Math.floor(position), events.length - 1);
+  const from = (events[i]?.atMs ?? 0) + eventToleranceMs;
+  const to = events[i + 1]?.atMs ?? nowMs;
+  return from + Math.max(0, to - from) * (position - i);
+}
+
+/**
+ * Returns the index of the timeline event before the displayed time, or null if there is none. `atMs` is the
+ * displayed time, or null for the present.
+ */
+export function previousEventIndex(events: readonly TimelineEvent[], atMs: number | null): number | null {
+  const i =
+    atMs === null
+      ? events.length - 1
+      : events.findLastIndex((event) => event.atMs < atMs - 2 * eventToleranceMs);
+  return i < 0 ? null : i;
+}
+
+/**
+ * Returns the range of cluster time that led up to a timeline event, and the real time in which to replay it.
+ * The replay runs at half the original speed and lasts between 4 and 15 seconds.
+ */
+export function replayRangeOf(
+  events: readonly TimelineEvent[],
+  index: number,
+  timeScale: number,
+): ReplayRange | null {
+  const event = events[index];
+  if (event === undefined) return null;
+  const longestMs = (maxReplayMs / 2) * timeScale;
+  const before = events.slice(0, index).findLast(({ atMs }) => atMs < event.atMs)?.atMs ?? 0;
+  const fromMs = Math.max(before, event.atMs - longestMs);
+  const toMs = event.atMs + eventToleranceMs;
+  return { fromMs, toMs, durationMs: Math.max(minReplayMs, ((toMs - fromMs) / timeScale) * 2) };
+}
+
+export type ReplayRange = { readonly fromMs: number; readonly toMs: number; readonly durationMs: number };
+
+const minReplayMs = 4_000;
+const maxReplayMs = 15_000;

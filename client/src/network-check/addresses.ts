@@ -1,0 +1,39 @@
+/** The addresses that phones use to join a network check. */
+export type CheckAddresses = {
+  /** URL of the check page, without a query string. */
+  readonly page: URL;
+  /** URL of the signaling server. */
+  readonly server: URL;
+  /** Other addresses of the server's machine, which may be on other networks. */
+  readonly others: readonly string[];
+  /**
+   * Whether the server is addressed by IP or loopback, which suggests that it runs on the teacher's laptop.
+   */
+  readonly isLaptop: boolean;
+};
+
+/** Whether a URL has a loopback or wildcard host, so that it does not work from other machines. */
+export function isLoopback({ hostname }: URL): boolean {
+  return /^((.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname);
+}
+
+/**
+ * Returns the page and server URLs to give to phones. If the server's URL is a loopback address, its first
+ * LAN address is used instead.
+ */
+export function resolveCheckAddresses(
+  pageUrl: string,
+  serverUrl: string,
+  lanAddresses: readonly string[],
+): CheckAddresses {
+  const page = new URL(pageUrl);
+  const server = new URL(serverUrl);
+  const [first, ...others] = isLoopback(server) ? lanAddresses : [];
+  return {
+    // A LAN address bypasses any proxy, and so the proxy's path prefix.
+    page: first === undefined ? new URL(page.pathname, page.origin) : new URL('check/', first),
+    server: new URL(first ?? server),
+    others: others.map((address) => new URL(address).hostname),
+    isLaptop: isLoopback(server) || /^[\d.]+$/.test(server.hostname),
+  };
+}

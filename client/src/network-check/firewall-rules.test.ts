@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { resolveCheckAddresses } from './addresses.js';
+import { type FirewallRule, requiredFirewallRules } from './firewall-rules.js';
+
+const lan = ['http://192.168.1.20:3000', 'http://10.8.0.2:3000'];
+const lines = (rules: readonly FirewallRule[]) =>
+  rules.map(({ purpose, to, ports }) => `${purpose} ${to} ${ports}`);
+
+it('replaces localhost with the laptop’s LAN address and lists the required ports', () => {
+  const addresses = resolveCheckAddresses(
+    'http://localhost:3000/check/?host=1',
+    'http://localhost:3000',
+    lan,
+  );
+  expect(addresses.page.href).toBe('http://192.168.1.20:3000/check/');
+  expect(addresses).toMatchObject({ others: ['10.8.0.2'], isLaptop: true });
+  expect(lines(requiredFirewallRules(addresses, [{ urls: 'stun:192.168.1.20:3000' }]))).toEqual([
+    'server 192.168.1.20 TCP 3000',
+    'direct null UDP 1024–65535',
+    'stun 192.168.1.20 UDP 3000',
+    'mdns 224.0.0.251 UDP 5353',
+  ]);
+});
+
+it('keeps a server’s hostname, and lists a separately hosted page and each TURN host once', () => {
+  const addresses = resolveCheckAddresses(
+    'https://school.example/quorate/check/',
+    'https://signal.example:8443',
+    lan,
+  );
+  expect(addresses.page.href).toBe('https://school.example/quorate/check/');
+  expect(addresses).toMatchObject({ others: [], isLaptop: false });
+  const iceServers = [
+    {
+      urls: [
+        'turn:turn.example',
+        'turn:turn.example:443?transport=tcp',
+        'turns:turn.example:443?transport=tcp',
+      ],
+    },
+    { urls: ['turn:turn.example:3478?transport=udp', 'turns:[2001:db8::1]'] },
+  ];
+  expect(lines(requiredFirewallRules(addresses, iceServers))).toEqual([
+    'server signal.example TCP 8443',
+    'page school.example TCP 443',
+    'direct null UDP 1024–65535',
+    'mdns 224.0.0.251 UDP 5353',
+    'turn turn.example UDP 3478,TCP 443,TCP 443 (TLS)',
+    'turn [2001:db8::1] TCP 5349 (TLS)',
+  ]);
+});
+
+it('keeps a proxy’s path prefix, except in a LAN address, which bypasses the proxy', () => {
+  const [page, server] = ['http://localhost:8080/quorate/check/', 'http://localhost:8080/quorate/'];
+  expect(resolveCheckAddresses(page, server, []).page.href).toBe(page);
+  expect(resolveCheckAddresses(page, server, lan).page.href).toBe('http://192.168.1.20:3000/check/');
+});

@@ -1,0 +1,67 @@
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { IceServer } from '@quorate/shared/wire';
+import type { SignalingClient } from '../mesh/index.js';
+import type { CheckAddresses } from './addresses.js';
+import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
+import { LinkProber } from './link-probes.js';
+import { checkMemberNames } from './members.js';
+import { CheckChannel } from './messages.js';
+import { PhoneList } from './phone-list.js';
+import { echoRelayPackets } from './relay-probe.js';
+
+/** A running network check that phones can join. */
+export type OpenCheckSession = {
+  readonly code: string;
+  readonly addresses: CheckAddresses;
+  readonly iceServers: readonly IceServer[];
+  readonly hasRelay: boolean;
+};
+
+/**
+ * The host's side of the network check. It opens a dedicated room, acts as the peer for each phone's probes,
+ * and collects the phones' reports.
+ */
+export class HostNetworkCheck {
+  readonly #list = new PhoneList();
+  readonly phones = this.#list.phones;
+  readonly opened = signal<OpenCheckSession | null>(null);
+  readonly error = signal<NetworkCheckError | null>(null);
+
+  /** `found` resolves once `signaling` has been given the server's URL. */
+  constructor(signaling: SignalingClient, nodeId: string, found: Promise<ReadonlySignal<CheckAddresses>>) {
+    const messages = new CheckChannel(signaling);
+    new LinkProber(messages, () => signaling.iceServers);
+    echoRelayPackets(signaling.packets(nodeId));
+    messages.on((from, asked, message) => {
+      if (message.kind !== 'report') return;
+      const number = this.#list.recordReport(from, message);
+      const neighbour = this.#list.neighbourOf(from);
+      messages.send(from, asked, { kind: 'noted', nowMs: Date.now(), number, neighbour });
+    });
+    signaling.onMembers((members) => this.#list.setMembers(members.map((member) => member.nodeId)));
+    this.#open(signaling, nodeId, found).catch((cause: unknown) => {
+      this.error.value = toNetworkCheckError(cause);
+    });
+  }
+
+  async #open(
+    signaling: SignalingClient,
+    nodeId: string,
+    found: Promise<ReadonlySignal<CheckAddresses>>,
+  ): Promise<void> {
+    const addresses = await found;
+    const { code } = await signaling.open(checkMemberNames.host, nodeId);
+    const follow = (): void => {
+      this.error.value = signaling.state === 'online' ? null : 'no-server';
+      // A restarted server may have different options.
+      this.opened.value = {
+        code,
+        addresses: addresses.value,
+        iceServers: signaling.iceServers,
+        hasRelay: signaling.hasRelay,
+      };
+    };
+    signaling.onState(follow);
+    effect(follow);
+  }
+}

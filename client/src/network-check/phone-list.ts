@@ -1,0 +1,66 @@
+import { signal } from '@preact/signals';
+import { signalingLimits } from '@quorate/shared/wire';
+import type { PartialCheckResults } from './findings.js';
+import type { PhoneReport } from './messages.js';
+
+/** One row in the host's list of phones. The browser and results are self-reported by the phone. */
+export type PhoneStatus = {
+  readonly number: number;
+  /** The browser and device type, such as `Chrome/phone`. */
+  readonly browser: string;
+  readonly found: PartialCheckResults;
+  /** Whether the phone's page is currently connected. */
+  readonly isHere: boolean;
+};
+
+type Entry = PhoneStatus & { readonly member: string };
+
+/** The host's list of phone reports. A phone's row stays after it leaves and is reused when it returns. */
+export class PhoneList {
+  readonly phones = signal<readonly PhoneStatus[]>([]);
+  /** The rows, keyed by device id. */
+  readonly #entries = new Map<string, Entry>();
+
+  /**
+   * Records a report and returns the phone's number. Returns null if the list is full or the member has
+   * already reported for another device.
+   */
+  recordReport(member: string, { device, browser, found }: PhoneReport): number | null {
+    const known = this.#entries.get(device);
+    if (known === undefined && this.#entries.size >= signalingLimits.maxMembers) return null;
+    for (const [other, entry] of this.#entries) if (entry.member === member && other !== device) return null;
+    const number = known?.number ?? this.#entries.size + 1;
+    // Merge the results, so that an interrupted second check keeps those of the first.
+    this.#entries.set(device, {
+      number,
+      browser,
+      found: { ...known?.found, ...found },
+      isHere: true,
+      member,
+    });
+    this.#publish();
+    return number;
+  }
+
+  setMembers(members: readonly string[]): void {
+    for (const [device, entry] of this.#entries)
+      this.#entries.set(device, { ...entry, isHere: members.includes(entry.member) });
+    this.#publish();
+  }
+
+  /**
+   * Returns the newest other connected phone whose direct link to the host did not fail, or null if there is
+   * none. A probe to that phone tests only the network between the two.
+   */
+  neighbourOf(member: string): string | null {
+    const fits = ({ isHere, found }: Entry) =>
+      isHere && (found.direct === 'ok' || found.direct === 'untried');
+    return (
+      [...this.#entries.values()].findLast((entry) => entry.member !== member && fits(entry))?.member ?? null
+    );
+  }
+
+  #publish(): void {
+    this.phones.value = [...this.#entries.values()];
+  }
+}

@@ -1,0 +1,38 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { acquireIdentityLock } from './identity-lock.js';
+
+vi.mock('./lease.js', () => ({ nextGeneration: async () => 2 }));
+vi.mock('./holder-ping.js', () => ({ answerFor: () => () => undefined, askWhoHolds: () => () => undefined }));
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  return () => {
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+  };
+});
+
+/** Stubs a lock manager that takes `delayMs` to process each request for the name. */
+function stubLocks(delayMs: number, { isFree }: { readonly isFree: boolean }): void {
+  const delay = () => new Promise((resolve) => setTimeout(resolve, delayMs));
+  const request = async (name: string, _options: unknown, granted: () => Promise<void>) => {
+    if (!name.endsWith('/kim')) return true;
+    await delay();
+    return isFree ? granted() : new Promise(() => undefined);
+  };
+  vi.stubGlobal('navigator', { locks: { request, query: delay } });
+}
+
+test('a reloaded tab keeps its name when a slow browser takes long to grant the free lock', async () => {
+  stubLocks(20_000, { isFree: true });
+  const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await hold).toMatchObject({ generation: 2 });
+});
+
+test('the name counts as taken while a frozen tab holds its lock', async () => {
+  stubLocks(1, { isFree: false });
+  const hold = acquireIdentityLock({ room: 'room', name: 'kim' });
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(await hold).toBeNull();
+});

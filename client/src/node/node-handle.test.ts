@@ -1,0 +1,266 @@
+import type { ControlAction } from '@quorate/shared/core';
+import { describe, expect, test } from 'vitest';
+import { VirtualClock } from '../mesh/virtual-network.js';
+import {
+  type InputsOutcome,
+  maxPublicKeys,
+  NodeHandle,
+  type RequestOutcome,
+  type WorkerEvents,
+} from './node-handle.js';
+import { virtualKeys } from './virtual-ports.js';
+import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
+
+/** A fake worker that only records the messages posted to it. */
+type IdleWorker = {
+  readonly posted: ToWorkerMessage[];
+  readonly emit: (message: FromWorkerMessage) => void;
+  isTerminated: boolean;
+};
+
+function idleWorker({ onMessage }: WorkerEvents): IdleWorker {
+  return { posted: [], emit: onMessage, isTerminated: false };
+}
+
+/** Creates a `NodeHandle` with fake workers and records the links that they request. */
+function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefined, generation = 1) {
+  const workers: IdleWorker[] = [];
+  const wanted = new Set<string>();
+  const time = new VirtualClock();
+  const nodeHandle: NodeHandle = new NodeHandle({
+    self: 'n1',
+    room: 'room',
+    keys: virtualKeys('n1'),
+    fence: { generation },
+    isReturning: false,
+    listener: {
+      onFrames: () => undefined,
+      onWantLink: (peer, owner, isWanted) => {
+        if (isWanted) wanted.add(`${owner} ${peer}`);
+        else wanted.delete(`${owner} ${peer}`);
+      },
+      onMilestoneReached: () => undefined,
+      onTrace: () => undefined,
+      onHeadlines: () => undefined,
+      onCrash: () => onCrash(nodeHandle),
+      onViolation: () => undefined,
+    },
+    createWorker: (events) => {
+      const worker = idleWorker(events);
+      workers.push(worker);
+      return {
+        post: (message) => worker.posted.push(message),
+        terminate: () => {
+          worker.isTerminated = true;
+        },
+      };
+    },
+    scheduler: time,
+    random: () => 0.5,
+  });
+  const worker = (): IdleWorker => {
+    const newest = workers.at(-1);
+    if (newest === undefined) throw new Error('there is no worker');
+    return newest;
+  };
+  return { nodeHandle, worker, wanted, time };
+}
+
+describe('NodeHandle requests', () => {
+  const operation = new Uint8Array(1);
+  const request = (nodeHandle: NodeHandle): RequestOutcome[] => {
+    const outcomes: RequestOutcome[] = [];
+    nodeHandle.request('r', 'read', operation, (outcome) => outcomes.push(outcome));
+    return outcomes;
+  };
+  const requests = ({ posted }: IdleWorker): readonly WorkerRequest[] =>
+    posted.flatMap((message) => (message.type === 'requests' ? message.requests : []));
+
+  test('rejects requests beyond the limit with busy and does not send them to the worker', () => {
+    const { nodeHandle, worker, time } = createIdleNode();
+    const answers = Array.from({ length: 4_096 }, () => request(nodeHandle));
+    const busy = { ok: false, error: 'busy' };
+    expect(request(nodeHandle)).toEqual([busy]);
+    const action: ControlAction = { kind: 'transferLeadership', to: 'n2' };
+    const refused: RequestOutcome[] = [];
+    nodeHandle.control('r', action, (outcome) => refused.push(outcome));
+    expect(refused).toEqual([busy]);
+    time.run();
+    expect(requests(worker())).toHaveLength(4_096);
+    const answer = { ok: true, result: operation } as const;
+    worker().emit({ type: 'answers', answers: [{ id: 1, answer }] });
+    expect(answers[0]).toEqual([answer]);
+    // One request has completed, so one more is accepted.
+    const next = request(nodeHandle);
+    time.run();
+    expect(requests(worker())).toHaveLength(4_097);
+    nodeHandle.crash('the test is over');
+    expect([next, answers[0], answers[1]]).toEqual([['crashed'], [answer], ['crashed']]);
+  });
+
+  test('fails pending requests after reporting a crash, so that a callback can restart the node and retry', () => {
+    const order: string[] = [];
+    const { nodeHandle, worker, time } = createIdleNode(() => order.push('crashed'));
+    nodeHandle.request('r', 'read', operation, () => {
+      order.push('answered');
+      nodeHandle.restart();
+      request(nodeHandle);
+    });
+    nodeHandle.crash('by button');
+    expect(order).toEqual(['crashed', 'answered']);
+    time.run();
+    expect(nodeHandle.alive).toBe(true);
+    expect(requests(worker())).toHaveLength(1);
+  });
+});
+
+test('increases the incarnation number on every restart and reload, regardless of the system clock', () => {
+  const { nodeHandle, worker, time } = createIdleNode();
+  time.advance(600_000);
+  const incarnationOf = ({ posted }: IdleWorker): number =>
+    posted.find((message) => message.type === 'open')?.incarnation ?? Number.NaN;
+  const first = incarnationOf(worker());
+  nodeHandle.crash('by button');
+  nodeHandle.restart();
+  const second = incarnationOf(worker());
+  expect(second).toBeGreaterThan(first);
+  // Reload the page with a clock that is ten minutes behind.
+  expect(incarnationOf(createIdleNode(undefined, 2).worker())).toBeGreaterThan(second);
+});
+
+test('calls back once when the disk opens or the worker ends', () => {
+  const { nodeHandle, worker } = createIdleNode();
+  const observed: string[] = [];
+  nodeHandle.whenOpened(() => observed.push('first'));
+  expect(observed).toEqual([]);
+  worker().emit({ type: 'opened' });
+  nodeHandle.whenOpened(() => observed.push('second'));
+  expect(observed).toEqual(['first', 'second']);
+  const other = createIdleNode();
+  other.nodeHandle.whenOpened(() => observed.push('third'));
+  other.nodeHandle.crash('its disk is gone');
+  expect(observed).toEqual(['first', 'second', 'third']);
+});
+
+describe('fetching recorded inputs', () => {
+  const recording = { state: {}, events: [], end: {} };
+
+  const request = (nodeHandle: NodeHandle, instance: string): InputsOutcome[] => {
+    const outcomes: InputsOutcome[] = [];
+    nodeHandle.inputs('run1', instance, (outcome) => outcomes.push(outcome));
+    return outcomes;
+  };
+
+  test('routes each reply from the worker to the matching caller', () => {
+    const { nodeHandle, worker } = createIdleNode();
+    const [first, second] = [request(nodeHandle, 'server'), request(nodeHandle, 'client')];
+    const requests = worker().posted.filter((message) => message.type === 'inputs');
+    expect(requests).toMatchObject([{ instance: 'server' }, { instance: 'client' }]);
+    const [one, two] = requests.map(({ id }) => id);
+    worker().emit({ type: 'inputs', id: two ?? 0, recording: null });
+    worker().emit({ type: 'inputs', id: one ?? 0, recording });
+    expect([first, second]).toEqual([[recording], [null]]);
+  });
+
+  test('fails pending and later requests with crashed after a crash', () => {
+    const { nodeHandle } = createIdleNode();
+    const requests = request(nodeHandle, 'server');
+    nodeHandle.crash('by button');
+    expect([requests, request(nodeHandle, 'server')]).toEqual([['crashed'], ['crashed']]);
+  });
+});
+
+describe('links requested by the worker', () => {
+  test("releases the worker's links when it crashes", () => {
+    const { nodeHandle, worker, wanted } = createIdleNode();
+    worker().emit({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'p', owner: 'run1/detector', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: false });
+    expect([...wanted]).toEqual(['run1/server p', 'run1/detector p']);
+    nodeHandle.crash('by button');
+    expect(worker().isTerminated).toBe(true);
+    expect([...wanted]).toEqual([]);
+  });
+
+  test('ignores link requests from a previous worker', () => {
+    const { nodeHandle, worker, wanted } = createIdleNode();
+    const former = worker();
+    nodeHandle.crash('by button');
+    nodeHandle.restart();
+    former.emit({ type: 'wantLink', peer: 'p', owner: 'run1/server', wanted: true });
+    expect([...wanted]).toEqual([]);
+    worker().emit({ type: 'wantLink', peer: 'q', owner: 'run1/server', wanted: true });
+    expect([...wanted]).toEqual(['run1/server q']);
+  });
+});
+
+const run = {
+  run: 'run1',
+  protocol: 'pbft',
+  voters: ['n1'],
+  options: {},
+  instances: ['server'],
+  faults: [],
+  recoverFrom: null,
+};
+
+describe('the public key cache', () => {
+  const key = new Uint8Array(32);
+  /** Returns the nodes whose keys the worker holds after all messages posted to it. */
+  const known = ({ posted }: IdleWorker): readonly string[] => {
+    const nodes = new Set<string>();
+    for (const message of posted) {
+      if (message.type === 'publicKey') nodes.add(message.node);
+      if (message.type === 'forgetKey') nodes.delete(message.node);
+    }
+    return [...nodes];
+  };
+
+  test('drops the key of a forgotten tab unless it is a voter', () => {
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
+    for (const node of ['voter', 'guest']) nodeHandle.publicKey(node, key);
+    for (const node of ['voter', 'guest']) nodeHandle.forgetKey(node);
+    expect(known(worker())).toEqual(['voter']);
+    nodeHandle.crash('for a test');
+    nodeHandle.restart();
+    expect(known(worker())).toEqual(['voter']);
+  });
+
+  test('evicts unused keys when full and keeps those of voters and linked tabs', () => {
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
+    nodeHandle.peer('linked', true);
+    for (const node of ['voter', 'linked']) nodeHandle.publicKey(node, key);
+    for (let i = 0; i < 2 * maxPublicKeys; i++) nodeHandle.publicKey(`made-up-${i}`, key);
+    nodeHandle.publicKey('newcomer', key);
+    expect(known(worker())).toHaveLength(maxPublicKeys);
+    expect(known(worker())).toEqual(expect.arrayContaining(['voter', 'linked', 'newcomer']));
+  });
+});
+
+describe('Byzantine behaviour', () => {
+  const spec = { strategies: ['silent'], plan: 1, colluders: ['n1'] } as const;
+
+  test('is sent to every new worker before the run starts, until it is cleared or the run ends', () => {
+    const { nodeHandle, worker } = createIdleNode();
+    nodeHandle.joinRun(run);
+    nodeHandle.setByzantine('run1', spec);
+    const observed = (): unknown[] =>
+      worker()
+        .posted.filter(({ type }) => type === 'setByzantine' || type === 'run')
+        .map((message) => (message.type === 'setByzantine' ? message.spec : message.type));
+    const again = (): unknown[] => {
+      nodeHandle.crash('for a test');
+      nodeHandle.restart();
+      return observed();
+    };
+    expect(again()).toEqual([spec, 'run']);
+    nodeHandle.setByzantine('run1', null);
+    expect(again()).toEqual(['run']);
+    nodeHandle.setByzantine('run1', spec);
+    nodeHandle.endRun('run1');
+    expect(again()).toEqual([]);
+  });
+});

@@ -1,0 +1,492 @@
+import type { ControlAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultEntry } from '@quorate/shared/faults';
+import type {
+  InputRecording,
+  ManualStep,
+  Membership,
+  PauseCondition,
+  RequestResult,
+  StepError,
+} from '@quorate/shared/runtime';
+import type { WireErrorCode } from '@quorate/shared/wire';
+import type { Scheduler } from '../mesh/index.js';
+import type { StoredKeys } from './keys/index.js';
+import { WatchRegistry } from './watches.js';
+import type {
+  FromWorkerMessage,
+  NodeFailure,
+  OutgoingFrame,
+  RunConfig,
+  ToWorkerMessage,
+  WorkerRequest,
+} from './worker/messages.js';
+import type { TraceChunk } from './worker/trace-writer.js';
+
+/**
+ * Maximum number of pending requests, which matches the runtime's limit. Further requests fail with `busy`.
+ */
+const maxPendingRequests = 4_096;
+/** The range of incarnation numbers reserved for each page load. No page restarts its node this often. */
+const incarnationsPerPage = 1_000_000;
+/**
+ * Maximum number of cached public keys. This exceeds the size of a room's roster, and so the number of voters
+ * and linked tabs.
+ */
+export const maxPublicKeys = 1_024;
+const busy = { ok: false, error: 'busy' } as const;
+
+/** The page's interface to the Web Worker that runs a node. */
+export type WorkerPort = {
+  /** Posts a message to the worker. Objects in `transfer` are moved, so the page can no longer use them. */
+  post(message: ToWorkerMessage, transfer?: Transferable[]): void;
+  /** Terminates the worker immediately. */
+  terminate(): void;
+};
+
+/** Callbacks for a worker's events. None is called before the call that started the worker has returned. */
+export type WorkerEvents = {
+  onMessage(message: FromWorkerMessage): void;
+  onError(reason: string): void;
+};
+
+/** The result of a request, or `crashed` if the node's worker ended before it replied. */
+export type RequestOutcome = RequestResult | 'crashed';
+/** The result of a single step: null on success, otherwise the error. */
+export type StepOutcome = StepError | 'crashed' | null;
+/** The result of fetching an instance's recorded inputs. Null if the instance does not run on this node. */
+export type InputsOutcome = InputRecording | 'crashed' | null;
+
+export type NodeListener = {
+  onFrames(frames: readonly OutgoingFrame[]): void;
+  /** Called when the node requests or releases a link. `owner` identifies the run and protocol instance. */
+  onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
+  /** Called when the node has paused at the milestone that this run was asked to stop at. */
+  onMilestoneReached(run: RunId): void;
+  onTrace(chunk: TraceChunk): void;
+  onHeadlines(headlines: Extract<FromWorkerMessage, { type: 'headlines' }>): void;
+  /**
+   * Called when the worker has been terminated or has failed. The page keeps running and can report the
+   * crash.
+   */
+  onCrash(reason: string): void;
+  onViolation(from: NodeId, code: WireErrorCode, reason: string): void;
+};
+
+export type NodeHandleOptions = {
+  readonly self: NodeId;
+  readonly room: string;
+  readonly keys: StoredKeys;
+  readonly fence: Extract<ToWorkerMessage, { type: 'open' }>['fence'];
+  /** True if the node has run before, in which case its disk must already exist. */
+  readonly isReturning: boolean;
+  readonly listener: NodeListener;
+  readonly createWorker: (events: WorkerEvents) => WorkerPort;
+  readonly scheduler: Scheduler;
+  /** Returns a random number in [0, 1). */
+  readonly random: () => number;
+};
+
+type WantLink = Extract<FromWorkerMessage, { type: 'wantLink' }>;
+
+/**
+ * The page's handle on this tab's node, whose runtime lives in a Web Worker. Crashing the node terminates the
+ * worker, just as closing the tab would. Restarting it starts a new worker on the same disk. While there is
+ * no worker, requests fail immediately with `crashed`.
+ */
+export class NodeHandle {
+  readonly #options: NodeHandleOptions;
+  readonly #peers = new Set<NodeId>();
+  readonly #publicKeys = new Map<NodeId, Uint8Array>();
+  readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
+  readonly #pendingInputs = new Map<number, (outcome: InputsOutcome) => void>();
+  /**
+   * The links that the worker has requested. They are released when it crashes, since it cannot do that
+   * itself.
+   */
+  readonly #linkRequests = new Map<string, WantLink>();
+  #worker: WorkerPort | null = null;
+  #runs = new Map<RunId, RunConfig>();
+  /** The runs that have ended. The set is bounded because the room document lists only a few runs. */
+  readonly #ended = new Set<RunId>();
+  readonly #steps = new Map<number, (outcome: StepOutcome) => void>();
+  /** The watches that this tab's user has set on the stores of its runs. */
+  readonly watches = new WatchRegistry();
+  #setTimeScale = { pace: 1, paused: false };
+  #hasTraceReaders = false;
+  #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
+  #pausesAt: { readonly joinRun: RunId; readonly until: PauseCondition | null } | null = null;
+  /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
+  readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
+  #nextRequest = 1;
+  #requestBatch: WorkerRequest[] = [];
+  #hasDisk = false;
+  #failure: NodeFailure | null = null;
+  #openCallbacks: (() => void)[] = [];
+  #incarnation = 0;
+
+  constructor(options: NodeHandleOptions) {
+    this.#options = options;
+    this.#spawn();
+  }
+
+  get alive(): boolean {
+    return this.#worker !== null;
+  }
+
+  /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
+  get failure(): NodeFailure | null {
+    return this.#failure;
+  }
+
+  /** Calls `done` once the worker has opened its disk or has ended. */
+  whenOpened(done: () => void): void {
+    if (this.#worker === null || this.#hasDisk) done();
+    else this.#openCallbacks.push(done);
+  }
+
+  /**
+   * Joins a run, now and after each restart. If the node is already in the run, updates its faults and starts
+   * any missing instances.
+   */
+  joinRun(joinRun: RunConfig): void {
+    const current = this.#runs.get(joinRun.run);
+    this.#runs.set(joinRun.run, joinRun);
+    if (current === undefined) return this.#post({ type: 'run', joinRun });
+    if (joinRun.instances.some((name) => !current.instances.includes(name)))
+      this.#post({ type: 'extend', joinRun: joinRun.run, instances: joinRun.instances });
+    this.setFaults(joinRun.run, joinRun.faults);
+  }
+
+  /** Stops taking part in every run except the given one. */
+  leaveRunsExcept(joinRun: RunId | null): void {
+    for (const id of [...this.#runs.keys()]) {
+      if (id === joinRun) continue;
+      this.#runs.delete(id);
+      this.#post({ type: 'stop', joinRun: id });
+      this.watches.cancelRun(id);
+    }
+  }
+
+  /** Ends a run permanently and deletes its data from this node's disk. */
+  endRun(joinRun: RunId): void {
+    this.#runs.delete(joinRun);
+    this.#byzantineSpecs.delete(joinRun);
+    if (this.#ended.has(joinRun)) return;
+    this.#ended.add(joinRun);
+    this.#post({ type: 'end', joinRun });
+    this.watches.cancelRun(joinRun);
+  }
+
+  setFaults(joinRun: RunId, setFaults: readonly FaultEntry[]): void {
+    const current = this.#runs.get(joinRun);
+    if (current === undefined) return;
+    this.#runs.set(joinRun, { ...current, faults: setFaults });
+    this.#post({ type: 'faults', joinRun, faults: setFaults });
+  }
+
+  /**
+   * Sets this node's Byzantine behaviour in a run, now and after each restart. Null makes the node correct
+   * again.
+   */
+  setByzantine(joinRun: RunId, spec: ByzantineSpec | null): void {
+    if (spec === null) this.#byzantineSpecs.delete(joinRun);
+    else this.#byzantineSpecs.set(joinRun, spec);
+    this.#post({ type: 'setByzantine', joinRun, spec });
+  }
+
+  setTimeScale(setTimeScale: number, paused: boolean): void {
+    if (this.#setTimeScale.pace === setTimeScale && this.#setTimeScale.paused === paused) return;
+    this.#setTimeScale = { pace: setTimeScale, paused };
+    this.#post({ type: 'pace', pace: setTimeScale, paused });
+  }
+
+  /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
+  setAdministrators(nodes: readonly NodeId[] | null): void {
+    if (nodes?.join() === this.#administrators?.join()) return;
+    this.#administrators = nodes;
+    this.#post({ type: 'administrators', nodes });
+  }
+
+  /** Sets who takes part in a run, now and after each restart. The runtime authorises every incoming frame against it. */
+  setMembership(joinRun: RunId, membership: Membership): void {
+    this.#membership = { type: 'membership', joinRun, membership };
+    this.#post(this.#membership);
+  }
+
+  /**
+   * Makes the node pause itself at the given milestone; null cancels that. Call it before resuming the node.
+   */
+  pauseAt(joinRun: RunId, until: PauseCondition | null): void {
+    if (this.#pausesAt?.joinRun === joinRun && this.#pausesAt.until?.milestone === until?.milestone) return;
+    this.#pausesAt = { joinRun, until };
+    this.#post({ type: 'pauseAt', joinRun, until });
+  }
+
+  /** Executes a single step on the paused node. */
+  step(joinRun: RunId, step: ManualStep, done: (outcome: StepOutcome) => void): void {
+    if (this.#worker === null) return done('crashed');
+    const id = this.#nextRequest++;
+    this.#steps.set(id, done);
+    this.#post({ type: 'step', id, joinRun, step });
+  }
+
+  peer(peer: NodeId, up: boolean): void {
+    if (up) this.#peers.add(peer);
+    else this.#peers.delete(peer);
+    this.#post({ type: 'peer', peer, up });
+  }
+
+  /** Detaches the worker's data channel to a peer. Frames to and from that peer then go through the page. */
+  dropChannel(peer: NodeId): void {
+    this.#worker?.post({ type: 'channel', peer, channel: null });
+  }
+
+  /**
+   * Transfers a newly created data channel to the worker, for direct traffic with the peer's node. Returns
+   * false if there is no worker or the browser cannot transfer channels.
+   */
+  attachChannel(peer: NodeId, channel: RTCDataChannel): boolean {
+    try {
+      this.#worker?.post({ type: 'channel', peer, channel }, [channel]);
+      return this.#worker !== null;
+    } catch (error) {
+      if (!(error instanceof DOMException)) throw error;
+      channel.close();
+      return false;
+    }
+  }
+
+  /** Notifies the worker that an attempt to establish a link that it requested has failed. */
+  linkFailed(peer: NodeId): void {
+    this.#post({ type: 'linkFailed', peer });
+  }
+
+  /**
+   * Registers a tab's public key for verifying its signatures. Anyone can create tabs with new keys, so a
+   * full cache evicts a key that belongs to neither a voter nor a linked tab.
+   */
+  publicKey(node: NodeId, publicKey: Uint8Array): void {
+    if (this.#publicKeys.has(node)) return;
+    if (this.#publicKeys.size >= maxPublicKeys) {
+      const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
+      if (unused === undefined) return;
+      this.#dropKey(unused);
+    }
+    this.#publicKeys.set(node, publicKey);
+    this.#post({ type: 'publicKey', node, publicKey });
+  }
+
+  /**
+   * Drops the key of a tab that the room has forgotten. Voters' keys are kept, because certificates still
+   * contain their signatures.
+   */
+  forgetKey(node: NodeId): void {
+    if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
+  }
+
+  #isVoter(node: NodeId): boolean {
+    return [...this.#runs.values()].some(({ voters }) => voters.includes(node));
+  }
+
+  #dropKey(node: NodeId): void {
+    this.#publicKeys.delete(node);
+    this.#post({ type: 'forgetKey', node });
+  }
+
+  receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk = false): void {
+    this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
+  }
+
+  /**
+   * Sets whether this node's trace has a live reader. Without one, the worker sends the trace only
+   * occasionally.
+   */
+  setTraceLive(isRead: boolean): void {
+    if (this.#hasTraceReaders === isRead) return;
+    this.#hasTraceReaders = isRead;
+    this.#post({ type: 'read', isRead });
+  }
+
+  requestKeyframe(): void {
+    this.#post({ type: 'keyframe' });
+  }
+
+  /** Submits a write (`propose`) or a read to the cluster. */
+  request(
+    joinRun: RunId,
+    kind: 'propose' | 'read',
+    operation: Uint8Array,
+    done: (outcome: RequestOutcome) => void,
+  ): void {
+    const id = this.#registerRequest(done);
+    if (id === null) return;
+    if (this.#requestBatch.length === 0) this.#options.scheduler.soon(() => this.#postRequests());
+    this.#requestBatch.push({ id, run: joinRun, kind, operation });
+  }
+
+  /** Requests a membership change or a leadership transfer. */
+  control(joinRun: RunId, action: ControlAction, done: (outcome: RequestOutcome) => void): void {
+    const id = this.#registerRequest(done);
+    if (id !== null) this.#post({ type: 'control', id, joinRun, action });
+  }
+
+  /**
+   * Registers a callback and returns its request id. If the request cannot be accepted, calls `done` with the
+   * error and returns null.
+   */
+  #registerRequest(done: (outcome: RequestOutcome) => void): number | null {
+    const refusal =
+      this.#worker === null ? 'crashed' : this.#pending.size >= maxPendingRequests ? busy : null;
+    if (refusal !== null) {
+      done(refusal);
+      return null;
+    }
+    const id = this.#nextRequest++;
+    this.#pending.set(id, done);
+    return id;
+  }
+
+  /** Fetches a protocol instance's recorded inputs, as far back as they are retained. */
+  inputs(joinRun: RunId, instance: InstanceName, done: (outcome: InputsOutcome) => void): void {
+    if (this.#worker === null) return done('crashed');
+    const id = this.#nextRequest++;
+    this.#pendingInputs.set(id, done);
+    this.#post({ type: 'inputs', id, joinRun, instance });
+  }
+
+  /** Terminates the worker immediately. It sends nothing more, and any state that was not durable is lost. */
+  crash(reason: string): void {
+    if (this.#worker === null) return;
+    this.#worker.terminate();
+    this.#worker = null;
+    this.#requestBatch = [];
+    const waiting = [this.#pending, this.#pendingInputs, this.#steps].flatMap((asked) => {
+      const answers = [...asked.values()];
+      asked.clear();
+      return answers;
+    });
+    for (const request of [...this.#linkRequests.values()]) this.#wantLink({ ...request, wanted: false });
+    this.#options.listener.onCrash(reason);
+    // Run the callbacks last, because they may restart the node.
+    this.#notifyOpened();
+    for (const answer of waiting) answer('crashed');
+    this.watches.cancelAll();
+  }
+
+  /** Starts a new worker on the same disk, from which the protocol recovers. */
+  restart(): void {
+    if (this.#worker === null) this.#spawn();
+  }
+
+  /**
+   * Builds the worker's `open` message. The incarnation number increases on every reload and restart,
+   * independently of the system clock.
+   */
+  #createOpenMessage(): Extract<ToWorkerMessage, { type: 'open' }> {
+    const { self, room, keys, fence, isReturning, random } = this.#options;
+    const mustExist = isReturning || this.#hasDisk;
+    const seed = Math.floor(random() * 2 ** 32);
+    this.#incarnation = Math.max(this.#incarnation + 1, fence.generation * incarnationsPerPage);
+    return { type: 'open', self, room, incarnation: this.#incarnation, seed, keys, fence, mustExist };
+  }
+
+  #spawn(): void {
+    // Ignore late events from a previous worker.
+    const worker = this.#options.createWorker({
+      onMessage: (message) => {
+        if (this.#worker === worker) this.#onWorkerMessage(message);
+      },
+      onError: (reason) => {
+        if (this.#worker === worker) this.#fail({ reason, isDiskUnreadable: false });
+      },
+    });
+    this.#worker = worker;
+    this.#failure = null;
+    this.#post(this.#createOpenMessage());
+    this.#post({ type: 'pace', ...this.#setTimeScale });
+    this.#post({ type: 'read', isRead: this.#hasTraceReaders });
+    this.#post({ type: 'administrators', nodes: this.#administrators });
+    if (this.#membership !== null) this.#post(this.#membership);
+    for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
+    for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
+    for (const joinRun of this.#ended) this.#post({ type: 'end', joinRun });
+    // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
+    for (const [joinRun, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', joinRun, spec });
+    for (const joinRun of this.#runs.values()) this.#post({ type: 'run', joinRun });
+    if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
+  }
+
+  #fail(failure: NodeFailure): void {
+    this.#failure = failure;
+    this.crash(failure.reason);
+  }
+
+  #post(message: ToWorkerMessage): void {
+    this.#worker?.post(message);
+  }
+
+  /**
+   * Posts all requests from one event loop turn as one message. Separate messages would each cost the worker
+   * a turn.
+   */
+  #postRequests(): void {
+    if (this.#requestBatch.length > 0) this.#post({ type: 'requests', requests: this.#requestBatch });
+    this.#requestBatch = [];
+  }
+
+  #notifyOpened(): void {
+    const waiting = this.#openCallbacks;
+    this.#openCallbacks = [];
+    for (const done of waiting) done();
+  }
+
+  #wantLink(request: WantLink): void {
+    const { peer, owner, wanted } = request;
+    const key = `${owner} ${peer}`;
+    if (wanted) this.#linkRequests.set(key, request);
+    else this.#linkRequests.delete(key);
+    this.#options.listener.onWantLink(peer, owner, wanted);
+  }
+
+  #onWorkerMessage(message: FromWorkerMessage): void {
+    const { listener } = this.#options;
+    switch (message.type) {
+      case 'opened':
+        this.#hasDisk = true;
+        return this.#notifyOpened();
+      case 'frames':
+        return listener.onFrames(message.frames);
+      case 'wantLink':
+        return this.#wantLink(message);
+      case 'answers':
+        for (const { id, answer } of message.answers) popEntry(this.#pending, id)?.(answer);
+        return;
+      case 'notice':
+        return this.watches.handleNotice(message.run, message.notice);
+      case 'inputs':
+        return popEntry(this.#pendingInputs, message.id)?.(message.recording);
+      case 'stepped':
+        return popEntry(this.#steps, message.id)?.(message.error);
+      case 'reached':
+        // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
+        // as a duplicate.
+        this.setTimeScale(this.#setTimeScale.pace, true);
+        return listener.onMilestoneReached(message.run);
+      case 'trace':
+        return listener.onTrace(message.chunk);
+      case 'headlines':
+        return listener.onHeadlines(message);
+      case 'failed':
+        return this.#fail(message);
+      case 'violation':
+        return listener.onViolation(message.from, message.code, message.reason);
+    }
+  }
+}
+
+function popEntry<Value>(from: Map<number, Value>, id: number): Value | undefined {
+  const value = from.get(id);
+  from.delete(id);
+  return value;
+}

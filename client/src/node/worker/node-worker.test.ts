@@ -1,0 +1,93 @@
+import { instancesAt } from '@quorate/shared/core';
+import { DiskError } from '@quorate/shared/runtime';
+import { encodeEvents, encodeValue, nodeIdOf } from '@quorate/shared/wire';
+import { expect, test } from 'vitest';
+import { VirtualClock } from '../../mesh/virtual-network.js';
+import { createChannelPair } from '../testing/virtual-channel.js';
+import { VirtualDisks } from '../virtual-disks.js';
+import { virtualKeys, virtualSignatures, virtualWorkerClock } from '../virtual-ports.js';
+import { NodeWorker } from './node-worker.js';
+import * as registry from './registry.js';
+
+const protocol = registry.findProtocol('best-effort') ?? expect.fail('best-effort is not registered');
+
+/** Starts two workers that run best-effort broadcast. The `slow` worker takes 3 s to load the protocols. */
+function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
+  const clock = new VirtualClock();
+  const disks = new VirtualDisks();
+  const workers = new Map<string, NodeWorker>();
+  const create = (name: string, loadMs: number) => {
+    const keys = virtualKeys(name);
+    const self = nodeIdOf(keys.publicKey);
+    const delivered: string[] = [];
+    const worker = new NodeWorker({
+      post: (message) => {
+        if (message.type === 'failed' || message.type === 'violation') expect.fail(message.reason);
+        if (message.type !== 'frames') return;
+        for (const { to, frame } of message.frames)
+          clock.after(2, () => workers.get(to)?.receive({ type: 'frame', from: self, frame, isBulk: false }));
+      },
+      openDisk: (node, options, done) => {
+        const opened = disks.open(node, options, (afterMs, run) => clock.after(afterMs, run));
+        if (opened instanceof DiskError) throw opened;
+        clock.after(1, () => done(opened));
+      },
+      loadRegistry: (done) => clock.after(loadMs, () => done(registry)),
+      clock: virtualWorkerClock(clock),
+      wallMs: () => clock.now(),
+      signatures: virtualSignatures(clock),
+      encodeEvents: (events) => {
+        for (const event of events)
+          if (event.type === 'delivery' && event.origin !== self) delivered.push(event.preview);
+        return encodeEvents(events);
+      },
+    });
+    workers.set(self, worker);
+    const fence = { generation: 1 };
+    worker.receive({ type: 'open', self, room: 'r', incarnation: 1, seed: 1, keys, fence, mustExist: false });
+    let id = 0;
+    const broadcast = (text: string): void => {
+      id += 1;
+      const request = { id, run: 'run1', kind: 'propose', operation: encodeValue(text) } as const;
+      worker.receive({ type: 'requests', requests: [request] });
+    };
+    return { self, worker, delivered, broadcast };
+  };
+  const [slow, fast] = [create('ada', 3_000), create('ben', 0)];
+  const ends = createChannelPair(clock);
+  for (const [{ worker }, { self: peer }, channel] of [
+    [slow, fast, ends[0]],
+    [fast, slow, ends[1]],
+  ] as const) {
+    worker.receive({ type: 'peer', peer, up: true });
+    if (hasChannel) worker.receive({ type: 'channel', peer, channel });
+    channel.open();
+    const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
+    const instances = instancesAt(protocol, true);
+    worker.receive({ type: 'run', joinRun: { ...run, instances, faults: [], recoverFrom: null } });
+  }
+  return { clock, slow, fast };
+}
+
+test('a worker completes the channel handover while it loads the protocols', () => {
+  const { clock, slow, fast } = startPair({ hasChannel: true });
+  clock.advance(4_000);
+  fast.broadcast('pizza');
+  slow.broadcast('kimbap');
+  clock.advance(5_000);
+  expect(slow.delivered).toEqual([expect.stringContaining('pizza')]);
+  expect(fast.delivered).toEqual([expect.stringContaining('kimbap')]);
+});
+
+test.each([true, false])(
+  'messages sent while the protocols load are delivered in order afterwards (channel: %s)',
+  (hasChannel) => {
+    const { clock, slow, fast } = startPair({ hasChannel });
+    for (const text of ['pizza', 'bulgogi']) {
+      clock.advance(500);
+      fast.broadcast(text);
+    }
+    clock.advance(8_000);
+    expect(slow.delivered).toEqual([expect.stringContaining('pizza'), expect.stringContaining('bulgogi')]);
+  },
+);

@@ -1,0 +1,339 @@
+import { assert, type NodeId, serverInstance } from '@quorate/shared/core';
+import type { ByzantineSpec } from '@quorate/shared/faults';
+import {
+  type CreateRun,
+  type Disk,
+  DiskError,
+  type RunSpec,
+  Runtime,
+  type RuntimeOptions,
+  realTimeTraceOptions,
+  recoverRunUnsafely,
+} from '@quorate/shared/runtime';
+import { WireError } from '@quorate/shared/wire';
+import { NodeCrypto } from './crypto.js';
+import { EndedRuns } from './ended-runs.js';
+import type { RunConfig, ToWorkerMessage, WorkerRequest, WorkerResponse } from './messages.js';
+import { WorkerNetwork } from './page-network.js';
+import type { NodeWorkerPorts } from './ports.js';
+import { TraceReporter } from './trace-reporter.js';
+import { WorkerChannels } from './worker-channels.js';
+
+/** The trace flush interval in slow motion: about one batch per frame at 30 Hz, which looks smooth. */
+const slowTraceEveryMs = 33;
+/**
+ * Trace limits in slow motion, where every message should be visible. An hour of it costs less than a minute
+ * at full speed.
+ */
+const slowTraceLimits = {
+  eventsPerSecond: 1_000,
+  eventsBurst: 1_000,
+  bytesPerSecond: 256 * 1024,
+  bytesBurst: 256 * 1024,
+  maxMergedBatches: 1,
+};
+
+/**
+ * Limits on each instance's recorded inputs. At full speed they cover the last few seconds of a busy cluster,
+ * or a few minutes of a quiet one.
+ */
+const recordInputs = { maxEvents: 8_192, maxBytes: 8 * 1024 * 1024 } as const;
+
+type Open = Extract<ToWorkerMessage, { type: 'open' }>;
+type Frame = Extract<ToWorkerMessage, { type: 'frame' }>;
+/** Commands from the page, which are processed in order once the disk is open. */
+type PageCommand = Exclude<ToWorkerMessage, Open | Frame>;
+
+/** The worker's state, which exists once the disk is open. */
+type NodeState = {
+  readonly runtime: Runtime;
+  readonly disk: Disk;
+  readonly ended: EndedRuns;
+  readonly crypto: NodeCrypto;
+  readonly trace: TraceReporter;
+};
+
+/** Runs one node's runtime inside a Web Worker and executes the commands that its page sends. */
+export class NodeWorker {
+  readonly #ports: NodeWorkerPorts;
+  readonly #channels: WorkerChannels;
+  readonly #network: WorkerNetwork;
+  /**
+   * Commands queued until the disk is open or a run has been prepared. Null when commands can run
+   * immediately.
+   */
+  #queuedCommands: PageCommand[] | null = [];
+  #node: NodeState | null = null;
+  #newestRun: string | null = null;
+  #createRun: CreateRun | null = null;
+  /** This node's Byzantine behaviour in each run. The page sends it before the run starts. */
+  readonly #byzantineSpecs = new Map<string, ByzantineSpec>();
+  #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
+  #answers: WorkerResponse[] = [];
+
+  constructor(ports: NodeWorkerPorts) {
+    this.#ports = ports;
+    this.#channels = new WorkerChannels({
+      soon: (run) => ports.clock.soon(run),
+      schedule: (afterMs, run) => ports.clock.schedule(afterMs, run),
+      sendViaPage: (to, frame) => this.#network.sendViaPage(to, frame, 'protocol'),
+      // No frame can arrive on a channel before the disk is open.
+      onFrame: (from, frame) => this.#node?.runtime.receive(from, frame),
+      onViolation: (from, { message }) =>
+        ports.post({ type: 'violation', from, code: 'malformed', reason: message }),
+    });
+    this.#network = new WorkerNetwork(ports, this.#channels);
+  }
+
+  /** Handles a message from the page. */
+  receive(message: ToWorkerMessage): void {
+    if (message.type === 'open') this.#open(message);
+    else if (message.type === 'frame') this.#receiveFrame(message);
+    else this.#handle(message);
+  }
+
+  /** Reports a fatal error to the page, which then terminates the worker. */
+  fail(cause: unknown): void {
+    this.#node?.trace.flush();
+    const isDiskUnreadable =
+      this.#node === null &&
+      cause instanceof DiskError &&
+      cause.code !== 'held' &&
+      cause.code !== 'superseded';
+    this.#ports.post({ type: 'failed', reason: describeError(cause), isDiskUnreadable });
+  }
+
+  /**
+   * Frames are never queued, so that a busy cluster cannot fill the memory of a slow node. The runtime drops those of a run that has not
+   * started, and protocols retransmit them. The channels must see every frame even then, because one of them is the handover marker.
+   */
+  #receiveFrame({ from, frame, isBulk }: Frame): void {
+    if (isBulk) this.#node?.runtime.receive(from, frame);
+    else this.#channels.receiveViaPage(from, frame);
+  }
+
+  #handle(command: PageCommand): void {
+    if (this.#queuedCommands === null) this.#execute(command);
+    else this.#queuedCommands.push(command);
+  }
+
+  /** Runs the queued commands, until one of them makes the rest wait again. */
+  #drainQueue(): void {
+    const waiting = this.#queuedCommands ?? [];
+    this.#queuedCommands = null;
+    for (const command of waiting) this.#handle(command);
+  }
+
+  #open(message: Open): void {
+    const { self, fence, mustExist } = message;
+    this.#ports.openDisk(self, { fence, mustExist }, ({ disk }) => {
+      EndedRuns.load(
+        disk,
+        (error) => this.fail(error),
+        (ended) => {
+          const crypto = new NodeCrypto(message.keys, this.#ports);
+          const trace = new TraceReporter({
+            ...this.#ports,
+            incarnation: message.incarnation,
+            faultCounts: () => this.#faultCounts(),
+            decidedSummary: (run) => {
+              const { recentCommands = [], tally = [] } = this.#node?.runtime.run(run) ?? {};
+              return { decided: recentCommands, tally };
+            },
+          });
+          const runtime = new Runtime(this.#runtimeOptions(message, disk, crypto, trace));
+          this.#node = { runtime, disk, ended, crypto, trace };
+          this.#ports.post({ type: 'opened' });
+          this.#drainQueue();
+        },
+      );
+    });
+  }
+
+  #runtimeOptions(
+    { self, room, incarnation, seed }: Open,
+    disk: Disk,
+    crypto: NodeCrypto,
+    trace: TraceReporter,
+  ): RuntimeOptions {
+    const { post, clock, wallMs } = this.#ports;
+    return {
+      createRun: (spec, context) => {
+        assert(this.#createRun !== null, 'a run must not start before its protocol is loaded');
+        return this.#createRun(spec, context);
+      },
+      self,
+      room,
+      incarnation,
+      seed,
+      ports: { disk, network: this.#network, clock, crypto },
+      wallMs,
+      onTrace: (events) => trace.addEvents(events),
+      ...realTimeTraceOptions,
+      recordInputs,
+      onNotify: (run, notice) => {
+        // Send earlier replies first, so that the notice does not overtake them.
+        this.#postAnswers();
+        post({ type: 'notice', run, notice });
+      },
+      isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
+      membershipOf: (run) => (this.#membership?.joinRun === run ? this.#membership.membership : null),
+      onFailure: (reason, cause) => this.fail(new Error(`${reason}: ${cause.message}`)),
+      onViolation: (from, error) =>
+        post({
+          type: 'violation',
+          from,
+          code: error instanceof WireError ? error.code : 'malformed',
+          reason: error.message,
+        }),
+    };
+  }
+
+  /** Returns the newest run's fault counts. The faults of older runs ended with those runs. */
+  #faultCounts(): { readonly [fault: string]: number } {
+    return (
+      (this.#newestRun === null ? undefined : this.#node?.runtime.run(this.#newestRun)?.faultCounts()) ?? {}
+    );
+  }
+
+  /** Starts a run. Other commands are queued until it has started. */
+  #start(
+    { run, protocol, voters, options, instances, recoverFrom, faults }: RunConfig,
+    node: NodeState,
+  ): void {
+    const { runtime, disk, ended } = node;
+    if (ended.has(run)) return;
+    this.#newestRun = run;
+    this.#queuedCommands = [];
+    this.#ports.loadRegistry(({ findProtocol, createRun }) => {
+      const found = findProtocol(protocol);
+      this.#createRun = createRun;
+      if (found === null)
+        return this.fail(
+          new Error(`unknown protocol ${protocol}: this tab is older than the host's, so reload it`),
+        );
+      const spec: RunSpec = { run, protocol: found, voters, options: found.parseOptions(options), instances };
+      const begin = (): void => {
+        runtime.startRun(spec);
+        runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
+        runtime.setFaults(run, faults);
+        this.#drainQueue();
+      };
+      if (recoverFrom === null) return begin();
+      recoverRunUnsafely(
+        { disk, protocol: found, from: recoverFrom, to: run, self: runtime.self },
+        (error) => {
+          if (error === null) begin();
+          else this.fail(error);
+        },
+      );
+    });
+  }
+
+  #execute(message: PageCommand): void {
+    if (this.#node === null) return;
+    const { runtime, ended, crypto, trace } = this.#node;
+    const { post } = this.#ports;
+    switch (message.type) {
+      case 'run':
+        return this.#start(message.joinRun, this.#node);
+      case 'stop':
+        return runtime.stopRun(message.joinRun);
+      case 'end':
+        runtime.stopRun(message.joinRun);
+        this.#byzantineSpecs.delete(message.joinRun);
+        ended.add(message.joinRun);
+        return this.#deleteRunData(message.joinRun, this.#node);
+      case 'extend':
+        return runtime.extendRun(message.joinRun, message.instances);
+      case 'faults':
+        return runtime.setFaults(message.joinRun, message.faults);
+      case 'setByzantine':
+        if (message.spec === null) this.#byzantineSpecs.delete(message.joinRun);
+        else this.#byzantineSpecs.set(message.joinRun, message.spec);
+        return runtime.setByzantine(message.joinRun, message.spec);
+      case 'pace':
+        if (message.pace < 1) runtime.configureTrace(slowTraceEveryMs, slowTraceLimits);
+        else runtime.configureTrace(realTimeTraceOptions.traceEveryMs, realTimeTraceOptions.traceLimits);
+        return runtime.setTimeScale(message.pace, message.paused);
+      case 'administrators':
+        this.#administrators = message.nodes;
+        return;
+      case 'membership':
+        this.#membership = message;
+        runtime.run(message.joinRun)?.instance(serverInstance)?.membershipChanged();
+        return trace.refreshSummary();
+      case 'pauseAt': {
+        const { joinRun, until } = message;
+        return runtime.pauseAt(joinRun, until, () => post({ type: 'reached', run: joinRun }));
+      }
+      case 'step': {
+        const { id, joinRun, step } = message;
+        return post({ type: 'stepped', id, error: runtime.step(joinRun, step) });
+      }
+      case 'peer':
+        this.#network.peer(message.peer, message.up);
+        return message.up ? runtime.peerUp(message.peer) : runtime.peerDown(message.peer);
+      case 'channel':
+        if (message.channel === null) return this.#channels.drop(message.peer);
+        return this.#channels.attachChannel(message.peer, message.channel);
+      case 'linkFailed':
+        return this.#network.linkFailed(message.peer);
+      case 'publicKey':
+        crypto.addKey(message.node, message.publicKey);
+        return;
+      case 'forgetKey':
+        crypto.removeKey(message.node);
+        return;
+      case 'requests':
+        for (const request of message.requests) this.#submitRequest(runtime, request);
+        return;
+      case 'control':
+        runtime.control(message.joinRun, message.action, (answer) => this.#answerLater(message.id, answer));
+        return;
+      case 'keyframe':
+        return runtime.emitKeyframes();
+      case 'read':
+        return trace.setLive(message.isRead);
+      case 'inputs': {
+        const { id, joinRun, instance } = message;
+        return post({ type: 'inputs', id, recording: runtime.inputs(joinRun, instance) });
+      }
+    }
+  }
+
+  /** Deletes an ended run's data from disk. Otherwise it would be read again on every start. */
+  #deleteRunData(run: string, { disk }: NodeState): void {
+    const failed = (error: Error | null): void => {
+      if (error !== null) this.fail(error);
+    };
+    disk.list((error, areas) => {
+      failed(error);
+      for (const area of areas) if (area.startsWith(`${run}/`)) disk.remove(area, failed);
+    });
+  }
+
+  #submitRequest(runtime: Runtime, { id, run, kind, operation }: WorkerRequest): void {
+    runtime.request(run, kind, operation, (answer) => this.#answerLater(id, answer));
+  }
+
+  /** Queues a reply. Replies from one event loop turn are posted to the page together. */
+  #answerLater(id: number, answer: WorkerResponse['answer']): void {
+    if (this.#answers.length === 0) this.#ports.clock.soon(() => this.#postAnswers());
+    this.#answers.push({ id, answer });
+  }
+
+  #postAnswers(): void {
+    if (this.#answers.length > 0) this.#ports.post({ type: 'answers', answers: this.#answers });
+    this.#answers = [];
+  }
+}
+
+/** Returns an error's message, followed by that of its root cause. */
+function describeError(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  let root = error;
+  while (root.cause instanceof Error) root = root.cause;
+  return root === error ? error.message : `${error.message} (${root.name}: ${root.message})`;
+}

@@ -1,0 +1,144 @@
+import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import { decodeEvents, encodeEvents } from '@quorate/shared/wire';
+import { expect, test } from 'vitest';
+import { VirtualClock } from '../../mesh/virtual-network.js';
+import { TraceReporter } from './trace-reporter.js';
+
+let seq = 0;
+
+function event(body: TraceBody): TraceEvent {
+  seq += 1;
+  return {
+    ...body,
+    node: 'n',
+    incarnation: 1,
+    seq,
+    count: 1,
+    run: 'a',
+    instance: 'server',
+    clock: 1,
+    atMs: 1,
+    wallMs: 1,
+  };
+}
+
+function state(commitIndex: number, detail = 0): TraceEvent {
+  const observation = {
+    role: 'leader',
+    epoch: 1,
+    leader: 'n',
+    firstIndex: 1,
+    lastIndex: commitIndex,
+    commitIndex,
+    appliedIndex: commitIndex,
+    logEpochs: [],
+    detail: { detail },
+  };
+  return event({ type: 'state', observation, timers: {} });
+}
+
+function createReporter() {
+  const time = new VirtualClock();
+  const headlines: unknown[] = [];
+  const chunks: number[] = [];
+  const faultCounts: { [fault: string]: number } = {};
+  const decided: { [run: string]: readonly string[] } = {};
+  const reporter = new TraceReporter({
+    incarnation: 1,
+    clock: {
+      nowMs: () => time.now(),
+      dateMs: () => time.dateMs(),
+      schedule: (ms, run) => {
+        time.after(ms, run);
+        return () => undefined;
+      },
+      soon: (run) => time.soon(run),
+    },
+    wallMs: () => time.now(),
+    encodeEvents,
+    faultCounts: () => faultCounts,
+    decidedSummary: (run) => ({ decided: decided[run] ?? [] }),
+    post: (message) => {
+      if (message.type === 'trace' && message.chunk.detail !== null)
+        chunks.push(decodeEvents(message.chunk.detail, 1_000_000).length);
+      if (message.type !== 'headlines') return;
+      const events = message.events.flatMap((summary) =>
+        summary.type === 'state'
+          ? [summary.observation.commitIndex, ...(summary.decided ?? [])]
+          : [summary.type],
+      );
+      headlines.push([...events, { ...message.faultCounts }]);
+    },
+  });
+  return { reporter, time, headlines, chunks, faultCounts, decided };
+}
+
+test('sends at most five summaries per second, and only when they change', () => {
+  const { reporter, time, headlines, faultCounts } = createReporter();
+  reporter.addEvents([state(1), state(2)]);
+  reporter.addEvents([state(3)]);
+  reporter.addEvents([state(4)]);
+  time.advance(199);
+  expect(headlines).toEqual([[2, {}]]);
+  time.advance(1);
+  expect(headlines.slice(1)).toEqual([[4, {}]]);
+  // Only timers and counters have changed.
+  reporter.addEvents([state(4, 1)]);
+  time.advance(1_000);
+  expect(headlines).toHaveLength(2);
+  faultCounts['f'] = 1;
+  reporter.addEvents([state(4, 2)]);
+  expect(headlines.slice(2)).toEqual([[4, { f: 1 }]]);
+});
+
+test('sends a summary when only the decided commands change, as in a broadcast without indexes', () => {
+  const { reporter, time, headlines, decided } = createReporter();
+  reporter.addEvents([state(0)]);
+  time.advance(200);
+  decided['a'] = ['hello'];
+  reporter.addEvents([state(0, 1)]);
+  expect(headlines).toEqual([
+    [0, {}],
+    [0, 'hello', {}],
+  ]);
+});
+
+test('sends evidence of equivocation immediately', () => {
+  const bytes = { bytes: '', signature: '', from: 'm' };
+  const { reporter, headlines } = createReporter();
+  reporter.addEvents([state(1)]);
+  reporter.addEvents([
+    event({ type: 'evidence', signer: 'm', publicKey: '', slot: 's', statements: [bytes, bytes] }),
+  ]);
+  expect(headlines).toEqual([
+    [1, {}],
+    ['evidence', {}],
+  ]);
+});
+
+test('flushes the trace once a second without a reader and immediately once there is one', () => {
+  const { reporter, time, chunks } = createReporter();
+  for (let i = 1; i <= 8; i += 1) {
+    reporter.addEvents([state(i)]);
+    time.advance(200);
+  }
+  expect(chunks).toEqual([5]);
+  reporter.setLive(true);
+  expect(chunks).toEqual([5, 3]);
+  for (let i = 1; i <= 3; i += 1) reporter.addEvents([state(i)]);
+  time.advance(1_000);
+  expect(chunks).toEqual([5, 3, 1, 1, 1]);
+});
+
+test('includes only the current run in a summary', () => {
+  const { reporter, time, headlines } = createReporter();
+  for (let run = 1; run <= 3; run += 1) {
+    reporter.addEvents([{ ...state(run), run: `run ${run}` }]);
+    time.advance(200);
+  }
+  expect(headlines).toEqual([
+    [1, {}],
+    [2, {}],
+    [3, {}],
+  ]);
+});

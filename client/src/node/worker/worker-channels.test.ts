@@ -1,0 +1,145 @@
+import { expect, test } from 'vitest';
+import { VirtualClock } from '../../mesh/virtual-network.js';
+import { createChannelPair } from '../testing/virtual-channel.js';
+import { WorkerChannels } from './worker-channels.js';
+
+/**
+ * Creates two tabs' worker channels, a factory for unopened data channels, and a log of what each side
+ * receives.
+ */
+function pair() {
+  const clock = new VirtualClock();
+  const received: string[] = [];
+  const pages = { delayMs: 1, isFull: false };
+  const worker = (name: string): WorkerChannels =>
+    new WorkerChannels({
+      soon: (run) => clock.soon(run),
+      schedule: (afterMs, run) => clock.after(afterMs, run),
+      sendViaPage: (to, frame) => {
+        if (!pages.isFull) clock.after(pages.delayMs, () => (to === 'a' ? a : b).receiveViaPage(name, frame));
+      },
+      onFrame: (from, frame) => received.push(`${name} received ${frame.length} from ${from}`),
+      onViolation: (from, { code }) => received.push(`${name} reported ${code} by ${from}`),
+    });
+  const [a, b] = [worker('a'), worker('b')];
+  const connect = () => createChannelPair(clock);
+  return { clock, received, pages, a, b, connect };
+}
+
+test('uses a channel once both sides have their end, in either order', () => {
+  for (const isFirst of [true, false]) {
+    const { clock, received, a, b, connect } = pair();
+    const [atA, atB] = connect();
+    expect(a.send('b', new Uint8Array(3))).toBeNull();
+    a.attachChannel('b', atA);
+    atA.open();
+    clock.advance(10);
+    // A frame sent now would be lost, because the peer does not have its end yet.
+    expect(a.send('b', new Uint8Array(3))).toBeNull();
+    if (isFirst) atB.open();
+    b.attachChannel('a', atB);
+    if (!isFirst) atB.open();
+    clock.advance(10);
+    expect([a.send('b', new Uint8Array(3)), b.send('a', new Uint8Array(70_000))]).toEqual([true, true]);
+    clock.advance(10);
+    expect(received).toEqual(['b received 3 from a', 'a received 70000 from b']);
+  }
+});
+
+function linked() {
+  const made = pair();
+  const [atA, atB] = made.connect();
+  made.a.attachChannel('b', atA);
+  made.b.attachChannel('a', atB);
+  atA.open();
+  atB.open();
+  made.clock.advance(10);
+  return { ...made, atA, atB };
+}
+
+test("batches frames from one turn and holds them while the channel's buffer is full", () => {
+  const { clock, received, a, atA } = linked();
+  const before = atA.sent;
+  for (let i = 0; i < 5; i += 1) a.send('b', new Uint8Array(100));
+  clock.advance(10);
+  expect([received.length, atA.sent - before]).toEqual([5, 1]);
+  atA.bufferedAmount = 1_000_000;
+  a.send('b', new Uint8Array(100));
+  clock.advance(10);
+  expect(received).toHaveLength(5);
+  atA.bufferedAmount = 0;
+  atA.dispatchEvent(new Event('bufferedamountlow'));
+  clock.advance(10);
+  expect(received).toHaveLength(6);
+});
+
+test('falls back to the page when the channel closes, is dropped or carries garbage', () => {
+  for (const end of [
+    ({ atB }: ReturnType<typeof linked>) => atB.close(),
+    ({ a }: ReturnType<typeof linked>) => a.drop('b'),
+    ({ atB }: ReturnType<typeof linked>) => atB.send(new Uint8Array(20)),
+  ]) {
+    const made = linked();
+    end(made);
+    made.clock.advance(10);
+    expect(made.a.send('b', new Uint8Array(3))).toBeNull();
+    expect(made.b.send('a', new Uint8Array(3))).toBeNull();
+  }
+});
+
+test('replaces the previous channel with a new one', () => {
+  const { clock, received, a, b, connect, atA } = linked();
+  const [nextA, nextB] = connect();
+  a.attachChannel('b', nextA);
+  expect(atA.readyState).toBe('closed');
+  b.attachChannel('a', nextB);
+  nextA.open();
+  nextB.open();
+  clock.advance(10);
+  a.send('b', new Uint8Array(3));
+  clock.advance(10);
+  expect(received).toEqual(['b received 3 from a']);
+});
+
+test('does not let a frame on a new channel overtake frames still in flight through the pages', () => {
+  const { clock, received, pages, a, b, connect } = pair();
+  pages.delayMs = 100;
+  clock.after(pages.delayMs, () => b.receiveViaPage('a', new Uint8Array(10)));
+  const [atA, atB] = connect();
+  a.attachChannel('b', atA);
+  b.attachChannel('a', atB);
+  atA.open();
+  atB.open();
+  clock.advance(10);
+  expect(a.send('b', new Uint8Array(20))).toBe(true);
+  clock.advance(200);
+  expect(received).toEqual(['b received 10 from a', 'b received 20 from a']);
+});
+
+test('drops late frames from a channel after the peer has switched back to the page', () => {
+  const { clock, received, a, b } = linked();
+  a.send('b', new Uint8Array(10));
+  b.receiveViaPage('a', new Uint8Array(20));
+  clock.advance(10);
+  expect(received).toEqual(['b received 20 from a']);
+});
+
+test('completes the handover even if a full link repeatedly loses the marker', () => {
+  const { clock, received, pages, a, b, connect } = pair();
+  pages.isFull = true;
+  const [atA, atB] = connect();
+  a.attachChannel('b', atA);
+  b.attachChannel('a', atB);
+  atA.open();
+  atB.open();
+  clock.advance(10);
+  a.send('b', new Uint8Array(20));
+  clock.advance(5_000);
+  expect(received).toEqual([]);
+  pages.isFull = false;
+  clock.advance(1_000);
+  expect(received).toEqual(['b received 20 from a']);
+  const sent = atB.sent;
+  clock.advance(60_000);
+  expect(atB.sent).toBe(sent);
+});

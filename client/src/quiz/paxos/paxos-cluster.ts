@@ -1,0 +1,48 @@
+import { type PaxosMessage, type PaxosState, paxos } from '@quorate/shared/consensus/paxos';
+import { assert, type NodeId } from '@quorate/shared/core';
+import { learnerNodeId, QuizCluster } from '../quiz-cluster.js';
+
+/** Timeouts long enough that no proposer retries during a scenario. */
+const options = { retryMs: 5_000, backoffMs: 1_000, askMs: 2_000 };
+/** Time for a proposal to pass through the client and both Paxos phases. */
+const proposedWithinMs = 20;
+
+/**
+ * The promises that the learner's node received from other nodes, and the Accept message that it sent in
+ * response.
+ */
+export type CapturedProposal = {
+  readonly promises: readonly (Extract<PaxosMessage, { type: 'promise' }> & { readonly from: NodeId })[];
+  readonly accept: Extract<PaxosMessage, { type: 'accept' }>;
+};
+
+export class PaxosQuizCluster<Seen> extends QuizCluster<PaxosState, PaxosMessage, Seen> {
+  constructor(snapshot: (state: PaxosState) => Seen) {
+    super(paxos, snapshot);
+  }
+
+  begin(seed: number): Promise<void> {
+    return this.open(seed, options);
+  }
+
+  /** Makes a node propose a value with a new ballot, and runs as far as the held messages allow. */
+  async propose(node: NodeId, value: string): Promise<void> {
+    this.driver.submitValue(node, 'propose', value, () => undefined);
+    await this.advance(proposedWithinMs);
+  }
+
+  /** Makes the learner's node propose a value, and captures its promises and the resulting Accept message. */
+  async proposeAtLearnerNode(value: string): Promise<CapturedProposal> {
+    const delivered = await this.recordDeliveries(() => this.propose(learnerNodeId, value));
+    const promises = delivered.flatMap(({ from, message }) =>
+      message.type === 'promise' && from !== learnerNodeId ? [{ ...message, from }] : [],
+    );
+    const [accept] = delivered
+      .flatMap(({ effects }) => effects)
+      .flatMap((effect) =>
+        effect.type === 'send' && effect.message.type === 'accept' ? [effect.message] : [],
+      );
+    assert(accept !== undefined, "the learner's node must receive a quorum of promises");
+    return { promises, accept };
+  }
+}

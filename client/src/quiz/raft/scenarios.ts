@@ -1,0 +1,172 @@
+import type { RaftMessage } from '@quorate/shared/consensus/raft';
+import type { NodeId } from '@quorate/shared/core';
+import { type CapturedMessage, learnerNodeId } from '../quiz-cluster.js';
+import type { RaftQuizCluster } from './raft-cluster.js';
+
+/** The nodes other than the learner's: the leader at the start of the scenario, and three followers. */
+export type OtherNodes = readonly [leader: NodeId, a: NodeId, b: NodeId, c: NodeId];
+
+/**
+ * Drives a stable cluster until a message of interest reaches the learner's node, and returns that message.
+ * `words` are commands that the scenario may submit.
+ */
+type Scenario = <Seen>(
+  cluster: RaftQuizCluster<Seen>,
+  cast: OtherNodes,
+  words: readonly [string, string, string],
+) => Promise<CapturedMessage<RaftMessage, Seen>>;
+
+const to = (others: readonly NodeId[], from: NodeId) => others.map((other) => [from, other] as const);
+
+/** Returns the links in both directions between `node` and each of `others`. */
+const isolate = (node: NodeId, others: readonly NodeId[]) =>
+  others.flatMap((other) => [[node, other] as const, [other, node] as const]);
+
+/**
+ * Scenarios in which the learner's node grants the vote or accepts the entries. Each key names the
+ * explanation in the UI strings.
+ */
+export const acceptingScenarios = {
+  newTerm: (cluster, [, a]) => cluster.capture('requestVote', a, () => cluster.startElection(a)),
+
+  askedTwice: async (cluster, [leader, a, b, c]) => {
+    await cluster.cut(...isolate(a, [leader, b, c]));
+    await cluster.control('hold', 'RequestVote', a, learnerNodeId);
+    await cluster.startElection(a);
+    await cluster.settle();
+    await cluster.control('copy', 'RequestVote', a, learnerNodeId);
+    await cluster.settle();
+    return cluster.capture('requestVote', a, () =>
+      cluster.control('deliver', 'RequestVote', a, learnerNodeId),
+    );
+  },
+
+  longerLog: async (cluster, [leader, a], [value]) => {
+    await cluster.cut([leader, learnerNodeId]);
+    await cluster.submit(leader, value);
+    await cluster.cut();
+    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  },
+
+  newerLog: async (cluster, [leader, a, b, c], words) => {
+    await cluster.cut(...to([a, b, c], leader));
+    await cluster.submit(leader, ...words);
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
+    await cluster.elect(a);
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    return cluster.capture('requestVote', b, () => cluster.startElection(b));
+  },
+
+  youLead: async (cluster, [, a]) => {
+    await cluster.elect(learnerNodeId);
+    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  },
+
+  nextEntry: (cluster, [leader], [value]) =>
+    cluster.capture('appendEntries', leader, () => cluster.submit(leader, value)),
+
+  otherWord: async (cluster, [leader, a, b, c], [value]) => {
+    await cluster.cut(...to([a, b, c], leader));
+    await cluster.submit(leader, value);
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    return cluster.capture('appendEntries', a, () => cluster.startElection(a));
+  },
+
+  otherWon: async (cluster, [leader, a, b, c]) => {
+    await cluster.cut(...isolate(learnerNodeId, [leader, b, c]));
+    await cluster.startElection(learnerNodeId);
+    return cluster.capture('appendEntries', a, () => cluster.startElection(a));
+  },
+} as const satisfies { readonly [name: string]: Scenario };
+
+/** Scenarios in which the learner's node rejects the request. */
+export const rejectingScenarios = {
+  lateRequest: async (cluster, [leader, a, b, c]) => {
+    const [fromA, fromB] = [to([leader, b, c], a), to([leader, a, c], b)];
+    await cluster.control('hold', 'RequestVote', a, learnerNodeId);
+    await cluster.cut(...fromA, ...fromB, [b, learnerNodeId]);
+    await cluster.startElection(a);
+    await cluster.startElection(b);
+    await cluster.settle();
+    await cluster.cut(...fromA, ...fromB);
+    await cluster.startElection(b);
+    await cluster.settle();
+    return cluster.capture('requestVote', a, () =>
+      cluster.control('deliver', 'RequestVote', a, learnerNodeId),
+    );
+  },
+
+  votedAlready: async (cluster, [leader, a, b, c]) => {
+    await cluster.cut(...to([leader, b, c], a), ...to([leader, a, c], b));
+    await cluster.control('hold', 'RequestVote', b, learnerNodeId);
+    await cluster.startElection(a);
+    await cluster.startElection(b);
+    await cluster.settle();
+    return cluster.capture('requestVote', b, () =>
+      cluster.control('deliver', 'RequestVote', b, learnerNodeId),
+    );
+  },
+
+  shorterLog: async (cluster, [leader, a], [value]) => {
+    await cluster.cut([leader, a]);
+    await cluster.submit(leader, value);
+    await cluster.cut();
+    return cluster.capture('requestVote', a, () => cluster.startElection(a));
+  },
+
+  olderLog: async (cluster, [leader, a, b, c], words) => {
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.submit(leader, ...words);
+    await cluster.elect(a);
+    // The old leader learns the new term but does not receive the new leader's entries.
+    await cluster.cut(...isolate(leader, [a, c, learnerNodeId]));
+    await cluster.control('hold', 'AppendEntries', b, leader);
+    await cluster.elect(b);
+    await cluster.cut();
+    return cluster.capture('requestVote', leader, () => cluster.startElection(leader));
+  },
+
+  oldLeader: async (cluster, [leader, a, b, c], [value]) => {
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    await cluster.elect(a);
+    await cluster.cut();
+    return cluster.capture('appendEntries', leader, () => cluster.submit(leader, value));
+  },
+
+  missedOne: async (cluster, [leader], [value, second]) => {
+    await cluster.cut([leader, learnerNodeId]);
+    await cluster.submit(leader, value);
+    await cluster.cut();
+    return cluster.capture('appendEntries', leader, () => cluster.submit(leader, second));
+  },
+
+  otherBefore: async (cluster, [leader, a, b, c], [value]) => {
+    await cluster.cut(...to([a, b, c], leader));
+    await cluster.submit(leader, value);
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]), [a, learnerNodeId]);
+    await cluster.elect(a);
+    await cluster.cut(...isolate(leader, [a, b, c, learnerNodeId]));
+    return cluster.capture('appendEntries', b, () => cluster.startElection(b));
+  },
+} as const satisfies { readonly [name: string]: Scenario };
+
+export const raftScenarios = { ...acceptingScenarios, ...rejectingScenarios };
+
+/** The rule from the Raft paper that determines the answer in each scenario. */
+export const raftRuleByScenario = {
+  newTerm: 'one-vote',
+  askedTwice: 'one-vote',
+  votedAlready: 'one-vote',
+  otherWon: 'one-vote',
+  youLead: 'terms',
+  lateRequest: 'terms',
+  oldLeader: 'terms',
+  longerLog: 'election-restriction',
+  newerLog: 'election-restriction',
+  shorterLog: 'election-restriction',
+  olderLog: 'election-restriction',
+  nextEntry: 'log-matching',
+  missedOne: 'log-matching',
+  otherBefore: 'log-matching',
+  otherWord: 'log-matching',
+} as const satisfies { readonly [scenario in keyof typeof raftScenarios]: string };

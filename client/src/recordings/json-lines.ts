@@ -1,0 +1,139 @@
+import { maxCounter, OptionsError, quorateVersion, type RunId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import { parseTraceEvent } from '@quorate/shared/trace';
+import * as v from 'valibot';
+import type { RecordedRun } from './recorded-run.js';
+
+type RecordingEntry = RecordedRun['heard'][number];
+
+/**
+ * Version of the file format. Increase it when an older reader would display a new file incorrectly. New
+ * event types need no increase, because older readers skip them.
+ */
+const formatVersion = 1;
+
+/**
+ * Maximum size of a recording. It covers an hour of a class in slow motion, which is more than the cluster
+ * view retains.
+ */
+export const maxRecordingLines = 200_000;
+export const maxRecordingBytes = 100_000_000;
+
+/**
+ * The reason why a file cannot be opened as a recording. `line` is the 1-based number of the first invalid
+ * line.
+ */
+export type RecordingProblem =
+  | { readonly is: 'too-large' }
+  | { readonly is: 'no-recording' }
+  | { readonly is: 'web-page' }
+  | { readonly is: 'newer'; readonly version: string }
+  | { readonly is: 'bad-line'; readonly line: number; readonly why: string };
+
+export class UnreadableRecordingError extends Error {
+  override readonly name = 'UnreadableRecordingError';
+  readonly problem: RecordingProblem;
+
+  constructor(problem: RecordingProblem) {
+    super(problem.is);
+    this.problem = problem;
+  }
+}
+
+const name = v.pipe(v.string(), v.maxLength(128));
+const text = v.pipe(v.string(), v.maxLength(10_000));
+const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
+const nodes = v.pipe(v.array(name), v.maxLength(256));
+
+const AnyHeaderSchema = v.object({
+  quorate: v.literal('run'),
+  format: v.pipe(v.number(), v.integer()),
+  version: name,
+});
+const HeaderSchema = v.object({
+  version: name,
+  run: name,
+  protocol: name,
+  options: v.unknown(),
+  voters: nodes,
+  names: v.record(name, name),
+  byzantineNodes: nodes,
+  hiddenWords: v.pipe(v.array(text), v.maxLength(256)),
+  broken: v.nullable(v.object({ rule: v.nullable(name), sentence: text, why: text, atMs: v.nullable(ms) })),
+});
+const PresenceSchema = v.object({ type: v.picklist(['gone', 'back']), node: name, wallMs: ms });
+
+/** Serialises a run as JSON Lines: a header, followed by one line per event. */
+export function serialiseRecording({ heard: events, ...run }: RecordedRun): readonly string[] {
+  const header = { quorate: 'run', format: formatVersion, ...run };
+  return [header, ...events].map((each) => JSON.stringify(each));
+}
+
+/** Whether a file appears to be a JSON Lines recording, judging by its first character. */
+export function looksLikeRecording(source: string): boolean {
+  return source.trimStart().startsWith('{');
+}
+
+/** A parsed recording. `skippedLines` counts the events whose types only a newer version supports. */
+export type ParsedRecording = { readonly recorded: RecordedRun; readonly skippedLines: number };
+
+/** Parses and validates a JSON Lines recording. Throws an `UnreadableRecordingError` at the first problem. */
+export function parseRecording(source: string): ParsedRecording {
+  const lines = source.split('\n');
+  if (lines.length > maxRecordingLines) throw new UnreadableRecordingError({ is: 'too-large' });
+  const header = readHeader(lines[0] ?? '');
+  const events: RecordingEntry[] = [];
+  let skippedLines = 0;
+  for (const [at, line] of lines.entries()) {
+    if (at === 0 || line.trim() === '') continue;
+    const read = parseEntry(line, header.run, at + 1);
+    if (read === null) skippedLines += 1;
+    else events.push(read);
+  }
+  return { recorded: { ...header, heard: events.sort((a, b) => a.wallMs - b.wallMs) }, skippedLines };
+}
+
+function readHeader(line: string): Omit<RecordedRun, 'heard'> {
+  const value = parse(line);
+  const any = v.safeParse(AnyHeaderSchema, value);
+  if (!any.success) throw new UnreadableRecordingError({ is: 'no-recording' });
+  const { format, version } = any.output;
+  if (format > formatVersion) throw new UnreadableRecordingError({ is: 'newer', version });
+  const header = v.safeParse(HeaderSchema, value, { abortEarly: true });
+  if (!header.success) throw badLine(1, `its ${v.getDotPath(header.issues[0]) ?? 'header'} is invalid`);
+  const protocol = findManifest(header.output.protocol);
+  if (protocol === null && version !== quorateVersion)
+    throw new UnreadableRecordingError({ is: 'newer', version });
+  if (protocol === null) throw badLine(1, `there is no protocol ${header.output.protocol}`);
+  try {
+    return { ...header.output, options: protocol.parseOptions(header.output.options) };
+  } catch (error) {
+    if (error instanceof OptionsError) throw badLine(1, error.message);
+    throw error;
+  }
+}
+
+/** Parses one event line. Returns null if its type is unknown to this version. */
+function parseEntry(line: string, run: RunId, at: number): RecordingEntry | null {
+  const value = parse(line);
+  if (value === undefined) throw badLine(at, 'it is not JSON');
+  const presence = v.safeParse(PresenceSchema, value);
+  if (presence.success) return presence.output;
+  const read = parseTraceEvent(value);
+  if (read.kind === 'bad') throw badLine(at, read.why);
+  if (read.event.run !== run) throw badLine(at, 'an event of another run');
+  return read.kind === 'event' ? read.event : null;
+}
+
+function badLine(line: number, why: string): UnreadableRecordingError {
+  return new UnreadableRecordingError({ is: 'bad-line', line, why });
+}
+
+/** Parses a line as JSON, or returns undefined if it is not valid JSON. */
+function parse(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}

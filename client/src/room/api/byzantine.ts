@@ -1,0 +1,31 @@
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
+import { checkByzantine } from './checks.js';
+import type { RoomAccess } from './room-access.js';
+import { promisify } from './when-done.js';
+
+/** Implements `quorate.byzantine` for a room. */
+export class RoomByzantine implements ByzantineApi {
+  readonly #access: RoomAccess;
+
+  constructor(access: RoomAccess) {
+    this.#access = access;
+  }
+
+  async add(
+    node: string,
+    strategy: ByzantineStrategy,
+    { plan, run: runId }: ByzantineOptions = {},
+  ): Promise<void> {
+    const fault = checkByzantine({ kind: 'byzantine', node, strategy, plan });
+    const { room, run } = this.#access.requireRun(runId);
+    this.#access.requireTab(fault.node);
+    await promisify((done) => room.byzantine.add(run, fault.node, fault.strategy, fault.plan, done));
+  }
+
+  async remove(node: string, strategy?: ByzantineStrategy, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRun(runId);
+    const byzantineNode = this.#access.requireTab(node);
+    await promisify((done) => room.byzantine.end(run, byzantineNode, strategy ?? null, done));
+  }
+}

@@ -1,0 +1,77 @@
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import type { PollInput, PollsApi } from '../../api/polls.js';
+import { type Poll, PollContentSchema } from '../document/poll.js';
+import type { Room } from '../room.js';
+import type { RoomAccess } from './room-access.js';
+import { changeRoom, promisify } from './when-done.js';
+
+type CurrentPoll = { readonly room: Room; readonly poll: Poll };
+
+/** Implements `quorate.polls` for a room. */
+export class RoomPolls implements PollsApi {
+  readonly #access: RoomAccess;
+
+  constructor(access: RoomAccess) {
+    this.#access = access;
+  }
+
+  async open(given: PollInput): Promise<void> {
+    const room = this.#access.requireRoom();
+    // Scripts can pass a value of any type.
+    const parsed = v.safeParse(PollContentSchema, {
+      nodeStates: [],
+      ...given,
+      run: room.runInView?.id ?? null,
+    });
+    if (!parsed.success) {
+      const [issue] = parsed.issues;
+      throw new QuorateError('bad-options', `${v.getDotPath(issue) ?? 'The poll'}: ${issue.message}.`);
+    }
+    await changeRoom(room, { kind: 'ask', question: parsed.output });
+  }
+
+  async answer(choice: number): Promise<void> {
+    const room = this.#access.requireRoom();
+    if (room.nodeHandle === null)
+      throw new QuorateError('watching', 'This page is only an observer. Join the room to answer.');
+    await promisify((done) => room.answers.answer(choice, done));
+  }
+
+  async discuss(): Promise<void> {
+    const { room, poll } = this.#ownPoll();
+    await promisify((done) => room.answers.recordFirstRound(done));
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'discuss', outcome: null });
+  }
+
+  async close(): Promise<void> {
+    const { room, poll } = this.#ownPoll();
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'closed', outcome: null });
+  }
+
+  async reveal(correctChoice: number | null): Promise<void> {
+    const { room, poll } = this.#ownPoll();
+    const { first, last } = room.answers.counts() ?? { first: null, last: [] };
+    const outcome = { correctChoice, first, last };
+    await changeRoom(room, { kind: 'advancePoll', question: poll.serial, phase: 'told', outcome });
+  }
+
+  async withdraw(): Promise<void> {
+    const { room, poll } = this.#currentPoll();
+    await changeRoom(room, { kind: 'withdraw', question: poll.serial });
+  }
+
+  #currentPoll(): CurrentPoll {
+    const room = this.#access.requireRoom();
+    const poll = room.document?.question ?? null;
+    if (poll === null) throw new QuorateError('no-poll', 'No poll is open.');
+    return { room, poll };
+  }
+
+  /** Returns the current poll if this tab opened it. Only that tab has the answers. */
+  #ownPoll(): CurrentPoll {
+    const current = this.#currentPoll();
+    if (current.poll.by === current.room.self) return current;
+    throw new QuorateError('not-allowed', 'Another tab opened this poll. You can withdraw it.');
+  }
+}

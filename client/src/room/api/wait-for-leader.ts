@@ -1,0 +1,33 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import type { RunEntry } from '../document/document.js';
+import { requestErrorMessages } from '../remote-commands/failures.js';
+import type { Room } from '../room.js';
+
+/** How long to wait for a group to elect a leader, in real ms. It equals the request timeout. */
+const leaderTimeoutMs = 60_000;
+
+/**
+ * Resolves to a group's leader, waiting for an election if necessary. A tab outside the group sends
+ * membership changes and leadership transfers through that node. The leader would reject them from any other
+ * member, which may belong to a student.
+ */
+export function waitForLeader(room: Room, run: RunEntry, leader: () => NodeId | null): Promise<NodeId> {
+  return new Promise((resolve, reject) => {
+    if (!run.servers.some((node) => room.isUp(node)))
+      return reject(new QuorateError('unreachable', 'No member of that group is present.'));
+    const found = leader();
+    if (found !== null) return resolve(found);
+    const stopListening = room.trace.summaries.on(() => {
+      const elected = leader();
+      if (elected === null) return;
+      stopListening();
+      stopWaiting();
+      resolve(elected);
+    });
+    const stopWaiting = room.page.scheduler.after(leaderTimeoutMs, () => {
+      stopListening();
+      reject(new QuorateError('timeout', requestErrorMessages.timeout));
+    });
+  });
+}

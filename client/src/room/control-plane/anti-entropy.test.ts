@@ -1,0 +1,104 @@
+import type { NodeId } from '@quorate/shared/core';
+import { beforeAll, expect, test } from 'vitest';
+import { compareVersions, type RoomVersion, readVersion } from '../document/signed.js';
+import { Roster, type TabRecord } from '../tabs/roster.js';
+import { createSigner, openTestRoom, signChange, testRoomCode } from '../testing/fixtures.js';
+import { AntiEntropy } from './anti-entropy.js';
+import type { ControlMessage } from './messages.js';
+
+const id = (name: string): NodeId => name.padEnd(26, 'a');
+const tab = (name: string, stamp: number): TabRecord => ({
+  id: id(name),
+  publicKey: null,
+  name,
+  joinedMs: 1,
+  stamp,
+  watching: false,
+  hidden: false,
+  markLeft: false,
+  nodeState: 'idle',
+  browser: 'Chrome, laptop',
+  answered: 0,
+  projectorReplay: null,
+  projectorOverlay: null,
+  links: [],
+});
+let first: RoomVersion;
+let second: RoomVersion;
+
+beforeAll(async () => {
+  const host = await createSigner();
+  first = await openTestRoom(host);
+  second = await signChange(first, host, { kind: 'pace', pace: 0.5 });
+});
+
+/** Creates two linked tabs with different state. Messages are delivered immediately. */
+function pair(versions: readonly (RoomVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {
+  const sent: ControlMessage['type'][] = [];
+  const sides = [0, 1].map((side) => {
+    const roster = new Roster(tabs[side] ?? []);
+    const state = { version: versions[side] ?? null };
+    const entropy: AntiEntropy = new AntiEntropy({
+      peers: new Set([`${1 - side}`]),
+      version: () => state.version,
+      tabs: () => roster.list(),
+      send: (to, message) => {
+        sent.push(message.type);
+        sides[Number(to)]?.take(`${side}`, message);
+      },
+    });
+    const take = (from: NodeId, message: ControlMessage): void => {
+      if (message.type === 'digest') return entropy.compare(from, message);
+      if (message.type !== 'news') throw new Error(`unexpected message ${message.type}`);
+      for (const record of message.tabs) roster.merge(record);
+      if (message.document !== null) {
+        const version = readVersion(message.document, testRoomCode);
+        if (state.version === null || compareVersions(version, state.version) > 0) state.version = version;
+      }
+      if (message.wantsReply) entropy.sendState(from, false);
+    };
+    return { entropy, take, known: () => ({ ...state, tabs: roster.list() }) };
+  });
+  return { sides, sent };
+}
+
+test('brings two tabs with different state into sync after one digest', () => {
+  const { sides, sent } = pair(
+    [first, second],
+    [
+      [tab('ada', 5), tab('jun', 1)],
+      [tab('ada', 4), tab('jun', 2), tab('lea', 1)],
+    ],
+  );
+  sides[0]?.entropy.sendDigest();
+  expect(sides[0]?.known()).toEqual(sides[1]?.known());
+  expect(sides[0]?.known()).toMatchObject({
+    version: second,
+    tabs: [{ stamp: 5 }, { stamp: 2 }, { stamp: 1 }],
+  });
+  expect(sent).toEqual(['digest', 'news', 'news']);
+});
+
+test('updates a tab with no state and sends only digests between tabs that are in sync', () => {
+  const { sides, sent } = pair([null, first], [[], [tab('ada', 1)]]);
+  sides[1]?.entropy.sendDigest();
+  expect(sides[0]?.known()).toEqual({ version: first, tabs: [tab('ada', 1)] });
+  sent.length = 0;
+  for (const { entropy } of sides) entropy.sendDigest();
+  expect(sent).toEqual(['digest', 'digest']);
+});
+
+test('sends digests to neighbours in turn and sends none without neighbours', () => {
+  const asked: NodeId[] = [];
+  const peers = new Set<NodeId>();
+  const entropy = new AntiEntropy({
+    peers,
+    version: () => null,
+    tabs: () => [],
+    send: (to) => asked.push(to),
+  });
+  entropy.sendDigest();
+  for (const peer of ['x', 'y', 'z']) peers.add(peer);
+  for (let turn = 0; turn < 3; turn += 1) entropy.sendDigest();
+  expect(asked.sort()).toEqual(['x', 'y', 'z']);
+});

@@ -1,0 +1,265 @@
+import { deflate, encodeValue, traceDictionary, valueLimits } from '@quorate/shared/wire';
+import { describe, expect, test } from 'vitest';
+import type { Lane, Mesh, MeshListener } from '../../mesh/index.js';
+import { VirtualClock } from '../../mesh/virtual-network.js';
+import { ControlPlane } from './control-plane.js';
+import {
+  type ControlMessage,
+  controlPlaneVersion,
+  encodeControlMessage,
+  encodeRefusal,
+  type Refusal,
+  type RoomBroadcast,
+} from './messages.js';
+
+type Sent = { readonly lane: Lane; readonly frame: Uint8Array };
+
+const own = 'tab1'.padEnd(26, 'a');
+const other = 'tab2'.padEnd(26, 'a');
+
+/** Creates a control plane on a fake mesh that stores outgoing frames until the test delivers them. */
+function plane(self = own, peer = other, isPartial = true) {
+  const sent: Sent[] = [];
+  const received: ControlMessage[] = [];
+  const bad: Refusal[] = [];
+  const refused: Refusal[] = [];
+  const traces: Uint8Array[] = [];
+  const clock = new VirtualClock();
+  let listener: MeshListener = {};
+  const mesh: Pick<Mesh, 'send' | 'on' | 'links'> = {
+    links: () => new Map(),
+    send: (_peer, lane, frame) => {
+      sent.push({ lane, frame });
+      return 'sent';
+    },
+    on: (given) => {
+      listener = given;
+      return () => undefined;
+    },
+  };
+  const made = new ControlPlane(
+    mesh as Mesh,
+    {
+      onMessage: (_from, message) => received.push(message),
+      onDataFrame: () => undefined,
+      onTraceFrame: (_from, frame) => traces.push(frame),
+      onPeer: () => undefined,
+      onBadMessage: (_from, refusal) => bad.push(refusal),
+      onRefused: (_by, refusal) => refused.push(refusal),
+    },
+    {
+      self,
+      scheduler: clock,
+      seed: 1,
+      incarnation: 1,
+      isRemoved: () => false,
+      isPartial: () => isPartial,
+      isPresent: () => true,
+      onLinkRequestsChanged: () => undefined,
+    },
+  );
+  const receive = (lane: Lane, frame: Uint8Array): void =>
+    listener.onFrame?.(peer, lane, new Uint8Array(frame));
+  return {
+    made,
+    sent,
+    received,
+    bad,
+    refused,
+    traces,
+    clock,
+    receive,
+    up: () => listener.onUp?.(peer),
+    accuse: () => listener.onViolationReported?.(peer, 'malformed'),
+  };
+}
+
+/** Creates two control planes whose overlays are neighbours, with no frames in flight. */
+function neighbours() {
+  const [a, b] = [plane(), plane(other, own)];
+  const carry = (): void => {
+    while (a.sent.length + b.sent.length > 0) {
+      for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
+      for (const { lane, frame } of b.sent.splice(0)) a.receive(lane, frame);
+    }
+  };
+  for (const { up } of [a, b]) up();
+  carry();
+  return { a, b, carry };
+}
+
+const summary = (n: number): RoomBroadcast => ({
+  type: 'summary',
+  events: Array.from({ length: 40 }, (_, i) => ({ type: 'note', node: 'n1', seq: n + i, code: 'a-note' })),
+  touched: {},
+});
+
+test('compresses large broadcasts and delivers them intact and in order', () => {
+  const { a, b } = neighbours();
+  for (let n = 0; n < 10; n += 1) a.made.broadcast(summary(n));
+  // Each is sent directly over the link, and also as gossip for the tabs beyond it.
+  expect(a.sent).toHaveLength(20);
+  for (const { lane, frame } of a.sent) {
+    expect(lane).toBe('control');
+    expect(frame.length).toBeLessThan(600);
+    b.receive(lane, frame);
+  }
+  expect(b.received).toEqual(Array.from({ length: 10 }, (_, n) => summary(n)));
+});
+
+test('sends traces on the bulk lane without decoding them', () => {
+  const { a, b } = neighbours();
+  a.made.sendTrace(other, Uint8Array.of(1, 2, 3));
+  expect(a.sent.map(({ lane }) => lane)).toEqual(['bulk']);
+  for (const { lane, frame } of a.sent) b.receive(lane, frame);
+  expect(b.traces).toEqual([Uint8Array.of(1, 2, 3)]);
+});
+
+/** Builds a gossip frame with the given payload from a tab that is linked to neither plane. */
+function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
+  const message = { origin: 'tab3'.padEnd(26, 'a'), incarnation: 1, sequence, payload };
+  return encodeControlMessage({
+    type: 'overlay',
+    message: { type: 'gossip', message, round: 0, isRepair: false },
+  });
+}
+
+test('reports and drops oversized or invalid broadcasts without affecting later ones', () => {
+  const { a, b } = neighbours();
+  b.receive('control', gossipOf(1_001, deflate(new Uint8Array(5_000_000))));
+  b.receive('control', gossipOf(1_002, Uint8Array.of(1, 2, 3)));
+  b.receive(
+    'control',
+    gossipOf(1_003, deflate(encodeControlMessage({ type: 'digest', document: 1, tabs: 1 }))),
+  );
+  expect(b.bad).toMatchObject([
+    { plane: 'system', code: 'oversized', message: expect.stringContaining('bytes when inflated') },
+    { plane: 'system', code: 'malformed' },
+    { plane: 'system', code: 'malformed', message: 'digest cannot be broadcast' },
+  ]);
+  a.made.broadcast(summary(0));
+  for (const { lane, frame } of a.sent) b.receive(lane, frame);
+  expect(b.received).toEqual([summary(0)]);
+});
+
+test('rate-limits a neighbour that forwards too many broadcasts', async () => {
+  const { a, b } = neighbours();
+  const payload = deflate(encodeControlMessage({ type: 'wantSummaries' }), traceDictionary);
+  for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
+  expect(b.received).toHaveLength(2_000);
+  expect(b.bad[0]).toMatchObject({ code: 'too-often' });
+  b.clock.advance(10_000);
+  a.made.broadcast({ type: 'flash', node: own, serial: 9_999 });
+  for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
+  expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
+});
+
+test('rejects unsolicited repairs and invalid gossip messages', () => {
+  const { b } = neighbours();
+  const payload = deflate(encodeControlMessage(summary(0)));
+  const message = { origin: own, incarnation: 1, sequence: 1, payload };
+  for (const given of [
+    { type: 'repair', messages: [{ message, round: 0 }], more: false },
+    { type: 'explode' },
+    3,
+  ])
+    b.receive('control', encodeControlMessage({ type: 'overlay', message: given }));
+  expect(b.received).toEqual([]);
+  expect(b.bad.map(({ code }) => code)).toEqual(['malformed', 'malformed', 'malformed']);
+});
+
+/** Delivers `frame` to a control plane and returns the refusals that its sender receives. */
+function answerTo(lane: Lane, frame: Uint8Array): readonly Refusal[] {
+  const receiver = plane();
+  const sender = plane(other, own);
+  receiver.receive(lane, frame);
+  for (const { lane: answered, frame: answer } of receiver.sent) sender.receive(answered, answer);
+  expect(sender.sent).toEqual([]);
+  expect(sender.bad).toEqual([]);
+  return sender.refused;
+}
+
+describe('refusing invalid messages', () => {
+  const cases: readonly [string, Uint8Array, string][] = [
+    ['no value', new Uint8Array([0xc1]), 'malformed'],
+    ['an unknown message', encodeValue([controlPlaneVersion, { type: 'explode' }]), 'malformed'],
+    ['an older version', encodeValue([controlPlaneVersion - 1, { type: 'wantSummaries' }]), 'wrong-version'],
+    [
+      'a newer version with another format',
+      encodeValue({ version: controlPlaneVersion + 1 }),
+      'wrong-version',
+    ],
+    [
+      'an oversized string',
+      encodeValue([
+        controlPlaneVersion,
+        { type: 'commandReply', id: 1, error: 'x'.repeat(valueLimits.maxStringBytes + 1) },
+      ]),
+      'oversized',
+    ],
+  ];
+  test.each(cases)('sends a refusal for %s', (_, frame, code) => {
+    expect(answerTo('control', frame)).toMatchObject([
+      { plane: 'system', code, message: expect.stringMatching(/./) },
+    ]);
+  });
+
+  test('sends a refusal for a violation found by the node', () => {
+    const receiver = plane();
+    receiver.made.refuse(other, { plane: 'lab', code: 'wrong-version', message: 'reload the tab' });
+    const [answer] = receiver.sent;
+    if (answer === undefined) throw new Error('nothing was sent');
+    const sender = plane();
+    sender.receive(answer.lane, answer.frame);
+    expect(sender.refused).toEqual([{ plane: 'lab', code: 'wrong-version', message: 'reload the tab' }]);
+  });
+
+  test('rate-limits refusals to one peer and resumes them later', () => {
+    const { receive, sent, bad, clock } = plane();
+    for (let i = 0; i < 1_000; i += 1) receive('control', new Uint8Array([0xc1]));
+    expect([sent.length, bad.length]).toEqual([5, 5]);
+    clock.advance(10_000);
+    receive('control', new Uint8Array([0xc1]));
+    expect(sent).toHaveLength(6);
+  });
+});
+
+describe('receiving refusals', () => {
+  test.each([
+    ['with an unknown plane and code', encodeRefusal({ plane: 'gossip', code: 'unheard-of', message: 'no' })],
+    ['with extra fields', encodeValue(['refused', 'lab', 'malformed', 'no', { since: 3 }])],
+    ['without anything', encodeValue(['refused'])],
+    ['with fields of the wrong type', encodeValue(['refused', 1, {}, [[]]])],
+    [
+      'with very long fields',
+      encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)]),
+    ],
+  ])('reads and truncates a refusal %s without replying', (_, frame) => {
+    const { receive, sent, bad, refused } = plane();
+    receive('control', frame);
+    expect([sent, bad]).toEqual([[], []]);
+    expect(refused).toHaveLength(1);
+    expect(JSON.stringify(refused).length).toBeLessThan(500);
+  });
+
+  test('rate-limits the refusals reported from one peer', () => {
+    const { receive, refused, accuse } = plane();
+    for (let i = 0; i < 100; i += 1) {
+      receive('control', encodeRefusal({ plane: 'lab', code: 'malformed', message: '' }));
+      accuse();
+    }
+    expect(refused).toHaveLength(5);
+  });
+});
+
+test('broadcasts directly, without forwarding, when a tab is linked to all others', () => {
+  const [a, b] = [plane(own, other, false), plane(other, own, false)];
+  a.up();
+  b.up();
+  a.sent.length = 0;
+  b.sent.length = 0;
+  for (let n = 0; n < 3; n += 1) a.made.broadcast(summary(n));
+  for (const { lane, frame } of a.sent) b.receive(lane, frame);
+  expect(b.received).toEqual([summary(0), summary(1), summary(2)]);
+  expect(b.sent).toEqual([]);
+});

@@ -1,0 +1,191 @@
+import type { NodeId } from '@quorate/shared/core';
+import { decodeValue, WireError } from '@quorate/shared/wire';
+import { type Lane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../mesh/index.js';
+import { refusalLimits } from '../tools/refusals.js';
+import {
+  type ControlMessage,
+  ControlMessageError,
+  encodeControlMessage,
+  encodeRefusal,
+  parseControlMessage,
+  type Refusal,
+  type RoomBroadcast,
+  readRefusal,
+} from './messages.js';
+import { RoomBroadcaster } from './room-broadcaster.js';
+import type { OverlayRoom, RoomOverlay } from './room-overlay.js';
+
+/** The first byte of a bulk frame, which distinguishes traces from snapshots on the shared lane. */
+const traceFrameTag = 0;
+const dataFrameTag = 1;
+
+export type ControlPlaneListener = {
+  /**
+   * Called for each control message. `from` is its origin, which is authenticated only if it is linked to
+   * this tab; otherwise it is what the gossip claims.
+   */
+  onMessage(from: NodeId, message: ControlMessage): void;
+  onDataFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk: boolean): void;
+  onTraceFrame(from: NodeId, frame: Uint8Array<ArrayBuffer>): void;
+  onPeer(peer: NodeId, up: boolean, left: boolean): void;
+  /** Called when a peer's message was dropped and the peer was notified. Rate-limited per peer. */
+  onBadMessage(from: NodeId, refusal: Refusal): void;
+  /** Called when a peer reports that it dropped a message from this tab. Rate-limited per peer. */
+  onRefused(by: NodeId, refusal: Refusal): void;
+};
+
+export type ControlPlaneOptions = OverlayRoom & {
+  /** Returns whether a tab was removed from the room. Removed tabs are excluded from the overlay. */
+  readonly isRemoved: (node: NodeId) => boolean;
+  /** Returns true if some present tab has no link to this one. */
+  readonly isPartial: () => boolean;
+};
+
+function withTag(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(frame.length + 1);
+  bytes[0] = plane;
+  bytes.set(frame, 1);
+  return bytes;
+}
+
+/** Carries the room's control messages, and the nodes' data frames, over the mesh's links. */
+export class ControlPlane {
+  /** The tabs to which this tab has an open link. */
+  readonly peers = new Set<NodeId>();
+  readonly #mesh: Mesh;
+  readonly #listener: ControlPlaneListener;
+  readonly #broadcaster: RoomBroadcaster;
+  readonly #options: ControlPlaneOptions;
+  readonly #refusing = new PeerRateLimiter(refusalLimits);
+  readonly #refused = new PeerRateLimiter(refusalLimits);
+
+  constructor(mesh: Mesh, listener: ControlPlaneListener, options: ControlPlaneOptions) {
+    this.#options = options;
+    this.#mesh = mesh;
+    this.#listener = listener;
+    this.#broadcaster = new RoomBroadcaster({
+      ...options,
+      send: (to, message) => this.send(to, { type: 'overlay', message }),
+      peers: this.peers,
+      sendToPeers: (payload, type) => this.#sendToPeers(payload, type),
+      onInvalid: (from, error) => this.refuse(from, refusalOf(error)),
+      onBroadcast: (origin, update) => listener.onMessage(origin, update),
+    });
+    mesh.on({
+      onUp: (peer) => {
+        this.peers.add(peer);
+        listener.onPeer(peer, true, false);
+        if (options.isRemoved(peer)) return;
+        // Now that it is linked, the peer will ignore the gossiped copies of these.
+        for (const payload of this.overlay.queued) this.send(peer, { type: 'told', payload });
+        this.overlay.peer(peer, true);
+      },
+      onDown: (peer, reason) => {
+        this.peers.delete(peer);
+        this.overlay.peer(peer, false);
+        listener.onPeer(peer, false, reason === 'left');
+      },
+      onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
+      // The mesh has already notified the peer.
+      onViolation: (peer, { code, message }) => this.#report(peer, { plane: 'link', code, message }),
+      onViolationReported: (peer, code) => this.#onRefusal(peer, { plane: 'link', code, message: '' }),
+    });
+  }
+
+  get overlay(): RoomOverlay {
+    return this.#broadcaster.overlay;
+  }
+
+  /** Notifies a peer that one of its messages was dropped and reports that locally. Both are rate-limited. */
+  refuse(to: NodeId, refusal: Refusal): void {
+    if (this.#report(to, refusal)) this.#mesh.send(to, 'control', encodeRefusal(refusal));
+  }
+
+  #report(peer: NodeId, refusal: Refusal): boolean {
+    if (!this.#refusing.tryConsume(peer, this.#options.scheduler.now())) return false;
+    this.#listener.onBadMessage(peer, refusal);
+    return true;
+  }
+
+  #onRefusal(by: NodeId, refusal: Refusal): void {
+    if (this.#refused.tryConsume(by, this.#options.scheduler.now())) this.#listener.onRefused(by, refusal);
+  }
+
+  /** Sends a message to a linked tab. It is dropped if there is no link. */
+  send(to: NodeId, message: ControlMessage): SendOutcome {
+    // A full lane loses messages. The next digest repairs the document and the records; other senders check the outcome.
+    return this.#mesh.send(to, 'control', encodeControlMessage(message));
+  }
+
+  /** Broadcasts a message to every other tab in the room, over multiple hops if necessary. */
+  broadcast(message: RoomBroadcast): void {
+    this.#broadcaster.broadcast(message);
+  }
+
+  #sendToPeers(payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']): void {
+    const frame = encodeControlMessage({ type: 'told', payload });
+    // A removed tab receives only the document, from which it learns of its removal.
+    for (const peer of this.peers)
+      if (type === 'document' || !this.#options.isRemoved(peer)) this.#mesh.send(peer, 'control', frame);
+  }
+
+  /**
+   * Sends a trace frame on the bulk lane, so that it delays nothing else. Returns false if it was dropped.
+   */
+  sendTrace(to: NodeId, frame: Uint8Array): boolean {
+    const outcome = this.#mesh.send(to, 'bulk', withTag(traceFrameTag, frame));
+    return outcome === 'sent' || outcome === 'queued';
+  }
+
+  sendDataFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
+    if (bulk) this.#mesh.send(to, 'bulk', withTag(dataFrameTag, frame));
+    else this.#mesh.send(to, 'protocol', frame);
+  }
+
+  #onFrame(peer: NodeId, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+    if (lane === 'protocol') this.#listener.onDataFrame(peer, frame, false);
+    else if (lane === 'control') this.#decode(peer, frame);
+    else if (frame[0] === dataFrameTag) this.#listener.onDataFrame(peer, frame.slice(1), true);
+    else this.#listener.onTraceFrame(peer, frame.slice(1));
+  }
+
+  #decode(peer: NodeId, encoded: Uint8Array): void {
+    const read = readFrame(encoded);
+    if ('error' in read) this.refuse(peer, refusalOf(read.error));
+    else if ('refusal' in read) this.#onRefusal(peer, read.refusal);
+    else this.#dispatch(peer, read.message);
+  }
+
+  #dispatch(peer: NodeId, message: ControlMessage): void {
+    if (message.type !== 'overlay' && message.type !== 'told') return this.#listener.onMessage(peer, message);
+    if (this.#options.isRemoved(peer)) return;
+    if (message.type === 'told') this.#broadcaster.receiveDirect(peer, message.payload);
+    else this.#broadcaster.receive(peer, message.message);
+  }
+}
+
+type ReadFrame =
+  | { readonly message: ControlMessage }
+  | { readonly refusal: Refusal }
+  | { readonly error: unknown };
+
+/**
+ * Decodes a frame and catches only decoding errors. An error in handling a valid message is not its sender's
+ * fault.
+ */
+function readFrame(encoded: Uint8Array): ReadFrame {
+  try {
+    const value = decodeValue(encoded);
+    const refusal = readRefusal(value);
+    return refusal === null ? { message: parseControlMessage(value) } : { refusal };
+  } catch (error) {
+    return { error };
+  }
+}
+
+function refusalOf(error: unknown): Refusal {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof ControlMessageError || error instanceof WireError)
+    return { plane: 'system', code: error.code, message };
+  return { plane: 'system', code: error instanceof RangeError ? 'oversized' : 'malformed', message };
+}

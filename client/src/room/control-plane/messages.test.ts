@@ -1,0 +1,95 @@
+import { maxCounter } from '@quorate/shared/core';
+import { encodeValue } from '@quorate/shared/wire';
+import { describe, expect, test } from 'vitest';
+import type { SignedDocument } from '../document/signed.js';
+import type { TabRecord } from '../tabs/roster.js';
+import {
+  type ControlMessage,
+  ControlMessageError,
+  controlPlaneVersion,
+  decodeControlMessage,
+  encodeControlMessage,
+} from './messages.js';
+
+const host = 'a'.repeat(26);
+const document: SignedDocument = {
+  charter: new Uint8Array(40).fill(1),
+  charterSignature: new Uint8Array(64).fill(2),
+  body: new Uint8Array(100).fill(3),
+  key: new Uint8Array(32).fill(4),
+  signature: new Uint8Array(64).fill(5),
+};
+const tab: TabRecord = {
+  id: host,
+  publicKey: null,
+  name: 'ada',
+  joinedMs: 1,
+  stamp: 1,
+  watching: false,
+  hidden: false,
+  markLeft: false,
+  nodeState: 'idle',
+  browser: 'Chrome, laptop',
+  answered: 0,
+  projectorReplay: null,
+  projectorOverlay: null,
+  links: [],
+};
+const order = { type: 'order', id: 1, sendToNode: { type: 'node', action: 'crash' } } as const;
+const tooMuch = maxCounter + 1;
+
+describe('control messages', () => {
+  const messages: readonly ControlMessage[] = [
+    { type: 'hello', document, tabs: [tab] },
+    { type: 'hello', document: null, tabs: [] },
+    order,
+    { type: 'wantSummaries' },
+    { type: 'digest', document: 3, tabs: 0xffff_ffff },
+    { type: 'news', document, tabs: [tab], wantsReply: true },
+    { type: 'overlay', message: { type: 'keepalive' } },
+    { type: 'commandReply', id: 1, error: { code: 'not-host', message: 'Only the host may order that.' } },
+    { type: 'summary', events: [{ type: 'stopped' }], touched: { 'fault-1': 3 } },
+    { type: 'proofs', events: [{ type: 'evidence' }] },
+  ];
+
+  test.each(messages)('round-trips a $type message', (message) => {
+    expect(decodeControlMessage(encodeControlMessage(message))).toEqual(message);
+  });
+
+  test('rejects another version and says which tab to reload', () => {
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion + 1, messages[2]]))).toThrow(
+      `version ${controlPlaneVersion}; reload the older tab`,
+    );
+  });
+
+  test.each([
+    ['no message', 'hello'],
+    ['an unknown type', { type: 'explode' }],
+    ['an invalid remote command', { ...order, sendToNode: { type: 'node', action: 'melt' } }],
+    [
+      'a document with half a signature',
+      { type: 'document', document: { ...document, signature: new Uint8Array(32) } },
+    ],
+    ['an unsigned document', { type: 'document', document: { version: 1 } }],
+    ['too many events', { type: 'summary', events: new Array(5000).fill(null), touched: {} }],
+  ])('rejects %s', (_, message) => {
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(
+      ControlMessageError,
+    );
+  });
+
+  test.each([
+    ['a stamp', { type: 'tab', tab: { ...tab, stamp: tooMuch } }],
+    ['a stamp in a hello', { ...messages[1], tabs: [{ ...tab, stamp: tooMuch }] }],
+    ['a join time', { type: 'tab', tab: { ...tab, joinedMs: tooMuch } }],
+    ['a command id', { ...order, id: tooMuch }],
+    ['a reply id', { type: 'commandReply', id: tooMuch, error: null }],
+    ['a document digest', { ...messages[4], document: tooMuch }],
+    ['a flash serial number', { type: 'flash', node: host, serial: tooMuch }],
+    ['a fault count', { type: 'summary', events: [], touched: { f: tooMuch } }],
+  ])('rejects a message with %s above the counter limit', (_, message) => {
+    expect(() => decodeControlMessage(encodeValue([controlPlaneVersion, message]))).toThrow(
+      ControlMessageError,
+    );
+  });
+});

@@ -1,0 +1,167 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { errorCodes } from '../../api/types.js';
+import { maxFaults } from '../document/document.js';
+import { RunIdSchema } from '../document/run-id.js';
+import { SignedDocumentSchema } from '../document/signed.js';
+import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
+import { RemoteCommandSchema } from './remote-command.js';
+
+/** The protocol version of control plane messages. */
+export const controlPlaneVersion = 13;
+
+/**
+ * The error in a reply to a remote command. An unknown code from a newer version becomes `internal`, and the
+ * message explains it.
+ */
+const CommandErrorSchema = v.object({
+  code: v.fallback(v.picklist(errorCodes), 'internal'),
+  message: v.pipe(v.string(), v.maxLength(512)),
+});
+/** The id that matches a remote command to its reply. Each page numbers its own commands. */
+const commandId = v.pipe(CounterSchema, v.minValue(1));
+
+/** Maximum number of pieces of evidence sent to a newly linked tab. The newest are sent. */
+export const maxProofs = 32;
+
+const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
+
+/**
+ * The messages that tabs exchange on the control plane.
+ *
+ * - `hello` is the first message on a link.
+ * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `news` repairs them.
+ * - `order` is a remote command to the linked tab, and `commandReply` is its reply.
+ * - `reached` reports that a node has reached the run's milestone.
+ * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
+ * - `told` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
+ */
+const ControlMessageSchema = v.variant('type', [
+  v.object({
+    type: v.literal('hello'),
+    document: v.nullable(SignedDocumentSchema),
+    tabs,
+  }),
+  /** A broadcast, sent by its origin directly to a linked tab. */
+  v.object({ type: v.literal('told'), payload: v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024)) }),
+  /** A message of the room's gossip protocol, which has its own schema. */
+  v.object({ type: v.literal('overlay'), message: v.unknown() }),
+  v.object({
+    type: v.literal('digest'),
+    /**
+     * Hashes of the sender's document and tab records. Barring collisions, they are equal only for tabs with
+     * the same state.
+     */
+    document: CounterSchema,
+    tabs: CounterSchema,
+  }),
+  v.object({
+    type: v.literal('news'),
+    document: v.nullable(SignedDocumentSchema),
+    tabs,
+    /** True if the receiver should reply with its own state. */
+    wantsReply: v.boolean(),
+  }),
+  v.object({ type: v.literal('document'), document: SignedDocumentSchema }),
+  v.object({ type: v.literal('tab'), tab: TabRecordSchema }),
+  v.object({ type: v.literal('wantSummaries') }),
+  /** Asks a tab to open its end of a data channel between the two node workers. */
+  v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
+  v.object({ type: v.literal('order'), id: commandId, sendToNode: RemoteCommandSchema }),
+  v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
+  v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
+  v.object({ type: v.literal('proofs'), events: v.pipe(v.array(v.unknown()), v.maxLength(maxProofs)) }),
+  v.object({ type: v.literal('flash'), node: NodeIdSchema, serial: CounterSchema }),
+  v.object({
+    type: v.literal('summary'),
+    /**
+     * The node's latest state event, or evidence that it has found. Each event is validated by its consumer.
+     */
+    events: v.pipe(v.array(v.unknown()), v.maxLength(64)),
+    touched: v.pipe(
+      v.record(v.pipe(v.string(), v.maxLength(64)), CounterSchema),
+      v.check((counts) => Object.keys(counts).length <= maxFaults, 'too many faults'),
+    ),
+  }),
+]);
+
+export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
+
+/**
+ * The control messages that may be broadcast to the room. Messages for a single tab go over a direct link,
+ * which authenticates the sender.
+ */
+export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
+const broadcastTypes = ['document', 'tab', 'wantSummaries', 'reached', 'flash', 'summary'] as const;
+
+export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
+  return broadcastTypes.some((type) => type === message.type);
+}
+
+/** Thrown for a control message that is malformed, from another version, or over the rate limit. */
+export class ControlMessageError extends Error {
+  override readonly name = 'ControlMessageError';
+
+  constructor(
+    readonly code: 'malformed' | 'wrong-version' | 'too-often',
+    message: string,
+  ) {
+    super(message);
+  }
+}
+
+/**
+ * A notice to a peer that one of its messages was dropped. It gives the plane (`lab` or `system`), an error
+ * code and advice.
+ */
+export type Refusal = { readonly plane: string; readonly code: string; readonly message: string };
+
+/**
+ * A refusal has this tag where other messages have their version, so that every version from 2 onwards can
+ * read it.
+ */
+const refusedTag = 'refused';
+const maxRefusalLengths = { plane: 16, code: 32, message: 300 } as const;
+
+export function encodeRefusal({ plane, code, message }: Refusal): Uint8Array<ArrayBuffer> {
+  return encodeValue([refusedTag, plane, code, message.slice(0, maxRefusalLengths.message)]);
+}
+
+/**
+ * Returns the decoded frame as a refusal, or null if it is not one. Never throws, because even a malformed
+ * refusal must not be refused in turn.
+ */
+export function readRefusal(value: unknown): Refusal | null {
+  if (!Array.isArray(value) || value[0] !== refusedTag) return null;
+  const parts: readonly unknown[] = value;
+  const part = (at: number, maxLength: number): string => {
+    const given = parts[at];
+    return typeof given === 'string' ? given.slice(0, maxLength) : '';
+  };
+  const { plane, code, message } = maxRefusalLengths;
+  return { plane: part(1, plane), code: part(2, code), message: part(3, message) };
+}
+
+export function encodeControlMessage(message: ControlMessage): Uint8Array<ArrayBuffer> {
+  return encodeValue([controlPlaneVersion, message]);
+}
+
+/** Decodes and validates a control plane frame. Throws `ControlMessageError` or the codec's `WireError`. */
+export function decodeControlMessage(bytes: Uint8Array): ControlMessage {
+  return parseControlMessage(decodeValue(bytes));
+}
+
+/** Validates an already decoded control plane frame. Throws `ControlMessageError`. */
+export function parseControlMessage(value: unknown): ControlMessage {
+  if (!Array.isArray(value) || value[0] !== controlPlaneVersion) {
+    throw new ControlMessageError(
+      'wrong-version',
+      `wrong version: this tab uses version ${controlPlaneVersion}; reload the older tab`,
+    );
+  }
+  const result = v.safeParse(ControlMessageSchema, value[1]);
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  throw new ControlMessageError('malformed', `${v.getDotPath(issue) ?? 'message'}: ${issue.message}`);
+}

@@ -1,0 +1,113 @@
+import { type GossipMessage, type GossipPush, parseGossipMessage } from '@quorate/shared/broadcast/gossip';
+import type { NodeId } from '@quorate/shared/core';
+import { deflate, inflate, traceDictionary } from '@quorate/shared/wire';
+import { PeerRateLimiter } from '../../mesh/index.js';
+import {
+  ControlMessageError,
+  decodeControlMessage,
+  encodeControlMessage,
+  isRoomBroadcast,
+  type RoomBroadcast,
+} from './messages.js';
+import { maxBroadcastBytes, type OverlayRoom, RoomOverlay } from './room-overlay.js';
+
+const maxInflatedBytes = 1024 * 1024;
+
+/**
+ * Rate limits on what one neighbour may forward. Forty tabs that join at once send a few hundred records per
+ * second.
+ */
+const budgetLimits = {
+  maxMessages: 2_000,
+  maxBytes: 8 * 1024 * 1024,
+  messagesPerSecond: 500,
+  bytesPerSecond: 1024 * 1024,
+} as const;
+
+export type RoomBroadcasterContext = OverlayRoom & {
+  readonly send: (to: NodeId, message: GossipMessage) => void;
+  /** Sends one of this tab's payloads over all its links. */
+  readonly sendToPeers: (payload: Uint8Array<ArrayBuffer>, type: RoomBroadcast['type']) => void;
+  /** The tabs to which this tab has an open link. */
+  readonly peers: ReadonlySet<NodeId>;
+  /** Returns true if some present tab has no link to this one. */
+  readonly isPartial: () => boolean;
+  /** Called when a message that a neighbour sent or forwarded is dropped. */
+  readonly onInvalid: (from: NodeId, error: unknown) => void;
+  readonly onBroadcast: (origin: NodeId, update: RoomBroadcast) => void;
+};
+
+/**
+ * Broadcasts to every tab: directly to linked tabs, and by gossip to the others. Gossip is not signed, so its origin can be forged;
+ * it is therefore delivered only if the origin has no link to this tab, and never in a full mesh.
+ * A payload is validated before it is forwarded, so a tab that forwards garbage is blamed, and not its origin.
+ */
+export class RoomBroadcaster {
+  readonly overlay: RoomOverlay;
+  readonly #context: RoomBroadcasterContext;
+  readonly #budgets = new PeerRateLimiter(budgetLimits);
+  /** Decoded broadcasts by payload, cached so that delivery need not decode them again. */
+  readonly #decoded = new WeakMap<Uint8Array, RoomBroadcast>();
+
+  constructor(context: RoomBroadcasterContext) {
+    this.#context = context;
+    this.overlay = new RoomOverlay({
+      ...context,
+      onDelivery: ({ origin, payload }) => {
+        const update = this.#decoded.get(payload);
+        if (update !== undefined && context.isPartial() && !context.peers.has(origin))
+          context.onBroadcast(origin, update);
+      },
+    });
+  }
+
+  /** Broadcasts a message to every other tab in the room. */
+  broadcast(update: RoomBroadcast): void {
+    const payload = deflate(encodeControlMessage(update), traceDictionary);
+    // Anti-entropy later detects an update that is dropped here.
+    if (payload.length > maxBroadcastBytes)
+      return console.warn(`A room broadcast of ${payload.length} bytes is too large to send.`);
+    const { sendToPeers, peers, isPartial } = this.#context;
+    sendToPeers(payload, update.type);
+    // Without any link, the overlay queues the payload for the first neighbour.
+    if (peers.size === 0 || isPartial()) this.overlay.broadcast(payload);
+  }
+
+  /** Handles a gossip message from a neighbour. */
+  receive(from: NodeId, body: unknown): void {
+    try {
+      const message = parseGossipMessage(body, 'server');
+      // The room has its own anti-entropy and never requests repairs, whose payloads would be forwarded
+      // unvalidated.
+      if (message.type === 'repair') throw new ControlMessageError('malformed', 'unsolicited repair message');
+      if (message.type === 'gossip') this.#receiveGossip(from, message);
+      else this.overlay.receive(from, message);
+    } catch (error) {
+      this.#context.onInvalid(from, error);
+    }
+  }
+
+  /** Handles a broadcast that arrived directly from its origin. */
+  receiveDirect(from: NodeId, payload: Uint8Array): void {
+    try {
+      this.#context.onBroadcast(from, this.#read(from, payload));
+    } catch (error) {
+      this.#context.onInvalid(from, error);
+    }
+  }
+
+  #receiveGossip(from: NodeId, message: GossipPush): void {
+    if (this.overlay.has(message)) return this.overlay.receive(from, message);
+    const { payload } = message.message;
+    this.#decoded.set(payload, this.#read(from, payload));
+    this.overlay.receive(from, message);
+  }
+
+  #read(from: NodeId, payload: Uint8Array): RoomBroadcast {
+    if (!this.#budgets.tryConsume(from, this.#context.scheduler.now(), payload.length))
+      throw new ControlMessageError('too-often', 'too many broadcasts from one tab; wait a few seconds');
+    const update = decodeControlMessage(inflate(payload, maxInflatedBytes, traceDictionary));
+    if (isRoomBroadcast(update)) return update;
+    throw new ControlMessageError('malformed', `${update.type} cannot be broadcast`);
+  }
+}

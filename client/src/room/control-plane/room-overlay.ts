@@ -1,0 +1,210 @@
+import {
+  type GossipMessage,
+  type GossipPush,
+  gossipServer,
+  hasReceived,
+  parseGossipOptions,
+} from '@quorate/shared/broadcast/gossip';
+import { type Delivery, type Effect, isDelivery, type NodeId, type ProcessEvent } from '@quorate/shared/core';
+import type { OverlayPage } from './page.js';
+
+/** Maximum payload size of one room broadcast, in bytes. */
+export const maxBroadcastBytes = 64 * 1024;
+
+/** Maximum number of broadcasts queued while there is no neighbour. The oldest is dropped first. */
+const maxQueuedBroadcasts = 64;
+/**
+ * In Plumtree, a duplicate prunes its link from the tree. When forty tabs broadcast at once, their duplicates
+ * would repeatedly prune every link to some tabs. The duplicates of a single broadcast leave the tree intact,
+ * so only one broadcast in this many prunes.
+ */
+const pruneSampleRate = 32;
+
+/**
+ * Gossip options, with the paper's view sizes and walk lengths. Timeouts are longer than in lessons: links
+ * report their own failure, setup takes seconds on a busy machine, and hidden tabs' timers are throttled to
+ * one per second. Tree optimisation is off, because all tabs share one tree and it would never converge.
+ * Anti-entropy is off, because the room has its own (`anti-entropy.ts`) and traces have keyframes.
+ */
+const options = parseGossipOptions({
+  shuffleMs: 10_000,
+  keepaliveMs: 5_000,
+  neighborTimeoutMs: 30_000,
+  repairMs: 3_000,
+  lazyPushMs: 200,
+  ihaveTimeoutMs: 2_000,
+  graftTimeoutMs: 1_000,
+  optimizationThreshold: 0,
+  antiEntropyMs: 0,
+  storedMessagesMax: 1_024,
+  storedBytesMax: 2 * 1024 * 1024,
+  payloadBytesMax: maxBroadcastBytes,
+});
+
+/** What the gossip overlay needs from its room. */
+export type OverlayRoom = OverlayPage & {
+  readonly self: NodeId;
+  /** Returns whether a tab is present, as far as this tab knows. */
+  readonly isPresent: (peer: NodeId) => boolean;
+  /** Called when the set of links that the overlay requests has changed. */
+  readonly onLinkRequestsChanged: () => void;
+};
+
+export type RoomOverlayContext = OverlayRoom & {
+  readonly send: (to: NodeId, message: GossipMessage) => void;
+  /** Called once for each broadcast from another tab. */
+  readonly onDelivery: (delivery: Delivery) => void;
+};
+
+/**
+ * The room's gossip overlay: Plumtree over HyParView. It runs the same `Process` that the lessons show, on
+ * the page's clock and the mesh's links. It needs no disk, because its incarnation number is supplied.
+ */
+export class RoomOverlay {
+  /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
+  readonly requestedPeers = new Set<NodeId>();
+  readonly #context: RoomOverlayContext;
+  readonly #process = gossipServer;
+  readonly #state;
+  readonly #timers = new Map<string, () => void>();
+  readonly #events: ProcessEvent<GossipMessage>[] = [];
+  /** Broadcasts queued until there is a neighbour. */
+  readonly #waiting: Uint8Array<ArrayBuffer>[] = [];
+  #isStepping = false;
+  #isStopped = false;
+
+  constructor(context: RoomOverlayContext) {
+    const { self, seed, incarnation, scheduler } = context;
+    this.#context = context;
+    this.#state = this.#process.create({ self, run: 'room', voters: [], options, seed });
+    const disk = { values: { incarnation: incarnation - 1 }, log: [], snapshot: null };
+    this.#dispatch({ type: 'start', now: scheduler.now(), disk });
+  }
+
+  get isAlone(): boolean {
+    return this.#state.kind === 'overlay' && this.#state.membership.active.length === 0;
+  }
+
+  /** Payloads that are queued until there is a neighbour, oldest first. */
+  get queued(): readonly Uint8Array<ArrayBuffer>[] {
+    return this.#waiting;
+  }
+
+  /**
+   * Broadcasts a payload to every tab once there is a neighbour. Throws if it exceeds `maxBroadcastBytes`.
+   */
+  broadcast(payload: Uint8Array<ArrayBuffer>): void {
+    if (payload.length > maxBroadcastBytes)
+      throw new RangeError(`a payload of ${payload.length} bytes is too large`);
+    this.#waiting.push(payload);
+    if (this.#waiting.length > maxQueuedBroadcasts) this.#waiting.shift();
+    this.#flushQueued();
+  }
+
+  /** Returns true if this broadcast has already been received, so that it need not be decoded again. */
+  has({ message }: GossipPush): boolean {
+    return hasReceived(this.#state.store, message);
+  }
+
+  receive(from: NodeId, message: GossipMessage): void {
+    if (message.type === 'gossip' && this.has(message) && !shouldPrune(message)) return;
+    this.#dispatch({ type: 'deliver', now: this.#now(), from, message });
+  }
+
+  peer(peer: NodeId, isUp: boolean): void {
+    this.#dispatch({ type: isUp ? 'peerUp' : 'peerDown', now: this.#now(), peer });
+  }
+
+  #flushQueued(): void {
+    if (this.isAlone) return;
+    for (const payload of this.#waiting.splice(0))
+      this.#dispatch({ type: 'propose', now: this.#now(), request: 0, operation: payload });
+  }
+
+  /**
+   * Makes the overlay look for a tab that is present but unreachable, in case the overlay formed as two
+   * separate parts.
+   */
+  lookFor(peer: NodeId): void {
+    if (this.requestedPeers.has(peer)) return;
+    this.#dispatch({ type: 'connectFailed', now: this.#now(), peer });
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const cancel of this.#timers.values()) cancel();
+    this.#timers.clear();
+  }
+
+  #now(): number {
+    return this.#context.scheduler.now();
+  }
+
+  /**
+   * Processes events one at a time. An event caused by an effect waits until all effects of the current step
+   * have been executed.
+   */
+  #dispatch(event: ProcessEvent<GossipMessage>): void {
+    if (this.#isStopped) return;
+    this.#events.push(event);
+    if (this.#isStepping) return;
+    this.#isStepping = true;
+    try {
+      for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift())
+        for (const effect of this.#process.step(this.#state, next)) this.#execute(effect);
+    } finally {
+      this.#isStepping = false;
+    }
+    if (this.#waiting.length > 0) this.#flushQueued();
+  }
+
+  #execute(effect: Effect<GossipMessage>): void {
+    const { send, onDelivery, onLinkRequestsChanged, isPresent, self } = this.#context;
+    switch (effect.type) {
+      case 'send':
+        return send(effect.to, effect.message);
+      case 'persist':
+        // Only the incarnation number is persisted, and no page will reuse it, so nothing needs to be
+        // written.
+        return this.#dispatch({ type: 'persisted', now: this.#now(), write: effect.write });
+      case 'setTimer':
+        return this.#setTimer(effect.timer, effect.afterMs);
+      case 'cancelTimer':
+        return this.#cancelTimer(effect.timer);
+      case 'connect':
+        // A link to a present tab may still come up, but there is no point in waiting for a tab that has
+        // gone.
+        if (!isPresent(effect.peer))
+          return this.#dispatch({ type: 'connectFailed', now: this.#now(), peer: effect.peer });
+        this.requestedPeers.add(effect.peer);
+        return onLinkRequestsChanged();
+      case 'disconnect':
+        this.requestedPeers.delete(effect.peer);
+        return onLinkRequestsChanged();
+      case 'indicate':
+        if (isDelivery(effect.output) && effect.output.origin !== self) onDelivery(effect.output);
+        return;
+      default:
+        // Replies to `broadcast` and trace notes are not needed here.
+        return;
+    }
+  }
+
+  #setTimer(timer: string, afterMs: number): void {
+    this.#cancelTimer(timer);
+    const cancel = this.#context.scheduler.after(afterMs, () => {
+      this.#timers.delete(timer);
+      this.#dispatch({ type: 'timeout', now: this.#now(), timer });
+    });
+    this.#timers.set(timer, cancel);
+  }
+
+  #cancelTimer(timer: string): void {
+    this.#timers.get(timer)?.();
+    this.#timers.delete(timer);
+  }
+}
+
+function shouldPrune({ message: { originIncarnation, sequence } }: GossipPush): boolean {
+  return (originIncarnation + sequence) % pruneSampleRate === 0;
+}

@@ -1,0 +1,37 @@
+import { instancesAt, type NodeId } from '@quorate/shared/core';
+import type { NodeHandle } from '../../node/index.js';
+import { hasServer, type RoomDocument, runOfNode } from '../document/document.js';
+import { supportedProtocolOf } from './run-protocol.js';
+
+/** Configures the node `self` to match the room document: its run, membership, speed and faults. */
+export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocument, self: NodeId): void {
+  const run = runOfNode(document, self);
+  // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
+  // recovery.
+  const recoverySources = new Set(
+    document.runs.flatMap(({ requireRun, recoveredFrom }) => (requireRun ? [recoveredFrom?.run] : [])),
+  );
+  for (const { id, requireRun } of document.runs)
+    if (!requireRun && !recoverySources.has(id)) nodeHandle.endRun(id);
+  nodeHandle.leaveRunsExcept(run?.id ?? null);
+  const protocol = run === null ? null : supportedProtocolOf(run);
+  if (run === null || protocol === null) return;
+  nodeHandle.setMembership(run.id, {
+    servers: run.servers,
+    retired: run.retired,
+    isGroup: run.group !== null,
+    removed: document.removed,
+  });
+  // Set the pause condition before resuming, because the very first event may satisfy it.
+  nodeHandle.pauseAt(run.id, run.paused ? null : run.until);
+  nodeHandle.setTimeScale(run.pace, run.paused);
+  nodeHandle.joinRun({
+    run: run.id,
+    protocol: run.protocol,
+    voters: run.voters,
+    options: run.options,
+    instances: instancesAt(protocol, hasServer(run, self)),
+    faults: run.faults,
+    recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
+  });
+}

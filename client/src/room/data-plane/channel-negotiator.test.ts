@@ -1,0 +1,118 @@
+import { expect, test } from 'vitest';
+import { ChannelNegotiator } from './channel-negotiator.js';
+
+/** Creates two linked pages. `ends` lists the channel ids that each page has opened or tried to open. */
+function pages() {
+  const ends: { readonly a: number[]; readonly b: number[] } = { a: [], b: [] };
+  const sentIds: number[] = [];
+  const dropped: string[] = [];
+  const up = { a: false, b: false };
+  let canHandOver = true;
+  const page = (self: 'a' | 'b'): ChannelNegotiator =>
+    new ChannelNegotiator({
+      self,
+      mesh: {
+        openChannel: (_, id) => {
+          ends[self].push(id);
+          return {} as RTCDataChannel;
+        },
+      },
+      nodeHandle: () => ({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
+      isUp: () => up[self],
+      sendChannelId: (_, id) => sentIds.push(id),
+    });
+  const made = { a: page('a'), b: page('b') };
+  const setPeerUp = (self: 'a' | 'b', isUp: boolean): void => {
+    up[self] = isUp;
+    const peer = self === 'a' ? 'b' : 'a';
+    if (isUp) made[self].peerUp(peer);
+    else made[self].peerDown(peer);
+  };
+  const carry = (): void => {
+    for (const id of sentIds.splice(0)) made.b.receive('a', id);
+  };
+  const refuse = (): void => {
+    canHandOver = false;
+  };
+  return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
+}
+
+test("opens both ends with the same id, whichever side first learns that the other's node is running", () => {
+  const first = pages();
+  first.setPeerUp('a', true);
+  first.carry();
+  expect(first.ends).toEqual({ a: [65], b: [] });
+  first.setPeerUp('b', true);
+  expect(first.ends).toEqual({ a: [65], b: [65] });
+
+  const second = pages();
+  second.setPeerUp('b', true);
+  second.setPeerUp('a', true);
+  second.carry();
+  expect(second.ends).toEqual({ a: [65], b: [65] });
+});
+
+test('uses a new channel id after a node restarts', () => {
+  const { setPeerUp, carry, ends } = pages();
+  setPeerUp('b', true);
+  setPeerUp('a', true);
+  carry();
+  for (const isUp of [false, true]) {
+    setPeerUp('b', isUp);
+    setPeerUp('a', isUp);
+    carry();
+  }
+  expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+});
+
+test('sends no id if the channel cannot be transferred and ignores invalid ids', () => {
+  const { a, b, refuse, setPeerUp, sentIds, ends } = pages();
+  refuse();
+  setPeerUp('a', true);
+  expect(sentIds).toEqual([]);
+  setPeerUp('b', true);
+  for (const id of [0, 64, 165]) b.receive('a', id);
+  a.receive('b', 65);
+  expect(ends).toEqual({ a: [65], b: [] });
+});
+
+test('drops the channel when the link switches to the relay and opens a new one when it switches back', () => {
+  const { a, b, ends, dropped, setPeerUp, carry } = pages();
+  setPeerUp('a', true);
+  setPeerUp('b', true);
+  carry();
+  a.onPathChanged('b', true);
+  b.onPathChanged('a', true);
+  expect(dropped).toEqual(['a', 'b']);
+  a.onPathChanged('b', false);
+  carry();
+  b.onPathChanged('a', false);
+  expect([ends, dropped]).toEqual([{ a: [65, 66], b: [65, 66] }, ['a', 'b']]);
+});
+
+test('opens exactly one new channel whether only the responder or both sides had switched to the relay', () => {
+  for (const isBoth of [false, true]) {
+    const { a, b, ends, sentIds, setPeerUp, carry } = pages();
+    setPeerUp('a', true);
+    setPeerUp('b', true);
+    carry();
+    b.onPathChanged('a', true);
+    b.onPathChanged('a', false);
+    const asked = sentIds.splice(0);
+    if (isBoth) for (const isRelayed of [true, false]) a.onPathChanged('b', isRelayed);
+    for (const id of asked) a.receive('b', id);
+    carry();
+    expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+  }
+});
+
+test('a restarted node with the larger id requests a new channel, in case its peer missed the crash', () => {
+  const { a, b, ends, sentIds, setPeerUp, carry } = pages();
+  setPeerUp('a', true);
+  setPeerUp('b', true);
+  carry();
+  b.restarted('a');
+  for (const id of sentIds.splice(0)) a.receive('b', id);
+  carry();
+  expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+});

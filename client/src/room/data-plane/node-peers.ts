@@ -1,0 +1,85 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { Mesh } from '../../mesh/index.js';
+import type { NodeHandle } from '../../node/index.js';
+import { ChannelNegotiator, type ChannelNegotiatorContext } from './channel-negotiator.js';
+
+export type NodePeersContext = Pick<ChannelNegotiatorContext, 'self' | 'sendChannelId'> & {
+  readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
+  /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
+  readonly nodeHandle: () => Pick<NodeHandle, 'peer' | 'linkFailed' | 'attachChannel' | 'dropChannel'> | null;
+  /** The tabs to which this tab has an open link. */
+  readonly linked: ReadonlySet<NodeId>;
+  readonly isNodeCrashed: (peer: NodeId) => boolean;
+  readonly isRemoved: (peer: NodeId) => boolean;
+  /** Returns whether a tab is in the same run as this one. Always true if this tab is in no run. */
+  readonly isInSameRun: (peer: NodeId) => boolean;
+};
+
+/**
+ * Tracks which nodes this tab's node can reach, and the links that it requests. A crashed node is treated
+ * like a closed tab even though its page keeps the link, and so are removed tabs and members of other groups.
+ */
+export class NodePeers {
+  readonly channels: ChannelNegotiator;
+  readonly #context: NodePeersContext;
+  readonly #up = new Set<NodeId>();
+  /** Peers for which the node has requested a link and not yet received a result. */
+  readonly #pendingLinks = new Set<NodeId>();
+
+  constructor(context: NodePeersContext) {
+    this.#context = context;
+    this.channels = new ChannelNegotiator({ ...context, isUp: (peer) => this.#up.has(peer) });
+  }
+
+  /** Requests or releases a link to `peer` on behalf of `owner`, which names a run and protocol instance. */
+  want(peer: NodeId, owner: string, wanted: boolean): void {
+    const { mesh } = this.#context;
+    const name = `lab/${owner}`;
+    if (!wanted) return mesh.release(peer, name);
+    mesh.want(peer, name);
+    this.#pendingLinks.add(peer);
+    this.checkLinkRequest(peer);
+  }
+
+  /** Re-evaluates whether a peer is reachable and notifies the node of any change. */
+  updatePeer(peer: NodeId): void {
+    const { nodeHandle, linked, isNodeCrashed, isRemoved, isInSameRun } = this.#context;
+    const isUp = linked.has(peer) && !isNodeCrashed(peer) && !isRemoved(peer) && isInSameRun(peer);
+    if (isUp !== this.#up.has(peer)) {
+      if (isUp) this.#up.add(peer);
+      else this.#up.delete(peer);
+      nodeHandle()?.peer(peer, isUp);
+      if (isUp) this.channels.peerUp(peer);
+      else this.channels.peerDown(peer);
+    }
+    this.checkLinkRequest(peer);
+  }
+
+  /** Re-evaluates all peers, for example after the membership of runs has changed. */
+  updateAll(): void {
+    for (const peer of new Set([...this.#up, ...this.#context.linked])) this.updatePeer(peer);
+  }
+
+  /**
+   * Notifies the node if its pending link request has failed. Success is reported separately by `updatePeer`.
+   */
+  checkLinkRequest(peer: NodeId): void {
+    if (!this.#pendingLinks.has(peer)) return;
+    const isUp = this.#up.has(peer);
+    if (!isUp && !this.#hasFailed(peer)) return;
+    this.#pendingLinks.delete(peer);
+    if (!isUp) this.#context.nodeHandle()?.linkFailed(peer);
+  }
+
+  /** Renegotiates channels after this tab's node has restarted in a new worker. */
+  restarted(): void {
+    for (const peer of this.#up) this.channels.restarted(peer);
+  }
+
+  #hasFailed(peer: NodeId): boolean {
+    const state = this.#context.mesh.links().get(peer)?.state ?? 'closed';
+    if (state === 'connecting') return false;
+    // A crashed node is like a reachable machine on which nothing is listening.
+    return state === 'backoff' || state === 'closed' || this.#context.isNodeCrashed(peer);
+  }
+}

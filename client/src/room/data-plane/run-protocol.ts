@@ -1,0 +1,19 @@
+import type { AnyManifest } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { RunEntry } from '../document/document.js';
+
+/**
+ * Returns the manifest of a run's protocol. Returns null if this page does not know the protocol or cannot
+ * parse its options, which can happen with a newer host.
+ */
+export function supportedProtocolOf(run: RunEntry): AnyManifest | null {
+  try {
+    const protocol = findManifest(run.protocol);
+    protocol?.parseOptions(run.options);
+    if (protocol !== null) return protocol;
+    console.error(`Unknown protocol ${run.protocol}: this page is older than the host's, so reload it.`);
+  } catch (cause) {
+    console.error(`Cannot parse the options of run ${run.id}:`, cause);
+  }
+  return null;
+}

@@ -1,0 +1,105 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
+import { type ChangeKind, type DocumentChange, DocumentChangeSchema } from './changes.js';
+import {
+  checkChangePermission,
+  checkCommandPermission,
+  checkControlPermission,
+  roleOf,
+} from './permissions.js';
+import type { RoomVersion, Signer } from './signed.js';
+
+let host: Signer;
+let ada: Signer;
+let eve: Signer;
+let version: RoomVersion;
+
+beforeAll(async () => {
+  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
+  version = await signChange(await openTestRoom(host), host, { kind: 'appoint', node: ada.node });
+});
+
+const permit = (
+  studentPermissions: Extract<DocumentChange, { kind: 'permit' }>['permissions'],
+): RoomVersion => signChange(version, host, { kind: 'permit', permissions: studentPermissions });
+
+const kinds: readonly ChangeKind[] = DocumentChangeSchema.options.map(({ entries }) => entries.kind.literal);
+const hostOnly: readonly ChangeKind[] = ['appoint', 'dismiss', 'end'];
+const notStudents: readonly ChangeKind[] = [
+  ...hostOnly,
+  'ask',
+  'advancePoll',
+  'recount',
+  'withdraw',
+  'permit',
+  'words',
+  'hideWord',
+  'showWord',
+  'rename',
+  'remove',
+  'readmit',
+  'reveal',
+  'endByzantine',
+];
+
+describe('permissions', () => {
+  test('assigns the roles of host, co-host and student', () => {
+    expect([host, ada, eve].map(({ node }) => roleOf(version, node))).toEqual(['host', 'co-host', 'student']);
+    expect(roleOf(null, host.node)).toBe('student');
+  });
+
+  test('allows the host every change, and a co-host all except appoint, dismiss and end', () => {
+    for (const kind of kinds) {
+      expect(checkChangePermission(version, host.node, { kind }), kind).toBeNull();
+      expect(checkChangePermission(version, ada.node, { kind }), kind).toBe(
+        hostOnly.includes(kind) ? 'not-host' : null,
+      );
+    }
+  });
+
+  test.each(['nothing', 'own-node'] as const)(
+    'denies all document changes to students with the %s permission',
+    async (studentPermissions) => {
+      const permitted = await permit(studentPermissions);
+      for (const kind of kinds)
+        expect(checkChangePermission(permitted, eve.node, { kind }), kind).toBe('not-host');
+      expect(checkControlPermission(permitted, eve.node)).toBe('not-host');
+      expect(checkCommandPermission(permitted, eve.node, ada.node)).toBe('not-host');
+      expect(checkCommandPermission(permitted, eve.node, eve.node)).toBe(
+        studentPermissions === 'nothing' ? 'not-allowed' : null,
+      );
+      expect(checkCommandPermission(permitted, ada.node, ada.node)).toBeNull();
+      expect(checkCommandPermission(permitted, ada.node, eve.node)).toBeNull();
+    },
+  );
+
+  test('lets students with full permissions control the cluster but not administer the room', async () => {
+    const permitted = await permit('everything');
+    for (const kind of kinds)
+      expect(checkChangePermission(permitted, eve.node, { kind }), kind).toBe(
+        notStudents.includes(kind) ? 'not-host' : null,
+      );
+    expect(checkCommandPermission(permitted, eve.node, ada.node)).toBeNull();
+  });
+
+  test('lets a student reveal only their own node as Byzantine', async () => {
+    const permitted = await permit('nothing');
+    expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    expect(checkChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe('not-host');
+    expect(checkChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    const removed = await signChange(permitted, host, { kind: 'remove', node: eve.node });
+    expect(checkChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe('not-host');
+    expect(checkChangePermission(null, eve.node, { kind: 'reveal', node: eve.node })).toBe('not-host');
+  });
+
+  test('denies control to a removed tab even when students have full permissions', async () => {
+    const removed = await signChange(await permit('everything'), host, { kind: 'remove', node: eve.node });
+    expect(checkControlPermission(removed, eve.node)).toBe('not-host');
+  });
+
+  test('lets a tab control only its own node before a document arrives', () => {
+    expect(checkCommandPermission(null, eve.node, eve.node)).toBeNull();
+    expect(checkCommandPermission(null, host.node, eve.node)).toBe('not-host');
+    expect(checkChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');
+  });
+});

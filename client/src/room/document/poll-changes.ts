@@ -1,0 +1,77 @@
+import { type NodeId, nextCounter } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import { findActiveRun, type RoomDocument, updateRun } from './document.js';
+import { acceptsAnswers, type Poll, type PollContent, type PollOutcome, pollPhases } from './poll.js';
+
+type Fields = Pick<RoomDocument, 'question' | 'runs'>;
+
+/**
+ * Returns the document fields after `by` opens a poll. The poll replaces any previous one and pauses the run
+ * that it is about.
+ */
+export function openPoll(document: RoomDocument, content: PollContent, by: NodeId): Fields {
+  const poll: Poll = {
+    ...content,
+    serial: nextCounter(document.version),
+    by,
+    phase: 'open',
+    outcome: null,
+  };
+  if (content.run === null) return { question: poll, runs: document.runs };
+  if (findActiveRun(document, content.run) === null)
+    throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
+  return { question: poll, runs: updateRun(document.runs, content.run, { paused: true, until: null }) };
+}
+
+/**
+ * Returns the document fields after moving the poll to a later phase; it never moves back. The run resumes
+ * when the poll stops accepting answers.
+ */
+export function advancePoll(
+  document: RoomDocument,
+  serial: number,
+  phase: Poll['phase'],
+  outcome: PollOutcome | null,
+): Fields {
+  const poll = requirePoll(document, serial);
+  if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
+    throw new QuorateError('no-poll', 'The poll has already reached that phase.');
+  const isOver = !acceptsAnswers({ ...poll, phase });
+  const resumesRun = isOver && acceptsAnswers(poll) && poll.run !== null;
+  return {
+    question: { ...poll, phase, outcome },
+    runs: resumesRun
+      ? updateRun(document.runs, poll.run ?? '', { paused: false, stoppedAt: null })
+      : document.runs,
+  };
+}
+
+/** Returns the poll with corrected counts in its revealed result. */
+export function recountPoll(
+  document: RoomDocument,
+  serial: number,
+  { first, last }: Omit<PollOutcome, 'correctChoice'>,
+): Pick<Fields, 'question'> {
+  const poll = requirePoll(document, serial);
+  return { question: { ...poll, outcome: poll.outcome && { ...poll.outcome, first, last } } };
+}
+
+/** Returns the document fields after removing the poll. A run that was paused for it stays paused. */
+export function withdrawPoll(document: RoomDocument, serial: number): Partial<Fields> {
+  requirePoll(document, serial);
+  return { question: null };
+}
+
+/**
+ * Returns the poll, or null if the run that it is about has ended. A leftover poll would block students from
+ * acting on the next run.
+ */
+export function pollIfRunActive({ question: poll, runs }: Fields): Poll | null {
+  const run = poll?.run ?? null;
+  return run === null || runs.some(({ id, requireRun }) => id === run && requireRun) ? poll : null;
+}
+
+function requirePoll({ question: poll }: RoomDocument, serial: number): Poll {
+  if (poll?.serial === serial) return poll;
+  throw new QuorateError('no-poll', 'That poll has ended.');
+}

@@ -1,0 +1,36 @@
+import { maxPreviewLength } from '@quorate/shared/trace';
+import { NameSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+
+/** Maximum number of preset values: as many buttons as fit on a phone. */
+export const maxPresetValues = 6;
+
+/** The preset values that anyone in the room can submit with one click. */
+export const PresetValuesSchema = v.object({
+  /** What the values are about, for example a question. */
+  topic: NameSchema,
+  values: v.pipe(
+    v.array(NameSchema, 'must be a list of words'),
+    v.minLength(1, 'is empty: add a word'),
+    v.maxLength(maxPresetValues, `has too many words: use at most ${maxPresetValues}`),
+    v.readonly(),
+  ),
+  /** Whether users may also type their own values. */
+  allowFreeText: v.boolean('must be true or false'),
+});
+
+/** Maximum number of redacted words. It is more than a class will type before the host disables free text. */
+export const maxHiddenWords = 32;
+
+/** A word to redact on every screen, in the form in which nodes report it, so long words are truncated. */
+export const HiddenWordSchema = v.pipe(
+  v.string('must be a string'),
+  v.trim(),
+  v.minLength(1, 'is empty'),
+  v.maxLength(
+    maxPreviewLength,
+    `is too long: use its first ${maxPreviewLength - 1} characters followed by …`,
+  ),
+  // Redacting a bare punctuation mark would affect text all over the screen.
+  v.regex(/[\p{L}\p{N}\p{So}]/u, 'has no letter, digit or emoji, so it does not need hiding'),
+);

@@ -1,0 +1,495 @@
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { QuorateError } from '../../api/error.js';
+import { findActiveRun, type RunEntry } from '../document/document.js';
+import { checkByzantinePermission } from '../document/permissions.js';
+import type { RoomVersion, Signer } from '../document/signed.js';
+import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import type { Done } from '../tools/done.js';
+import { ByzantineController } from './byzantine-controller.js';
+import { type ByzantineRecords, noByzantineRecords } from './byzantine-records.js';
+
+const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
+const names = new Map(
+  [host, ada, eve, mia].map(({ node }, i) => [node, ['host', 'ada', 'eve', 'mia'][i] ?? '']),
+);
+const nameOf = (node: string): string => names.get(node) ?? '';
+
+let version: RoomVersion;
+let stored: Map<string, ByzantineRecords>;
+/** The name of the tab that made each disk write. */
+let writes: string[];
+let applied: string[];
+/** The tabs that have received a command. */
+let recipients: string[];
+let tabs: Map<string, ByzantineController>;
+/** Whether a host or co-host is present to sign the changes that students request. */
+let isSignerPresent: boolean;
+/** Commands to these tabs are lost, and so are their replies. */
+let lost: Set<string>;
+
+const entry = (protocol: 'pbft' | 'raft'): RunEntry =>
+  createRunEntry(protocol, [...names.keys()], { protocol });
+const activeRun = (): RunEntry => {
+  const run = version.document.runs.find(({ requireRun }) => requireRun);
+  if (run === undefined) throw new Error('no run is active');
+  return run;
+};
+
+beforeEach(() => {
+  version = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.node });
+  version = signChange(version, host, { kind: 'start', run: entry('pbft') });
+  [stored, writes, applied, isSignerPresent, tabs, lost] = [new Map(), [], [], true, new Map(), new Set()];
+  recipients = [];
+  for (const who of [host, ada, eve, mia]) openTab(who);
+});
+
+/** Opens a tab with its previously stored state. */
+function openTab({ node: self }: Signer): void {
+  const away = new QuorateError('unreachable', 'closed');
+  tabs.set(
+    self,
+    new ByzantineController({
+      self,
+      stored: stored.get(self) ?? noByzantineRecords,
+      save: (records, done) => {
+        writes.push(nameOf(self));
+        stored.set(self, structuredClone(records));
+        done(null);
+      },
+      version: () => version,
+      nodeHandle: {
+        setByzantine: (run, spec) => {
+          const how =
+            spec === null ? 'correct' : `${spec.strategies.join(' ')} ${spec.colluders.map(nameOf)}`;
+          applied.push(`${nameOf(self)} ${run} ${how}`);
+        },
+      },
+      isPresent: (node) => tabs.has(node),
+      change: (change, done) => {
+        if (!isSignerPresent) return done(away);
+        version = signChange(version, host, change);
+        done(null);
+      },
+      sendCommand: (node, command, done) => {
+        const code = command.kind === 'collude' ? null : checkByzantinePermission(version, self, node);
+        if (code !== null) return done(new QuorateError(code, 'no'));
+        const other = tabs.get(node);
+        if (other === undefined || lost.has(node)) return done(away);
+        recipients.push(nameOf(node));
+        other.execute(self, command, done);
+      },
+      onChange: () => undefined,
+    }),
+  );
+}
+
+const controllerOf = ({ node }: Signer): ByzantineController => {
+  const found = tabs.get(node);
+  if (found === undefined) throw new Error('that tab is closed');
+  return found;
+};
+/** Runs an operation and returns its outcome. Everything in these tests completes synchronously. */
+const outcomeOf = (work: (done: Done) => void): string => {
+  let answer = 'no answer';
+  work((error) => {
+    answer = error?.code ?? 'ok';
+  });
+  return answer;
+};
+const makeByzantine = (by: Signer, { node }: Signer, strategy: ByzantineStrategy, plan = 1): string =>
+  outcomeOf((done) => controllerOf(by).add(activeRun(), node, strategy, plan, done));
+const end = (by: Signer, { node }: Signer, strategy: ByzantineStrategy | null = null): string =>
+  outcomeOf((done) => controllerOf(by).end(activeRun(), node, strategy, done));
+const endAll = (by: Signer): string => outcomeOf((done) => controllerOf(by).endAll(activeRun(), done));
+const reveal = (by: Signer, { node }: Signer): string =>
+  outcomeOf((done) => controllerOf(by).reveal(activeRun(), node, done));
+const seenBy = (who: Signer): string[] =>
+  controllerOf(who)
+    .listByzantineNodes(activeRun())
+    .map(
+      ({ node, strategy, revealed, ended }) =>
+        `${nameOf(node)} ${strategy}${revealed ? ', revealed' : ''}${ended ? ', ended' : ''}`,
+    );
+
+describe('secret Byzantine behaviour', () => {
+  test('is visible only to the node and the tab that set it until it is revealed', () => {
+    expect(makeByzantine(host, eve, 'equivocating')).toBe('ok');
+    expect(applied).toEqual(['eve pbft equivocating eve']);
+    expect([host, ada, eve, mia].map(seenBy)).toEqual([['eve equivocating'], [], ['eve equivocating'], []]);
+    expect(JSON.stringify(version.document)).not.toContain('equivocating');
+    expect(JSON.stringify([stored.get(ada.node), stored.get(mia.node)])).not.toContain('equivocating');
+
+    expect(reveal(host, eve)).toBe('ok');
+    const all = ['eve equivocating, revealed'];
+    expect([host, ada, eve, mia].map(seenBy)).toEqual([all, all, all, all]);
+    expect(endAll(host)).toBe('ok');
+    expect(applied.at(-1)).toBe('eve pbft correct');
+    const ended = ['eve equivocating, revealed, ended'];
+    expect([host, ada, eve, mia].map(seenBy)).toEqual([ended, ended, ended, ended]);
+  });
+
+  test('is secret again when a revealed strategy is ended and then re-enabled', () => {
+    makeByzantine(eve, eve, 'equivocating');
+    reveal(eve, eve);
+    isSignerPresent = false;
+    end(eve, eve);
+    // The node's own tab sees the change immediately, whatever the document says.
+    expect(seenBy(eve)).toEqual(['eve equivocating, revealed, ended']);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
+    isSignerPresent = true;
+    controllerOf(eve).linkUp(host.node);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed, ended']);
+    makeByzantine(eve, eve, 'equivocating');
+    expect(seenBy(eve)).toEqual(['eve equivocating, revealed, ended', 'eve equivocating']);
+    expect(controllerOf(eve).listByzantineNodes(activeRun())).toMatchObject([
+      { canEnd: false },
+      { canEnd: true },
+    ]);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed, ended']);
+    reveal(eve, eve);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed']);
+  });
+
+  test("lets the host end one of a student's own strategies once they are revealed", () => {
+    makeByzantine(eve, eve, 'silent');
+    makeByzantine(eve, eve, 'replay');
+    expect(end(host, eve, 'silent')).toBe('bad-fault');
+    reveal(eve, eve);
+    expect(end(host, eve, 'silent')).toBe('ok');
+    expect(applied.at(-1)).toBe('eve pbft replay eve');
+    makeByzantine(host, eve, 'random');
+    expect(applied.at(-1)).toBe('eve pbft replay random eve');
+  });
+
+  test("is ended by the host's endAll even if the host does not know about it", () => {
+    makeByzantine(eve, eve, 'silent');
+    makeByzantine(ada, mia, 'random');
+    applied = [];
+    expect(endAll(host)).toBe('ok');
+    expect(applied).toEqual(['eve pbft correct', 'mia pbft correct']);
+  });
+
+  test('can be revealed by a co-host or the node itself, but not for a correct node', () => {
+    makeByzantine(host, eve, 'silent');
+    makeByzantine(host, mia, 'random');
+    reveal(ada, eve);
+    reveal(mia, mia);
+    expect(seenBy(ada)).toEqual(['eve silent, revealed', 'mia random, revealed']);
+    expect([reveal(host, ada), reveal(ada, host), reveal(mia, eve)]).toEqual([
+      'bad-fault',
+      'bad-fault',
+      'not-host',
+    ]);
+  });
+
+  test("is revealed as the node reports it, or from this tab's record if the node's tab is closed", () => {
+    makeByzantine(host, eve, 'silent');
+    makeByzantine(host, mia, 'replay');
+    end(ada, eve);
+    makeByzantine(ada, eve, 'equivocating');
+    reveal(host, eve);
+    expect(seenBy(mia)).toEqual(['eve equivocating, revealed', 'mia replay']);
+    tabs.delete(mia.node);
+    reveal(host, mia);
+    expect(seenBy(eve)).toEqual(['eve equivocating, revealed', 'mia replay, revealed']);
+  });
+
+  test('keeps a strategy secret when it is added after others were revealed', () => {
+    makeByzantine(host, eve, 'silent');
+    reveal(host, eve);
+    makeByzantine(host, eve, 'random');
+    expect(seenBy(eve)).toEqual(['eve silent, revealed', 'eve random']);
+    expect(seenBy(mia)).toEqual(['eve silent, revealed']);
+  });
+});
+
+describe('a node with several Byzantine strategies', () => {
+  test('applies them in the order added, lists each one and reveals them together', () => {
+    for (const strategy of ['equivocating', 'delaying', 'replay', 'equivocating'] as const)
+      makeByzantine(host, eve, strategy);
+    expect(applied.at(-1)).toEqual('eve pbft equivocating delaying replay eve');
+    const all = ['eve equivocating', 'eve delaying', 'eve replay'];
+    expect([seenBy(host), seenBy(eve)]).toEqual([all, all]);
+    reveal(ada, eve);
+    expect(seenBy(mia)).toEqual(all.map((each) => `${each}, revealed`));
+  });
+
+  test('can end one strategy or all of them', () => {
+    makeByzantine(mia, mia, 'silent');
+    makeByzantine(mia, mia, 'random');
+    expect(end(mia, mia, 'silent')).toBe('ok');
+    expect(applied.at(-1)).toBe('mia pbft random mia');
+    expect(end(mia, mia, 'silent')).toBe('bad-fault');
+    expect(end(mia, mia)).toBe('ok');
+    expect(applied.at(-1)).toBe('mia pbft correct');
+  });
+});
+
+describe('Byzantine commands', () => {
+  const colludersOf = ({ node }: Signer): readonly string[] =>
+    (stored.get(node)?.find((each) => each.node === node)?.spec?.colluders ?? []).map(nameOf).sort();
+
+  test('activates collusion once more than f nodes share a plan, whichever tabs set it', () => {
+    makeByzantine(ada, eve, 'colluding');
+    makeByzantine(host, ada, 'colluding', 2);
+    expect(applied).toEqual([]);
+    makeByzantine(mia, mia, 'colluding');
+    expect([eve, mia, ada].map(colludersOf)).toEqual([['eve', 'mia'], ['eve', 'mia'], ['ada']]);
+    expect(applied).toHaveLength(2);
+    applied = [];
+    end(mia, mia);
+    expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
+  });
+
+  test('sends nothing about collusion to correct students and does not list it for the host', () => {
+    makeByzantine(eve, eve, 'colluding');
+    makeByzantine(mia, mia, 'colluding');
+    expect(new Set(recipients)).toEqual(new Set(['host', 'eve', 'mia']));
+    expect([host, ada].map(seenBy)).toEqual([[], []]);
+  });
+
+  test('registers collusion with a co-host while the host is away, or later if neither is present', () => {
+    tabs.delete(host.node);
+    makeByzantine(eve, eve, 'colluding');
+    tabs.delete(ada.node);
+    expect(makeByzantine(mia, mia, 'colluding')).toBe('ok');
+    expect(colludersOf(mia)).toEqual(['mia']);
+    openTab(ada);
+    for (const who of [eve, mia]) controllerOf(who).refreshCollusion();
+    expect(colludersOf(eve)).toEqual(['eve', 'mia']);
+  });
+
+  test('continues collusion across a host reload and drops a member that left meanwhile', () => {
+    for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
+    applied = [];
+    openTab(host);
+    controllerOf(eve).refreshCollusion();
+    expect(applied).toEqual([]);
+    for (const who of [host, ada]) tabs.delete(who.node);
+    end(mia, mia);
+    openTab(host);
+    controllerOf(eve).refreshCollusion();
+    expect(colludersOf(eve)).toEqual(['eve']);
+  });
+
+  describe('ending collusion for the remaining member', () => {
+    beforeEach(() => {
+      for (const who of [eve, mia]) makeByzantine(who, who, 'colluding');
+      applied = [];
+    });
+
+    test('ends it when a lost withdrawal is retried, and stops retrying once that is acknowledged', () => {
+      lost.add(host.node);
+      end(mia, mia);
+      controllerOf(mia).refreshCollusion();
+      lost.clear();
+      controllerOf(mia).refreshCollusion();
+      expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
+      recipients = [];
+      controllerOf(mia).refreshCollusion();
+      expect(recipients).toEqual([]);
+    });
+
+    test('ends it when the host returns after only a co-host received the withdrawal', () => {
+      const hostTab = controllerOf(host);
+      tabs.delete(host.node);
+      end(mia, mia);
+      tabs.set(host.node, hostTab);
+      controllerOf(mia).refreshCollusion();
+      expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
+    });
+
+    test('ends it when the partner reloads before its withdrawal is delivered', () => {
+      lost.add(host.node);
+      end(mia, mia);
+      lost.clear();
+      openTab(mia);
+      controllerOf(host).linkUp(mia.node);
+      expect(applied).toEqual(['mia pbft correct', 'eve pbft correct']);
+    });
+
+    test('ends it when the partner is removed from the room, and resumes it after readmission', () => {
+      version = signChange(version, host, { kind: 'remove', node: mia.node });
+      lost.add(mia.node);
+      controllerOf(host).follow(version.document);
+      expect(applied).toEqual(['eve pbft correct']);
+      version = signChange(version, host, { kind: 'readmit', node: mia.node });
+      lost.clear();
+      controllerOf(mia).refreshCollusion();
+      expect(colludersOf(eve)).toEqual(['eve', 'mia']);
+    });
+
+    test('ends it when the member reports a removed partner to a host that has reloaded', () => {
+      version = signChange(version, host, { kind: 'remove', node: mia.node });
+      tabs.delete(mia.node);
+      openTab(host);
+      controllerOf(eve).refreshCollusion();
+      expect(applied).toEqual(['eve pbft correct']);
+    });
+  });
+
+  test('rejects a collusion registration from a tab without a server, or one sent to a student', () => {
+    const command = { kind: 'collude', run: 'pbft', plan: 1, members: [] } as const;
+    expect(outcomeOf((done) => controllerOf(host).execute(createSigner().node, command, done))).toBe(
+      'unknown-node',
+    );
+    expect(outcomeOf((done) => controllerOf(mia).execute(eve.node, command, done))).toBe('not-host');
+  });
+
+  test('rejects a command for a closed tab, a node without a server, or an unsupported strategy', () => {
+    tabs.delete(mia.node);
+    expect(makeByzantine(host, mia, 'silent')).toBe('unreachable');
+    expect(makeByzantine(host, createSigner(), 'silent')).toBe('unknown-node');
+    version = signChange(version, host, { kind: 'stop', run: 'pbft' });
+    version = signChange(version, host, { kind: 'start', run: entry('raft') });
+    expect(makeByzantine(host, eve, 'forge-votes')).toBe('bad-fault');
+    expect([applied, seenBy(host), writes]).toEqual([[], [], []]);
+    makeByzantine(host, eve, 'silent');
+    expect(applied).toEqual(['eve raft silent eve']);
+  });
+
+  test('leaves a node out of the colluders when the command to it is lost', () => {
+    makeByzantine(host, eve, 'colluding');
+    lost.add(mia.node);
+    expect(makeByzantine(host, mia, 'colluding')).toBe('unreachable');
+    expect(colludersOf(eve)).toEqual(['eve']);
+    expect(seenBy(host)).toEqual(['eve colluding']);
+  });
+
+  test("lets a student end behaviour that they set, but not the host's or another node's", () => {
+    makeByzantine(host, eve, 'silent');
+    expect([end(eve, eve), makeByzantine(eve, eve, 'replay')]).toEqual(['not-allowed', 'not-allowed']);
+    expect(controllerOf(eve).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: false }]);
+    makeByzantine(mia, mia, 'random');
+    expect(controllerOf(mia).listByzantineNodes(activeRun())).toMatchObject([{ canEnd: true }]);
+    expect(endAll(mia)).toBe('ok');
+    expect([seenBy(eve), seenBy(mia)]).toEqual([['eve silent'], []]);
+    expect([makeByzantine(mia, eve, 'random'), end(mia, eve)]).toEqual(['not-host', 'not-host']);
+    expect(seenBy(host)).toEqual(['eve silent']);
+  });
+
+  test("does not let a student's endAll end behaviour set by the host or a former co-host", () => {
+    version = signChange(version, host, { kind: 'permit', permissions: 'everything' });
+    makeByzantine(host, ada, 'silent');
+    makeByzantine(ada, mia, 'random');
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node });
+    applied = [];
+    expect(endAll(ada)).toBe('ok');
+    expect(applied).toEqual([]);
+    expect([seenBy(ada), seenBy(mia)]).toEqual([['mia random', 'ada silent'], ['mia random']]);
+  });
+});
+
+test('ends the behaviour of a returning node even without a direct link to it', () => {
+  makeByzantine(host, eve, 'silent');
+  tabs.delete(eve.node);
+  expect(end(host, eve)).toBe('ok');
+  controllerOf(host).resendToReturned();
+  openTab(eve);
+  expect(seenBy(eve)).toEqual(['eve silent']);
+  controllerOf(host).resendToReturned();
+  expect(seenBy(eve)).toEqual([]);
+});
+
+describe('conflicting commands from two tabs', () => {
+  test('keeps the latest command over an older one that was queued while the node was away', () => {
+    makeByzantine(host, eve, 'silent');
+    tabs.delete(eve.node);
+    expect(end(host, eve)).toBe('ok');
+    openTab(eve);
+    makeByzantine(ada, eve, 'silent');
+    controllerOf(host).linkUp(eve.node);
+    expect([seenBy(eve), seenBy(host)]).toEqual([['eve silent'], []]);
+    expect(stored.get(host.node)).toEqual(noByzantineRecords);
+  });
+
+  test('does not restore an ended strategy when a tab with a stale record adds a new one', () => {
+    makeByzantine(host, eve, 'silent');
+    endAll(ada);
+    expect(makeByzantine(host, eve, 'replay')).toBe('ok');
+    expect([seenBy(eve), seenBy(host)]).toEqual([['eve replay'], ['eve replay']]);
+    endAll(ada);
+    makeByzantine(ada, eve, 'random');
+    expect(end(host, eve, 'replay')).toBe('bad-fault');
+    expect([seenBy(eve), seenBy(host)]).toEqual([['eve random'], []]);
+  });
+
+  test('does not count a node as a colluder after another tab has ended its behaviour', () => {
+    makeByzantine(host, eve, 'colluding');
+    endAll(ada);
+    makeByzantine(host, mia, 'colluding');
+    expect(applied).toEqual([]);
+    expect([eve, mia].map(seenBy)).toEqual([[], ['mia colluding']]);
+  });
+
+  test("lets only the tab that set a closed tab's behaviour end it", () => {
+    makeByzantine(eve, eve, 'silent');
+    reveal(eve, eve);
+    tabs.delete(eve.node);
+    expect([end(host, eve), endAll(host)]).toEqual(['unreachable', 'ok']);
+    openTab(eve);
+    controllerOf(host).linkUp(eve.node);
+    expect(seenBy(eve)).toEqual(['eve silent, revealed']);
+    expect(end(host, eve)).toBe('ok');
+  });
+
+  test("does not resend a dismissed co-host's commands", () => {
+    makeByzantine(ada, eve, 'silent');
+    tabs.delete(eve.node);
+    end(ada, eve);
+    makeByzantine(ada, mia, 'random');
+    version = signChange(version, host, { kind: 'dismiss', node: ada.node });
+    openTab(eve);
+    controllerOf(ada).linkUp(eve.node);
+    expect(seenBy(eve)).toEqual(['eve silent']);
+    expect(controllerOf(ada).listByzantineNodes(activeRun())).toMatchObject([
+      { node: mia.node, canEnd: false },
+    ]);
+  });
+});
+
+describe('persistence of Byzantine behaviour', () => {
+  test('writes to disk once on each tab that knows about the behaviour', () => {
+    makeByzantine(host, eve, 'silent');
+    makeByzantine(mia, mia, 'silent');
+    expect(writes).toEqual(['eve', 'host', 'mia']);
+    endAll(ada);
+    expect(writes.slice(3).sort()).toEqual(['eve', 'mia']);
+  });
+
+  test('restores the behaviour on both the node and the host after a reload', () => {
+    makeByzantine(host, eve, 'equivocating');
+    applied = [];
+    openTab(eve);
+    openTab(host);
+    expect(applied).toEqual(['eve pbft equivocating eve']);
+    expect([seenBy(host), seenBy(eve)]).toEqual([['eve equivocating'], ['eve equivocating']]);
+  });
+
+  test('delivers a pending command when a closed tab returns, even after the host has reloaded', () => {
+    makeByzantine(host, eve, 'colluding');
+    makeByzantine(host, mia, 'colluding');
+    tabs.delete(eve.node);
+    expect([end(host, mia), end(host, eve)]).toEqual(['ok', 'ok']);
+    expect(seenBy(host)).toEqual([]);
+    openTab(host);
+    openTab(eve);
+    expect(seenBy(eve)).toEqual(['eve colluding']);
+    controllerOf(host).linkUp(eve.node);
+    expect(seenBy(eve)).toEqual([]);
+    expect(stored.get(host.node)).toEqual(noByzantineRecords);
+  });
+
+  test('deletes the behaviour when its run ends', () => {
+    makeByzantine(host, eve, 'silent');
+    reveal(host, eve);
+    version = signChange(version, host, { kind: 'stop', run: 'pbft' });
+    for (const who of [host, eve]) controllerOf(who).follow(version.document);
+    expect(findActiveRun(version.document, 'pbft')).toBeNull();
+    expect([stored.get(host.node), stored.get(eve.node)]).toEqual([noByzantineRecords, noByzantineRecords]);
+    version = signChange(version, host, { kind: 'start', run: entry('raft') });
+    expect([host, eve].map(seenBy)).toEqual([[], []]);
+  });
+});

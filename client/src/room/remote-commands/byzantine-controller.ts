@@ -1,0 +1,501 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, ByzantineStrategy } from '@quorate/shared/faults';
+import { QuorateError } from '../../api/error.js';
+import type { ByzantineNodeInfo } from '../../api/types.js';
+import type { NodeHandle } from '../../node/index.js';
+import type { ByzantineCommand } from '../control-plane/remote-command.js';
+import type { DocumentChange } from '../document/changes.js';
+import { activeRuns, findActiveRun, type RoomDocument, type RunEntry } from '../document/document.js';
+import { checkByzantinePermission, roleOf } from '../document/permissions.js';
+import type { RoomVersion } from '../document/signed.js';
+import type { Done } from '../tools/done.js';
+import { FairTaskQueue } from '../tools/fair-task-queue.js';
+import { type ByzantineRecord, type ByzantineRecords, maxByzantineRecords } from './byzantine-records.js';
+import {
+  activeSpec,
+  checkStrategy,
+  collusionPlan,
+  isSameSpec,
+  withoutStrategy,
+  withStrategy,
+} from './byzantine-specs.js';
+import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
+
+/** Maximum number of queued changes to Byzantine behaviour. */
+const maxQueuedChanges = 64;
+
+export type ByzantineControllerContext = {
+  readonly self: NodeId;
+  readonly stored: ByzantineRecords;
+  readonly save: (records: ByzantineRecords, done: Done) => void;
+  readonly version: () => RoomVersion | null;
+  /** This tab's node, or null if the page only observes. */
+  readonly nodeHandle: Pick<NodeHandle, 'setByzantine'> | null;
+  readonly isPresent: (node: NodeId) => boolean;
+  readonly change: (change: DocumentChange, done: Done) => void;
+  /** Sends a command directly to another tab, and to no other. */
+  readonly sendCommand: (node: NodeId, sendCommand: ByzantineCommand, done: Done) => void;
+  readonly onChange: () => void;
+};
+
+/**
+ * Manages the secret Byzantine behaviour that this tab knows about: its own node's, and that of the nodes it
+ * has configured. Each node is the authority on its own behaviour, and the last command that it received
+ * wins.
+ */
+export class ByzantineController {
+  readonly #context: ByzantineControllerContext;
+  /** One record for each node and run. */
+  #records: ByzantineRecords;
+  readonly #changing = new FairTaskQueue(maxQueuedChanges);
+  #isAnnouncingEnd = false;
+  /** Nodes that may not have received this tab's last command. */
+  readonly #unreachable: Set<NodeId>;
+  /** The most recently saved records, as JSON. */
+  #saved: string;
+  /** Runs in which the host has not acknowledged this node's withdrawal from collusion. The symbol identifies the latest withdrawal. */
+  readonly #withdrawals = new Map<RunId, symbol>();
+  readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
+
+  constructor(context: ByzantineControllerContext) {
+    this.#context = context;
+    this.#records = context.stored;
+    this.#saved = JSON.stringify(context.stored);
+    this.#unreachable = new Set(context.stored.flatMap(({ node }) => (node === context.self ? [] : [node])));
+    for (const { node, run, spec } of context.stored)
+      if (node === context.self)
+        context.nodeHandle?.setByzantine(run, activeSpec(findActiveRun(this.#document, run), spec));
+  }
+
+  get #document(): RoomDocument | null {
+    return this.#context.version()?.document ?? null;
+  }
+
+  /**
+   * True if this tab is the host or a co-host, and so may end and reveal other nodes' Byzantine behaviour.
+   */
+  get #isHostOrCoHost(): boolean {
+    return roleOf(this.#context.version(), this.#context.self) !== 'student';
+  }
+
+  #recordOf(run: RunId, node: NodeId): ByzantineRecord | undefined {
+    return this.#records.find((record) => record.run === run && record.node === node);
+  }
+
+  #ownStrategies(run: RunId): readonly ByzantineStrategy[] {
+    return this.#recordOf(run, this.#context.self)?.spec?.strategies ?? [];
+  }
+
+  /**
+   * Returns the Byzantine behaviour that this tab has set in a run, by node. It includes this tab's node only
+   * if this tab set its behaviour.
+   */
+  #configuredByThisTab(run: RunId): Map<NodeId, ByzantineSpec> {
+    return new Map(
+      this.#records.flatMap(({ by, node, spec, ...record }) =>
+        record.run === run && by === this.#context.self && spec !== null ? [[node, spec]] : [],
+      ),
+    );
+  }
+
+  /** Returns true if, as far as this tab knows, it was the last to set the node's behaviour. */
+  #hasSet(run: RunId, node: NodeId): boolean {
+    return this.#recordOf(run, node)?.by === this.#context.self;
+  }
+
+  /** Stores a record, replacing any for the same node and run. */
+  #put(record: ByzantineRecord): void {
+    this.#forget(record);
+    this.#records = [...this.#records, record].slice(-maxByzantineRecords);
+  }
+
+  #forget({ run, node }: Pick<ByzantineRecord, 'run' | 'node'>): void {
+    this.#records = this.#records.filter((record) => record.run !== run || record.node !== node);
+  }
+
+  /**
+   * Returns true if this tab may end its own node's Byzantine behaviour. A student cannot end what the host
+   * has set.
+   */
+  #canEndOwn(run: RunId): boolean {
+    const { self } = this.#context;
+    return (this.#recordOf(run, self)?.by ?? self) === self || this.#isHostOrCoHost;
+  }
+
+  /** Returns the Byzantine nodes in a run that this tab is allowed to know about. */
+  listByzantineNodes({ id, revealed }: RunEntry): readonly ByzantineNodeInfo[] {
+    const { self } = this.#context;
+    const own = this.#ownStrategies(id);
+    const configured = this.#configuredByThisTab(id);
+    configured.delete(self);
+    const canEnd = (node: NodeId): boolean => (node === self ? this.#canEndOwn(id) : this.#isHostOrCoHost);
+    const publicEntries = revealed.map((entry) => {
+      const { node, strategy } = entry;
+      // This tab knows that its own node has stopped before the document says so.
+      const ended = entry.ended || (node === self && !own.includes(strategy));
+      return { node, strategy, revealed: true, ended, canEnd: !ended && canEnd(node) };
+    });
+    const secret = [...configured].map(([node, { strategies }]) => ({ node, strategies }));
+    return [
+      ...publicEntries,
+      ...[...secret, { node: self, strategies: own }].flatMap(({ node, strategies }) =>
+        strategies
+          .filter(
+            (strategy) => !publicEntries.some((r) => r.node === node && r.strategy === strategy && !r.ended),
+          )
+          .map((strategy) => ({ node, strategy, revealed: false, ended: false, canEnd: canEnd(node) })),
+      ),
+    ];
+  }
+
+  /** Executes another tab's command about this node's Byzantine behaviour. */
+  execute(by: NodeId, command: ByzantineCommand, done: Done): void {
+    this.#execute(by, command, (error) => {
+      if (error === null && (command.kind === 'setByzantine' || command.kind === 'colluders'))
+        this.#save(done);
+      else done(error);
+    });
+  }
+
+  #execute(by: NodeId, command: ByzantineCommand, done: Done): void {
+    const { self, change } = this.#context;
+    const run = findActiveRun(this.#document, command.run);
+    if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
+    if (command.kind === 'collude') return this.#acceptRegistration(run, by, command, done);
+    if (command.kind === 'colluders') return this.#acceptColluders(run, command, done);
+    const own = this.#recordOf(run.id, self)?.spec ?? null;
+    if (command.kind === 'reveal') {
+      if (own === null)
+        return done(new QuorateError('bad-fault', `As far as this tab knows, ${self} is not Byzantine.`));
+      return change({ kind: 'reveal', run: run.id, node: self, strategies: own.strategies }, done);
+    }
+    const { spec, amends } = command;
+    if (amends && this.#recordOf(run.id, self)?.by !== by)
+      return done(
+        new QuorateError('bad-fault', `Another tab has since changed the Byzantine behaviour of ${self}.`),
+      );
+    for (const strategy of spec?.strategies ?? []) {
+      const problem = checkStrategy(run, self, strategy);
+      if (problem !== null) return done(problem);
+    }
+    if (by === self && !this.#canEndOwn(run.id))
+      return done(
+        new QuorateError(
+          'not-allowed',
+          'The host or a co-host made this node Byzantine, and only they can end it.',
+        ),
+      );
+    const isSamePlan = collusionPlan(own) === collusionPlan(spec);
+    const colluders = own !== null && isSamePlan ? own.colluders : [self];
+    this.#setOwn(run, by, spec === null ? null : { ...spec, colluders });
+    // If another tab sent the command, that tab updates the document itself.
+    if (by === self) this.#announceOwnEnded();
+    if (isSamePlan) return done(null);
+    if (collusionPlan(spec) === null) this.#withdrawals.set(run.id, Symbol());
+    else this.#withdrawals.delete(run.id);
+    if (by === self) return this.#register(run, () => done(null));
+    // Another tab's order has a deadline, so its reply must not wait for a second round trip.
+    this.#register(run, () => undefined);
+    done(null);
+  }
+
+  #setOwn(run: RunEntry, by: NodeId, spec: ByzantineSpec | null): void {
+    const { self, nodeHandle } = this.#context;
+    const active = activeSpec(run, spec);
+    if (!isSameSpec(activeSpec(run, this.#recordOf(run.id, self)?.spec ?? null), active))
+      nodeHandle?.setByzantine(run.id, active);
+    if (spec === null) this.#forget({ run: run.id, node: self });
+    else this.#put({ run: run.id, node: self, by, spec });
+  }
+
+  /**
+   * Reports this node's collusion to the registry, if a tab that runs one is present. `refreshCollusion`
+   * retries after a failure.
+   */
+  #register(run: RunEntry, settled: () => void): void {
+    const { self, isPresent } = this.#context;
+    const version = this.#context.version();
+    const candidates = version === null ? [] : [version.document.host, ...version.charter.coHosts];
+    const registry = candidates.find((node) => node === self || isPresent(node));
+    if (registry === undefined) return settled();
+    const spec = this.#recordOf(run.id, self)?.spec ?? null;
+    const command = {
+      kind: 'collude',
+      run: run.id,
+      plan: collusionPlan(spec),
+      members: spec?.colluders ?? [],
+    } as const;
+    const withdrawal = this.#withdrawals.get(run.id);
+    this.#send(registry, command, (error) => {
+      // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
+      const isAcknowledged = error === null && registry === version?.document.host;
+      if (isAcknowledged && this.#withdrawals.get(run.id) === withdrawal) this.#withdrawals.delete(run.id);
+      settled();
+    });
+  }
+
+  /** Registers this node again in every run in which it colludes, and retries unacknowledged withdrawals. Call it periodically. */
+  refreshCollusion(): void {
+    for (const run of activeRuns(this.#document))
+      if (this.#ownStrategies(run.id).includes('colluding') || this.#withdrawals.has(run.id))
+        this.#register(run, () => undefined);
+  }
+
+  #acceptRegistration(run: RunEntry, from: NodeId, command: CollusionRegistration, done: Done): void {
+    if (!this.#isHostOrCoHost)
+      return done(new QuorateError('not-host', 'Register with the host or a co-host.'));
+    const problem = checkStrategy(run, from, 'colluding');
+    if (problem === null) this.#registry.register(run, from, command, this.#document?.removed ?? []);
+    done(problem);
+  }
+
+  #acceptColluders(
+    run: RunEntry,
+    { plan, members }: Extract<ByzantineCommand, { kind: 'colluders' }>,
+    done: Done,
+  ): void {
+    const own = this.#recordOf(run.id, this.#context.self);
+    if (own === undefined || own.spec === null || collusionPlan(own.spec) !== plan)
+      return done(new QuorateError('bad-fault', 'This node does not collude under that plan.'));
+    this.#setOwn(run, own.by, { ...own.spec, colluders: members });
+    done(null);
+  }
+
+  #send(node: NodeId, command: ByzantineCommand, done: Done): void {
+    if (node === this.#context.self) this.execute(node, command, done);
+    else this.#context.sendCommand(node, command, done);
+  }
+
+  /** Updates the document for this node's revealed strategies that have since ended. */
+  #announceOwnEnded(): void {
+    if (this.#isAnnouncingEnd) return;
+    const { self } = this.#context;
+    const run = activeRuns(this.#document).find(({ id }) => this.#endedStrategies(id, self).length > 0);
+    if (run === undefined) return;
+    this.#isAnnouncingEnd = true;
+    this.#announceEnded(run.id, self, this.#endedStrategies(run.id, self), (error) => {
+      this.#isAnnouncingEnd = false;
+      // Another strategy may have ended meanwhile. If no signer is present, the next link or document version
+      // triggers a retry.
+      if (error === null) this.#announceOwnEnded();
+    });
+  }
+
+  /**
+   * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
+   */
+  #endedStrategies(run: RunId, node: NodeId): readonly ByzantineStrategy[] {
+    const records = this.#recordOf(run, node)?.spec?.strategies ?? [];
+    const revealed = findActiveRun(this.#document, run)?.revealed ?? [];
+    return revealed
+      .filter((entry) => entry.node === node && !entry.ended && !records.includes(entry.strategy))
+      .map(({ strategy }) => strategy);
+  }
+
+  #announceEnded(run: RunId, node: NodeId, strategies: readonly ByzantineStrategy[], done: Done): void {
+    this.#context.change({ kind: 'endByzantine', run, node, strategies: [...strategies] }, (error) => {
+      if (error !== null)
+        console.warn(`Could not announce that ${node} is no longer Byzantine: ${error.message}`);
+      done(error);
+    });
+  }
+
+  /** Adds a Byzantine strategy to a node. */
+  add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: Done): void {
+    const { self, isPresent } = this.#context;
+    const problem = this.#refusal(node) ?? checkStrategy(run, node, strategy);
+    if (problem !== null) return done(problem);
+    if (node !== self && !isPresent(node))
+      return done(
+        new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
+      );
+    const add = (ended: Done): void => {
+      const [before, amends] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
+      this.#set(run.id, node, withStrategy(before, strategy, plan), amends, (error) => {
+        if (error === null) return this.#save(ended);
+        // The node no longer has what this tab set earlier, so retry with only the new strategy.
+        if (amends && error.code === 'bad-fault') return add(ended);
+        // The node may have received the command despite the error, so roll it back.
+        this.#set(run.id, node, before, true, () => this.#save(() => ended(error)));
+      });
+    };
+    this.#enqueue(done, add);
+  }
+
+  /**
+   * Ends one of a node's Byzantine strategies, or all of them if `strategy` is null. If the node is away and
+   * this tab set its behaviour, the command is resent when it returns.
+   */
+  end(run: RunEntry, node: NodeId, strategy: ByzantineStrategy | null, done: Done): void {
+    const refusal = this.#refusal(node);
+    if (refusal !== null) return done(refusal);
+    this.#enqueue(done, (ended) => {
+      const [spec, hasSet] = [this.#specOf(run, node), this.#hasSet(run.id, node)];
+      if (strategy !== null && spec?.strategies.includes(strategy) !== true)
+        return ended(new QuorateError('bad-fault', `As far as this tab knows, ${node} is not ${strategy}.`));
+      const left = spec === null || strategy === null ? null : withoutStrategy(spec, strategy);
+      this.#set(run.id, node, left, hasSet && strategy !== null, (error) => {
+        const isAway = error?.code === 'unreachable';
+        // Do not resend later: the node would reject an amendment from this tab.
+        if (isAway && !hasSet) this.#forget({ run: run.id, node });
+        this.#save((failed) => ended(isAway && hasSet ? failed : (error ?? failed)));
+      });
+    });
+  }
+
+  /**
+   * Ends all Byzantine behaviour in a run that this tab may end, including any that it does not know about.
+   * For absent nodes, it ends only what this tab has set.
+   */
+  endAll(run: RunEntry, done: Done): void {
+    const { self } = this.#context;
+    const nodes = run.servers.filter((node) =>
+      node === self ? this.#canEndOwn(run.id) : this.#isHostOrCoHost,
+    );
+    let left = nodes.length;
+    let failed: QuorateError | null = null;
+    if (left === 0) return done(null);
+    for (const node of nodes)
+      this.end(run, node, null, (error) => {
+        if (error?.code !== 'unreachable') failed ??= error;
+        left -= 1;
+        if (left === 0) done(failed);
+      });
+  }
+
+  /** Makes a node's Byzantine behaviour public. */
+  reveal(run: RunEntry, node: NodeId, done: Done): void {
+    const { self, isPresent, change, sendCommand } = this.#context;
+    const refusal = this.#refusal(node);
+    if (refusal !== null) return done(refusal);
+    // Queue this, because an earlier command to the node may still be in flight.
+    this.#enqueue(done, (ended) => {
+      const spec = this.#specOf(run, node);
+      const reveal = { kind: 'reveal', run: run.id } as const;
+      if (node === self) this.#execute(self, reveal, ended);
+      // Only the node knows its behaviour for certain. If it is away, reveal what this tab knows.
+      else if (isPresent(node) || spec === null) sendCommand(node, reveal, ended);
+      else change({ ...reveal, node, strategies: spec.strategies }, ended);
+    });
+  }
+
+  /**
+   * Handles a link coming up. Retries pending document updates, since a signer may now be present. Also
+   * resends this tab's commands to the peer, which may have missed them; its reply shows whether they still
+   * apply.
+   */
+  linkUp(node: NodeId): void {
+    this.#announceOwnEnded();
+    // Either end of the link may have reloaded and lost its registry.
+    if (this.#isHostOrCoHost || roleOf(this.#context.version(), node) !== 'student') this.refreshCollusion();
+    if (!this.#isHostOrCoHost) return;
+    // A tab that has reloaded no longer retries its withdrawal.
+    this.#registry.verify(node);
+    for (const record of this.#records)
+      if (record.node === node && findActiveRun(this.#document, record.run) !== null)
+        this.#sendSpec(record, true, () => this.#save(logSaveError));
+  }
+
+  /**
+   * Resends commands to absent nodes that have returned. This covers nodes without a direct link, for which
+   * `linkUp` is not called.
+   */
+  resendToReturned(): void {
+    for (const node of [...this.#unreachable])
+      if (this.#context.isPresent(node) && this.#unreachable.delete(node)) this.linkUp(node);
+  }
+
+  /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
+  follow({ runs, removed }: RoomDocument): void {
+    this.#announceOwnEnded();
+    this.#registry.retain(runs.filter(({ requireRun }) => requireRun));
+    this.#registry.purge(removed);
+    for (const id of this.#withdrawals.keys())
+      if (!runs.some((run) => run.id === id && run.requireRun)) this.#withdrawals.delete(id);
+    const ended = new Set(runs.filter(({ requireRun }) => !requireRun).map(({ id }) => id));
+    const left = this.#records.filter(({ run }) => !ended.has(run));
+    if (left.length === this.#records.length) return;
+    this.#records = left;
+    this.#save(logSaveError);
+  }
+
+  #refusal(node: NodeId): QuorateError | null {
+    const { nodeHandle, version, self } = this.#context;
+    if (nodeHandle === null)
+      return new QuorateError('watching', 'This page is only an observer and has no node.');
+    const code = checkByzantinePermission(version(), self, node);
+    if (code === null) return null;
+    const message =
+      node === self
+        ? 'The host does not allow students to make their own node Byzantine.'
+        : 'Only the host and co-hosts can make other nodes Byzantine or reveal them.';
+    return new QuorateError(code, message);
+  }
+
+  #enqueue(done: Done, work: (ended: Done) => void): void {
+    const isTaken = this.#changing.add((ended) =>
+      work((error) => {
+        ended();
+        done(error);
+      }),
+    );
+    if (!isTaken)
+      done(new QuorateError('busy', 'Too many changes to Byzantine behaviour are queued. Try again.'));
+  }
+
+  /**
+   * Returns a node's Byzantine behaviour as far as this tab knows it. If another tab set it, the host and
+   * co-hosts use what has been revealed.
+   */
+  #specOf({ id, revealed }: RunEntry, node: NodeId): ByzantineSpec | null {
+    const known = this.#recordOf(id, node)?.spec ?? null;
+    if (known !== null || node === this.#context.self || !this.#isHostOrCoHost) return known;
+    const strategies = revealed.flatMap((record) =>
+      record.node === node && !record.ended ? record.strategy : [],
+    );
+    return strategies.length === 0 ? null : { strategies, plan: 1, colluders: [] };
+  }
+
+  /**
+   * Sends a node its Byzantine behaviour and passes on the node's reply. A command that `amends` this tab's
+   * previous one is accepted only if no other tab has sent one since.
+   */
+  #set(run: RunId, node: NodeId, spec: ByzantineSpec | null, amends: boolean, done: Done): void {
+    this.#sendSpec({ run, node, by: this.#context.self, spec }, amends, done);
+    this.#context.onChange();
+  }
+
+  /**
+   * Sends a record to its node and passes on the reply. The record is kept until the node confirms that it
+   * has ended or no longer applies.
+   */
+  #sendSpec(record: ByzantineRecord, amends: boolean, done: Done): void {
+    const { run, node, spec } = record;
+    const command = { kind: 'setByzantine', run, spec, amends } as const;
+    if (node === this.#context.self) return this.#execute(node, command, done);
+    if (!this.#records.includes(record)) this.#put(record);
+    this.#context.sendCommand(node, command, (error) => {
+      if (error?.code === 'unreachable') this.#unreachable.add(node);
+      const isOver = error === null ? spec === null : error.code === 'bad-fault';
+      // A newer record may have replaced this one meanwhile.
+      const isNewest = this.#records.includes(record);
+      if (isOver && isNewest) this.#forget(record);
+      const endedStrategies = error === null && isNewest ? this.#endedStrategies(run, node) : [];
+      if (endedStrategies.length === 0) done(error);
+      else this.#announceEnded(run, node, endedStrategies, () => done(null));
+    });
+  }
+
+  #save(done: Done): void {
+    const { onChange, save } = this.#context;
+    onChange();
+    const text = JSON.stringify(this.#records);
+    if (text === this.#saved) return done(null);
+    this.#saved = text;
+    save(this.#records, done);
+  }
+}
+
+const logSaveError: Done = (error) => {
+  if (error !== null) console.error('Byzantine behaviour could not be saved to disk:', error);
+};

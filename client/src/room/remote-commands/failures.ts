@@ -1,0 +1,26 @@
+import type { RequestResult } from '@quorate/shared/runtime';
+import { QuorateError } from '../../api/error.js';
+
+/** The error messages for requests that a node fails, by error code. */
+export const requestErrorMessages = {
+  crashed: 'This node crashed before the reply arrived.',
+  stopped: 'The run was stopped before the reply arrived.',
+  timeout: 'The request timed out. Check that a majority is reachable.',
+  busy: 'Too many commands are in progress. Wait for some to complete.',
+  'session-expired': 'This session has expired.',
+  'too-large': 'The command is too large.',
+  'bad-command': 'The store rejected the command.',
+  unsupported: 'This protocol does not support that operation.',
+  'another-under-way': 'Another change is in progress. Wait until it completes.',
+  'bad-voters': 'These nodes cannot be voters, or the intended leader is not a voter.',
+  'not-caught-up':
+    'A new voter did not catch up in time. Check that it is present. The voters are unchanged.',
+  'not-transferred': 'The intended leader did not take over in time.',
+} as const;
+
+/** Returns the result bytes of a successful request, or a `QuorateError` for a failed one. */
+export function resultOrError(answer: RequestResult | 'crashed'): Uint8Array | QuorateError {
+  if (answer !== 'crashed' && answer.ok) return answer.result;
+  const code = answer === 'crashed' ? answer : answer.error;
+  return new QuorateError(code, requestErrorMessages[code]);
+}

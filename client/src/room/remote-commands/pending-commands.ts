@@ -1,0 +1,84 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import type { QuorateErrorCode } from '../../api/types.js';
+import type { Scheduler, SendOutcome } from '../../mesh/index.js';
+import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
+import type { Done } from '../tools/done.js';
+
+/** How long to wait for the reply to a remote command, in real ms. */
+const replyTimeoutMs = 5_000;
+/** Maximum number of commands awaiting a reply, per recipient: a tab that never replies must not block commands to others. */
+const maxPendingPerPeer = 256;
+
+/** The error in the reply to a failed remote command, in its wire format. */
+export type RemoteCommandError = { readonly code: QuorateErrorCode; readonly message: string };
+
+/** Tracks the remote commands that this tab has sent until each one is answered or fails. */
+export class PendingCommands {
+  readonly #scheduler: Pick<Scheduler, 'after'>;
+  readonly #send: (to: NodeId, id: number, command: RemoteCommand) => SendOutcome;
+  readonly #waiting = new Map<
+    number,
+    { readonly to: NodeId; readonly settle: (error: RemoteCommandError | null) => void }
+  >();
+  #lastId = 0;
+
+  constructor(
+    scheduler: Pick<Scheduler, 'after'>,
+    send: (to: NodeId, id: number, command: RemoteCommand) => SendOutcome,
+  ) {
+    this.#scheduler = scheduler;
+    this.#send = send;
+  }
+
+  /** Sends a command to a linked tab. Calls `done` with its reply, or with `unreachable` if none arrives. */
+  send(to: NodeId, command: RemoteCommand, done: Done): void {
+    if ([...this.#waiting.values()].filter((command) => command.to === to).length >= maxPendingPerPeer)
+      return done(
+        new QuorateError('busy', 'Too many commands are waiting for a reply. Try again in a moment.'),
+      );
+    this.#lastId += 1;
+    const id = this.#lastId;
+    const settle = (error: RemoteCommandError | null): void => {
+      cancel?.();
+      this.#waiting.delete(id);
+      done(
+        error === null
+          ? null
+          : new QuorateError(error.code, `${describeCommand(command)} ${to}: ${error.message}`),
+      );
+    };
+    this.#waiting.set(id, { to, settle });
+    // A group may reply slowly at low speed, so such commands rely on the receiving node's own timeout.
+    const cancel = runsInClusterTime(command)
+      ? null
+      : this.#scheduler.after(replyTimeoutMs, () => settle(unreachable('the tab did not reply')));
+    if (this.#send(to, id, command) === 'overflow')
+      settle({ code: 'busy', message: 'the link to it is congested. Try again in a moment.' });
+  }
+
+  /** Handles a tab's reply to a command. */
+  onReply(from: NodeId, id: number, error: RemoteCommandError | null): void {
+    const waiting = this.#waiting.get(id);
+    if (waiting?.to === from) waiting.settle(error);
+  }
+
+  /** Fails the pending commands to a tab whose link has gone down. */
+  linkLost(peer: NodeId): void {
+    for (const { to, settle } of [...this.#waiting.values()])
+      if (to === peer) settle(unreachable('its link is down'));
+  }
+}
+
+function describeCommand(command: RemoteCommand): string {
+  if (command.type === 'node') return `${nameOf(command.action)} at`;
+  return `${command.type === 'change' ? command.change.kind : 'answer'} sent to`;
+}
+
+function nameOf(action: NodeAction): string {
+  return typeof action === 'string' ? action : action.kind;
+}
+
+function unreachable(reason: string): RemoteCommandError {
+  return { code: 'unreachable', message: `${reason}.` };
+}

@@ -1,0 +1,216 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import type { PollInfo } from '../../api/types.js';
+import type { DocumentChange } from '../document/changes.js';
+import { acceptsAnswers, type Poll, type PollAnswer } from '../document/poll.js';
+import { maxTabs, type TabRecord } from '../tabs/roster.js';
+import { type Done, logFailure } from '../tools/done.js';
+import { noAnswers, type StoredAnswers } from './stored-answers.js';
+
+export type PollAnswersContext = {
+  readonly self: NodeId;
+  readonly stored: StoredAnswers;
+  readonly save: (answers: StoredAnswers, done: Done) => void;
+  readonly poll: () => Poll | null;
+  /** Returns true if a tab is known and is not just an observer. */
+  readonly isParticipant: (node: NodeId) => boolean;
+  readonly isRemoved: (node: NodeId) => boolean;
+  readonly change: (change: DocumentChange, done: Done) => void;
+  /** Sends an answer directly to the tab that opened the poll, and to no other. */
+  readonly send: (to: NodeId, answer: PollAnswer, done: Done) => void;
+  /** Called to publish that this tab has answered, without revealing its choice. */
+  readonly onAnswered: (serial: number) => void;
+  readonly onChange: () => void;
+};
+
+/** Manages the answers to the current poll: this tab's own and, if this tab opened the poll, everyone's. */
+export class PollAnswers {
+  readonly #context: PollAnswersContext;
+  #stored: StoredAnswers;
+  /** Settles the latest call of `answer`. */
+  #onSettled: Done | null = null;
+  /** One answer is in flight at a time, so that an older choice cannot overwrite a newer one. */
+  #isSending = false;
+
+  constructor(context: PollAnswersContext) {
+    this.#context = context;
+    this.#stored = context.stored;
+  }
+
+  /** This tab's acknowledged choice, or null if it has not answered. */
+  get ownAnswer(): number | null {
+    return this.#current()?.choices.find(({ node }) => node === this.#context.self)?.choice ?? null;
+  }
+
+  /** The serial number of the last poll that this tab answered, or 0 if there is none. */
+  get lastAnswered(): number {
+    const { question: poll, choices } = this.#stored;
+    return choices.some(({ node }) => node === this.#context.self) ? poll : 0;
+  }
+
+  /**
+   * Returns the number of answers for each choice, now and before the discussion. Returns null unless this
+   * tab opened the poll.
+   */
+  counts(): { readonly first: number[] | null; readonly last: number[] } | null {
+    const poll = this.#context.poll();
+    if (poll?.by !== this.#context.self) return null;
+    const { choices, beforeDiscussion } = this.#current() ?? noAnswers;
+    const count = (answers: StoredAnswers['choices']): number[] => {
+      const valid = answers.filter(({ node }) => !this.#context.isRemoved(node));
+      return poll.choices.map((_, i) => valid.filter(({ choice }) => choice === i).length);
+    };
+    return { first: beforeDiscussion && count(beforeDiscussion), last: count(choices) };
+  }
+
+  /** Corrects a revealed result after a tab was removed or readmitted, if this tab opened the poll. */
+  correctResult(): void {
+    const poll = this.#context.poll();
+    const counts = this.#current() && this.counts();
+    if (!poll?.outcome || counts === null) return;
+    const { first, last } = poll.outcome;
+    if (first?.join() === counts.first?.join() && last.join() === counts.last.join()) return;
+    const recount = { kind: 'recount', question: poll.serial, ...counts } as const;
+    this.#context.change(recount, logFailure('The poll result could not be corrected'));
+  }
+
+  /**
+   * Answers the poll. The answer is stored and retried until the poll's owner acknowledges it, even across a
+   * reload. `done` receives null once it is acknowledged or replaced by a newer choice, and `no-poll` if
+   * the poll closes first.
+   */
+  answer(choice: number, done: Done): void {
+    const poll = this.#context.poll();
+    const refusal = checkAnswer(poll, poll?.serial ?? 0, choice);
+    if (refusal !== null) return done(refusal);
+    this.#settle(null);
+    this.#onSettled = done;
+    this.#save({ ...(this.#current() ?? this.#empty()), pending: choice }, reportSaveError);
+    this.sendPending();
+  }
+
+  /**
+   * Sends the unacknowledged answer, if any. Call it periodically, and when a link comes up or the poll
+   * changes.
+   */
+  sendPending(): void {
+    const { self, send } = this.#context;
+    const { question: serial, pending: choice } = this.#stored;
+    if (choice === null) return;
+    const poll = this.#context.poll();
+    const isOpen = poll?.serial === serial && acceptsAnswers(poll);
+    // An acknowledgement that was sent just before the poll closed may still arrive.
+    if (this.#isSending) return;
+    if (!isOpen) return this.#finish(closedError());
+    if (poll.by === self) return this.#acknowledged({ serial, choice });
+    this.#isSending = true;
+    send(poll.by, { serial, choice }, (error) => {
+      this.#isSending = false;
+      if (error === null) this.#acknowledged({ serial, choice });
+      else if (error.code === 'no-poll' && this.#stored.question === serial) this.#finish(closedError());
+      // Any other failure is temporary: the next call retries.
+    });
+  }
+
+  #acknowledged({ serial, choice }: PollAnswer): void {
+    if (this.#current()?.question === serial) {
+      this.#put(this.#context.self, choice);
+      this.#context.onAnswered(serial);
+    }
+    if (this.#stored.question === serial && this.#stored.pending === choice) this.#finish(null);
+    else this.sendPending();
+  }
+
+  #finish(error: QuorateError | null): void {
+    this.#save({ ...this.#stored, pending: null }, reportSaveError);
+    this.#settle(error);
+  }
+
+  #settle(error: QuorateError | null): void {
+    const done = this.#onSettled;
+    this.#onSettled = null;
+    done?.(error);
+  }
+
+  /** Handles another tab's answer to the poll that this tab opened. */
+  receiveAnswer(from: NodeId, answer: PollAnswer, done: Done): void {
+    const poll = this.#context.poll();
+    const refusal = checkAnswer(poll, answer.serial, answer.choice);
+    if (refusal !== null) return done(refusal);
+    if (poll?.by !== this.#context.self)
+      return done(new QuorateError('no-poll', 'Another tab opened this poll.'));
+    if (!this.#context.isParticipant(from))
+      return done(new QuorateError('watching', 'An observer cannot answer.'));
+    this.#put(from, answer.choice);
+    done(null);
+  }
+
+  /** Saves the current answers as the first round. Later changes count as made after the discussion. */
+  recordFirstRound(done: Done): void {
+    const stored = this.#current() ?? this.#empty();
+    this.#save({ ...stored, beforeDiscussion: stored.choices }, done);
+  }
+
+  /** Returns this tab's view of the poll, counting participants among the given tabs. */
+  info(people: () => readonly TabRecord[]): PollInfo | null {
+    const poll = this.#context.poll();
+    if (poll === null) return null;
+    const { outcome, ...rest } = poll;
+    const participants = people().filter(({ id, watching }) => !watching && id !== poll.by);
+    // The poll's owner has the answers themselves; other tabs have only the unsigned records.
+    const received = new Set(this.#current()?.choices.map(({ node }) => node));
+    const hasAnswered = ({ id, answered }: TabRecord): boolean =>
+      poll.by === this.#context.self ? received.has(id) : answered === poll.serial;
+    return {
+      ...rest,
+      ownAnswer: this.ownAnswer,
+      pending: this.#current()?.pending ?? null,
+      participants: participants.length,
+      answered: participants.filter(hasAnswered).length,
+      counts: outcome ?? this.counts(),
+      correctChoice: outcome?.correctChoice ?? null,
+    };
+  }
+
+  /**
+   * Records an answer without waiting for the disk. Otherwise one tab that answers continuously would block
+   * all others.
+   */
+  #put(node: NodeId, choice: number): void {
+    const stored = this.#current() ?? this.#empty();
+    const before = stored.choices.find((answer) => answer.node === node);
+    if (before?.choice === choice || (before === undefined && stored.choices.length >= maxTabs)) return;
+    const choices = [...stored.choices.filter((answer) => answer.node !== node), { node, choice }];
+    this.#save({ ...stored, choices }, reportSaveError);
+  }
+
+  #save(stored: StoredAnswers, done: Done): void {
+    this.#stored = stored;
+    this.#context.save(stored, done);
+    this.#context.onChange();
+  }
+
+  /** Returns the stored answers if they belong to the current poll, and null otherwise. */
+  #current(): StoredAnswers | null {
+    const poll = this.#context.poll();
+    return poll !== null && this.#stored.question === poll.serial ? this.#stored : null;
+  }
+
+  #empty(): StoredAnswers {
+    return { ...noAnswers, question: this.#context.poll()?.serial ?? 0 };
+  }
+}
+
+const reportSaveError = logFailure('An answer could not be saved to disk');
+
+function closedError(): QuorateError {
+  return new QuorateError('no-poll', 'The poll closed before your answer was confirmed.');
+}
+
+function checkAnswer(poll: Poll | null, serial: number, choice: number): QuorateError | null {
+  if (poll === null || poll.serial !== serial) return new QuorateError('no-poll', 'That poll has ended.');
+  if (!acceptsAnswers(poll)) return new QuorateError('no-poll', 'The poll no longer accepts answers.');
+  return poll.choices[choice] === undefined
+    ? new QuorateError('bad-options', `Choose one of the ${poll.choices.length} answers.`)
+    : null;
+}

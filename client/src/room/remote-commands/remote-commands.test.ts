@@ -1,0 +1,287 @@
+import type { RequestResult } from '@quorate/shared/runtime';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { VirtualClock } from '../../mesh/virtual-network.js';
+import type { NodeHandle } from '../../node/index.js';
+import type { ControlMessage } from '../control-plane/messages.js';
+import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
+import type { DocumentChange } from '../document/changes.js';
+import { SharedDocument } from '../document/shared-document.js';
+import type { RoomVersion, Signer, Verify } from '../document/signed.js';
+import { Roster } from '../tabs/roster.js';
+import { createSigner, openTestRoom, signChange, testRoomCode, verify } from '../testing/fixtures.js';
+import type { Done } from '../tools/done.js';
+import { RemoteCommands } from './remote-commands.js';
+
+const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
+/** A version in which Ada is a co-host. */
+const base = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.node });
+
+type Tab = {
+  readonly commands: RemoteCommands;
+  readonly document: SharedDocument;
+  readonly done: string[];
+  /** The messages that the tab has sent, in order. */
+  readonly sent: ControlMessage[];
+};
+
+let tabs: Map<string, Tab>;
+/** The cluster's reply to a node's request. Null leaves the request pending. */
+let clusterReply: RequestResult | 'crashed' | null;
+let reply: (answer: RequestResult | 'crashed') => void;
+beforeEach(() => {
+  tabs = new Map();
+  clusterReply = { ok: true, result: new Uint8Array() };
+});
+
+/** Opens a tab that is linked to all others. Messages are delivered immediately. */
+function openTab(signer: Signer, version: RoomVersion, check: Verify = verify): Tab {
+  const self = signer.node;
+  const [done, sent]: [string[], ControlMessage[]] = [[], []];
+  const nodeHandle: Pick<NodeHandle, 'crash' | 'restart' | 'control' | 'request'> = {
+    request: (run, kind, operation, answer) => {
+      done.push(`${kind} ${run} ${operation.length}`);
+      answer(clusterReply ?? 'crashed');
+    },
+    control: (run, action, answer) => {
+      done.push(`${action.kind} ${run}`);
+      reply = answer;
+      if (clusterReply !== null) answer(clusterReply);
+    },
+    crash: () => done.push('crash'),
+    restart: () => done.push('restart'),
+  };
+  const document = new SharedDocument({
+    code: testRoomCode,
+    self,
+    signer,
+    verify: check,
+    hostKey: null,
+    stored: version,
+    onVersion: (next, mustBroadcast) => {
+      if (!mustBroadcast) return;
+      for (const [node, other] of tabs) if (node !== self) other.document.offer(self, next.signed, false);
+    },
+    onRejected: () => undefined,
+    onChange: () => undefined,
+    dateMs: () => 3_000,
+  });
+  const roster = new Roster();
+  for (const { node } of [host, ada, eve, mia]) roster.merge(record(node));
+  const commands = new RemoteCommands({
+    self,
+    scheduler: new VirtualClock(),
+    document,
+    controlPlane: {
+      send: (to, message) => {
+        sent.push(message);
+        if (message.type === 'order' || message.type === 'commandReply')
+          tabs.get(to)?.commands.receive(self, message);
+        return 'sent';
+      },
+    },
+    links: {
+      isPresent: (node) => tabs.has(node),
+      withLink: (_, use, answered) => use(answered),
+      ensureServerLinks: () => undefined,
+    },
+    roster,
+    nodeHandle: nodeHandle as NodeHandle,
+    receiveAnswer: (_from, _answer, done) => done(null),
+    executeByzantine: (by, command, answer) => {
+      done.push(`${command.kind} by ${by}`);
+      answer(null);
+    },
+    run: () => null,
+    onRestart: () => undefined,
+  });
+  const tab = { commands, document, done, sent };
+  tabs.set(self, tab);
+  return tab;
+}
+
+const record = (id: string) => ({
+  id,
+  publicKey: null,
+  name: id,
+  joinedMs: 1,
+  stamp: 1,
+  watching: false,
+  hidden: false,
+  markLeft: false,
+  nodeState: 'running' as const,
+  browser: '',
+  answered: 0,
+  projectorReplay: null,
+  projectorOverlay: null,
+  links: [],
+});
+
+const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomVersion =>
+  signChange(base, host, { kind: 'permit', permissions });
+
+const outcomeOf = (work: (done: Done) => void): string => {
+  let answer = 'no answer';
+  work((error) => {
+    answer = error?.code ?? 'ok';
+  });
+  return answer;
+};
+const command = (by: Tab, { node }: Signer, action: NodeAction): string =>
+  outcomeOf((done) => by.commands.sendToNode(node, action, done));
+const change = (by: Tab, what: DocumentChange): string => outcomeOf((done) => by.commands.change(what, done));
+
+describe('commands from a permitted tab', () => {
+  test('has a change signed by the host, or by a co-host while the host is away', () => {
+    const version = permit('everything');
+    const student = openTab(eve, version);
+    expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('unreachable');
+    openTab(ada, version);
+    expect(change(student, { kind: 'pace', pace: 0.5 })).toBe('ok');
+    expect(student.document.version).toMatchObject({ signer: ada.node, document: { pace: 0.5 } });
+    openTab(host, version).document.offer(ada.node, (student.document.version ?? version).signed, false);
+    expect(change(student, { kind: 'pace', pace: 0.25 })).toBe('ok');
+    expect(student.document.version).toMatchObject({ signer: host.node, document: { pace: 0.25 } });
+  });
+
+  test("crashes and then restarts another tab's node", () => {
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    expect([command(first, eve, 'crash'), command(first, eve, 'restart')]).toEqual(['ok', 'ok']);
+    expect(other.done).toEqual(['crash', 'restart']);
+  });
+});
+
+describe('Byzantine commands', () => {
+  const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
+  const byzantineCommand: ByzantineCommand = { kind: 'setByzantine', run: 'r', spec, amends: false };
+
+  test('lets only the host and co-hosts target another node, even if students have full permissions', () => {
+    const version = permit('everything');
+    const [target, first, second, student] = [eve, host, ada, mia].map((who) => openTab(who, version));
+    if (!target || !first || !second || !student) throw new Error('expected four tabs');
+    expect(command(first, eve, byzantineCommand)).toBe('ok');
+    expect(command(second, eve, { kind: 'reveal', run: 'r' })).toBe('ok');
+    expect(target.done).toEqual([`lie by ${host.node}`, `reveal by ${ada.node}`]);
+    expect(command(student, eve, byzantineCommand)).toBe('not-host');
+    expect(command(student, mia, byzantineCommand)).toBe('ok');
+    expect(student.done).toEqual([`lie by ${mia.node}`]);
+    // The command reached only its target.
+    expect([first.done, second.done]).toEqual([[], []]);
+  });
+
+  test("rejects a student's command to their own node when students have no permissions", () => {
+    const student = openTab(eve, permit('nothing'));
+    expect(command(student, eve, byzantineCommand)).toBe('not-allowed');
+    expect(student.done).toEqual([]);
+  });
+});
+
+describe('requests to a group from outside it', () => {
+  const transfer = (to: string) =>
+    ({ kind: 'control', run: 'r', action: { kind: 'transferLeadership', to } }) as const;
+
+  test('sends a control request through a member and returns its result', () => {
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    expect(command(first, eve, transfer(eve.node))).toBe('ok');
+    expect(other.done).toEqual(['transferLeadership r']);
+    clusterReply = { ok: false, error: 'not-transferred' };
+    expect(command(first, eve, transfer(eve.node))).toBe('not-transferred');
+  });
+
+  test('submits a store command through a member', () => {
+    const other = openTab(eve, base);
+    const read = { kind: 'read', operation: new Uint8Array(7) } as const;
+    expect(command(openTab(host, base), eve, { kind: 'control', run: 'r', action: read })).toBe('ok');
+    expect(other.done).toEqual(['read r 7']);
+  });
+
+  test('rejects a request from a tab that may not control the cluster', () => {
+    openTab(eve, base);
+    expect(command(openTab(mia, base), eve, transfer(mia.node))).toBe('not-host');
+  });
+
+  test('does not delay a crash behind a request that the group cannot complete', () => {
+    const other = openTab(eve, base);
+    const first = openTab(host, base);
+    clusterReply = null;
+    let sent = '';
+    first.commands.sendToNode(eve.node, transfer(eve.node), (error) => {
+      sent = error?.code ?? 'ok';
+    });
+    expect(command(first, eve, 'crash')).toBe('ok');
+    expect([other.done, sent]).toEqual([['transferLeadership r', 'crash'], '']);
+    reply('crashed');
+    expect(sent).toBe('crashed');
+  });
+});
+
+describe('the receiving tab', () => {
+  /** Returns the reply to a command from `sender` that bypasses the sender's own permission check. */
+  const answerTo = (receiver: Tab, sender: Signer, given: RemoteCommand): string => {
+    receiver.commands.receive(sender.node, { type: 'order', id: 5, sendToNode: given });
+    const answer = receiver.sent.at(-1);
+    return answer?.type === 'commandReply' ? (answer.error?.code ?? 'ok') : 'no answer';
+  };
+  const crash: RemoteCommand = { type: 'node', action: 'crash' };
+
+  test("checks the sender's permissions again", () => {
+    const receiver = openTab(host, base);
+    const commands: RemoteCommand[] = [
+      crash,
+      { type: 'change', change: { kind: 'pace', pace: 0.5 } },
+      { type: 'change', change: { kind: 'end' } },
+    ];
+    for (const given of commands) expect(answerTo(receiver, eve, given)).toBe('not-host');
+    expect(receiver.done).toEqual([]);
+    expect(receiver.document.version).toBe(base);
+    expect(answerTo(receiver, ada, crash)).toBe('ok');
+  });
+
+  test('checks a command against the document version that arrived just before it, once that is verified', () => {
+    const checks: (() => void)[] = [];
+    const receiver = openTab(host, base, (...given) => checks.push(() => verify(...given)));
+    receiver.document.offer(eve.node, permit('everything').signed);
+    expect(answerTo(receiver, eve, crash)).toBe('no answer');
+    expect(answerTo(receiver, eve, { type: 'change', change: { kind: 'pace', pace: 0.5 } })).toBe(
+      'no answer',
+    );
+    for (let check = checks.shift(); check !== undefined; check = checks.shift()) check();
+    expect(receiver.sent.flatMap((each) => (each.type === 'commandReply' ? [each.error] : []))).toEqual([
+      null,
+      null,
+    ]);
+  });
+
+  test("rejects a student's Byzantine commands and lets them reveal only their own node", () => {
+    const receiver = openTab(host, base);
+    const revealed = (node: string): RemoteCommand => ({
+      type: 'change',
+      change: { kind: 'reveal', run: 'r', node, strategies: ['silent'] },
+    });
+    const spec = { strategies: ['silent'], plan: 1, colluders: [] } as const;
+    for (const given of [
+      { type: 'node', action: { kind: 'setByzantine', run: 'r', spec, amends: false } },
+      { type: 'node', action: { kind: 'reveal', run: 'r' } },
+      revealed(ada.node),
+    ] as const)
+      expect(answerTo(receiver, eve, given)).toBe('not-host');
+    // The student is permitted, but there is no such run.
+    expect(answerTo(receiver, eve, revealed(eve.node))).toBe('not-running');
+    expect(receiver.done).toEqual([]);
+  });
+
+  test('limits the commands in progress per sender', () => {
+    const receiver = openTab(host, base);
+    clusterReply = null;
+    const slow: RemoteCommand = {
+      type: 'node',
+      action: { kind: 'control', run: 'r', action: { kind: 'transferLeadership', to: ada.node } },
+    };
+    for (let i = 0; i < 64; i += 1) expect(answerTo(receiver, ada, slow)).toBe('no answer');
+    expect(answerTo(receiver, ada, slow)).toBe('busy');
+    expect(answerTo(receiver, eve, { type: 'answer', answer: { serial: 1, choice: 0 } })).toBe('ok');
+    reply('crashed');
+    expect(answerTo(receiver, ada, crash)).toBe('ok');
+  });
+});

@@ -1,0 +1,238 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import type { Scheduler, SendOutcome } from '../../mesh/index.js';
+import type { NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { ControlMessage } from '../control-plane/messages.js';
+import {
+  type ByzantineCommand,
+  isByzantineCommand,
+  type NodeAction,
+  type RemoteCommand,
+} from '../control-plane/remote-command.js';
+import { manualCrashReason } from '../data-plane/data-plane.js';
+import type { DocumentChange } from '../document/changes.js';
+import {
+  checkByzantinePermission,
+  checkChangePermission,
+  checkCommandPermission,
+  checkControlPermission,
+  notHostError,
+  roleOf,
+} from '../document/permissions.js';
+import type { PollAnswer } from '../document/poll.js';
+import type { SharedDocument } from '../document/shared-document.js';
+import type { RoomLinks } from '../tabs/room-links.js';
+import type { Roster } from '../tabs/roster.js';
+import type { Done } from '../tools/done.js';
+import { resultOrError } from './failures.js';
+import { PendingCommands } from './pending-commands.js';
+
+const stepErrorMessages = {
+  crashed: 'This node has crashed.',
+  'not-paused': 'The run is not paused. Pause it first.',
+  'nothing-waits': 'That message or timer is no longer pending at the node.',
+  'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
+} as const;
+/** Maximum number of commands in progress per sending tab. */
+const maxInProgress = 64;
+/** The interval, in real ms, for resending a reply that a full link has refused. */
+const replyRetryMs = 250;
+
+export type RemoteCommandsContext = {
+  readonly self: NodeId;
+  readonly scheduler: Pick<Scheduler, 'after'>;
+  readonly document: SharedDocument;
+  readonly controlPlane: Pick<ControlPlane, 'send'>;
+  readonly links: Pick<RoomLinks, 'isPresent' | 'withLink' | 'ensureServerLinks'>;
+  readonly roster: Pick<Roster, 'get'>;
+  /** This tab's node, or null if the page only observes. */
+  readonly nodeHandle: NodeHandle | null;
+  /** Executes a command about this node's Byzantine behaviour, from this tab or another. */
+  readonly executeByzantine: (by: NodeId, command: ByzantineCommand, done: Done) => void;
+  /** Handles an answer to the poll that this tab opened. */
+  readonly receiveAnswer: (from: NodeId, answer: PollAnswer, done: Done) => void;
+  /** Returns the run that this tab takes part in, or null if there is none. */
+  readonly run: () => RunId | null;
+  /** Called after the node has been restarted. */
+  readonly onRestart: () => void;
+};
+
+type Received = Extract<ControlMessage, { type: 'order' | 'commandReply' }>;
+
+/**
+ * Sends remote commands to other tabs and executes theirs. The link authenticates the sender. Permissions are
+ * checked before a command is sent, and again by the tab that executes it.
+ */
+export class RemoteCommands {
+  readonly #context: RemoteCommandsContext;
+  readonly #pending: PendingCommands;
+  /** Number of commands in progress, by sender. Senders with none have no entry. */
+  readonly #inProgress = new Map<NodeId, number>();
+
+  constructor(context: RemoteCommandsContext) {
+    this.#context = context;
+    this.#pending = new PendingCommands(context.scheduler, (to, id, sendToNode) => {
+      // Send the document first. In a large room, broadcasts take other routes than commands and may arrive
+      // later.
+      const document = context.document.version?.signed ?? null;
+      context.controlPlane.send(to, { type: 'news', document, tabs: [], wantsReply: false });
+      return context.controlPlane.send(to, { type: 'order', id, sendToNode });
+    });
+  }
+
+  /**
+   * Changes the room document. The host and co-hosts sign it themselves; other permitted tabs ask one of them
+   * to.
+   */
+  change(change: DocumentChange, done: Done): void {
+    const { self, document, links, nodeHandle } = this.#context;
+    const { version } = document;
+    const refusal = checkChangePermission(version, self, change);
+    if (refusal !== null || version === null) return done(notHostError(refusal ?? 'not-host'));
+    if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
+    if (roleOf(version, self) !== 'student') return document.change(change, self, done);
+    const signer = [version.document.host, ...version.charter.coHosts].find((id) => links.isPresent(id));
+    if (signer === undefined)
+      return done(
+        new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),
+      );
+    this.#send(signer, { type: 'change', change }, (error) => {
+      // The new version arrived before the reply and may still be being verified.
+      if (error === null) document.whenSettled(() => done(null));
+      else done(error);
+    });
+  }
+
+  /** Performs an action on a node, either this tab's or another's, if this tab is permitted to. */
+  sendToNode(node: NodeId, action: NodeAction, done: Done): void {
+    const { self, links, roster } = this.#context;
+    const refusal = this.#refusal(self, node, action);
+    if (refusal !== null) return done(refusal);
+    if (node === self) return this.#applyToNode(self, action, done);
+    if (roster.get(node) === undefined)
+      return done(new QuorateError('unknown-node', `There is no tab ${node} in this room.`));
+    if (!links.isPresent(node))
+      return done(
+        new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
+      );
+    this.#send(node, { type: 'node', action }, done);
+  }
+
+  /** Sends a poll answer to the tab that opened the poll. */
+  answer(to: NodeId, answer: PollAnswer, done: Done): void {
+    if (this.#context.links.isPresent(to)) return this.#send(to, { type: 'answer', answer }, done);
+    done(new QuorateError('unreachable', 'The tab that opened the poll is not connected.'));
+  }
+
+  /** Handles a command from a linked tab, or its reply to one of this tab's commands. */
+  receive(from: NodeId, message: Received): void {
+    if (message.type === 'commandReply') return this.#pending.onReply(from, message.id, message.error);
+    const { controlPlane, scheduler } = this.#context;
+    const reply = (error: QuorateError | null): SendOutcome =>
+      controlPlane.send(from, {
+        type: 'commandReply',
+        id: message.id,
+        error: error === null ? null : { code: error.code, message: error.message.slice(0, 512) },
+      });
+    if ((this.#inProgress.get(from) ?? 0) >= maxInProgress) {
+      reply(new QuorateError('busy', 'This tab has too many commands in progress. Try again.'));
+      return;
+    }
+    this.#adjustInProgress(from, 1);
+    // Some commands have no timeout at their sender, so the reply is retried until the link accepts it or goes down.
+    const onExecuted: Done = (error) => {
+      if (reply(error) === 'overflow') scheduler.after(replyRetryMs, () => onExecuted(error));
+      else this.#adjustInProgress(from, -1);
+    };
+    // The version that grants the permission or starts the run may have just arrived and still be being
+    // verified.
+    this.#context.document.whenSettled(() => this.#execute(from, message.sendToNode, onExecuted));
+  }
+
+  /** Fails the pending commands to a tab whose link has gone down. */
+  linkLost(peer: NodeId): void {
+    this.#pending.linkLost(peer);
+  }
+
+  #adjustInProgress(sender: NodeId, delta: number): void {
+    const count = (this.#inProgress.get(sender) ?? 0) + delta;
+    if (count === 0) this.#inProgress.delete(sender);
+    else this.#inProgress.set(sender, count);
+  }
+
+  #send(to: NodeId, sendToNode: RemoteCommand, done: Done): void {
+    this.#context.links.withLink(to, (answered) => this.#pending.send(to, sendToNode, answered), done);
+  }
+
+  #execute(from: NodeId, sendToNode: RemoteCommand, done: Done): void {
+    const { self, document } = this.#context;
+    if (sendToNode.type === 'change') return document.change(sendToNode.change, from, done);
+    if (sendToNode.type === 'answer') return this.#context.receiveAnswer(from, sendToNode.answer, done);
+    const { action } = sendToNode;
+    const refusal = this.#refusal(from, self, action);
+    if (refusal !== null) done(refusal);
+    else this.#applyToNode(from, action, done);
+  }
+
+  #refusal(by: NodeId, target: NodeId, action: NodeAction): QuorateError | null {
+    const { version } = this.#context.document;
+    // Any server may register its own collusion. `ByzantineController` checks the sender against the run.
+    if (isByzantineCommand(action) && action.kind === 'collude') return null;
+    // Only the host and co-hosts may submit commands as another node or make it Byzantine.
+    const code =
+      isByzantineCommand(action) || isStoreCommand(action)
+        ? checkByzantinePermission(version, by, target)
+        : typeof action === 'string'
+          ? checkCommandPermission(version, by, target)
+          : checkControlPermission(version, by);
+    if (code === null) return null;
+    const what = describeAction(action);
+    const message =
+      code === 'poll-open'
+        ? 'A poll is in progress. Wait until its outcome is revealed.'
+        : by === target
+          ? `The host does not allow students to ${what} their own node.`
+          : `Only the host and co-hosts can ${what} another tab's node.`;
+    return new QuorateError(code, message);
+  }
+
+  #applyToNode(by: NodeId, action: NodeAction, done: Done): void {
+    const { nodeHandle, links, executeByzantine, run, onRestart } = this.#context;
+    if (nodeHandle === null)
+      return done(new QuorateError('watching', 'This page is only an observer and has no node.'));
+    if (isByzantineCommand(action)) return executeByzantine(by, action, done);
+    if (typeof action === 'object' && action.kind === 'control') {
+      links.ensureServerLinks();
+      const { run: runId, action: request } = action;
+      const answered = (answer: RequestOutcome): void => {
+        const result = resultOrError(answer);
+        done(result instanceof QuorateError ? result : null);
+      };
+      return 'operation' in request
+        ? nodeHandle.request(runId, request.kind, request.operation, answered)
+        : nodeHandle.control(runId, request, answered);
+    }
+    if (typeof action === 'object')
+      return nodeHandle.step(run() ?? '', action, (code) =>
+        done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),
+      );
+    if (action === 'crash') nodeHandle.crash(manualCrashReason);
+    else if (!nodeHandle.alive) {
+      nodeHandle.restart();
+      onRestart();
+    }
+    done(null);
+  }
+}
+
+function isStoreCommand(action: NodeAction): boolean {
+  return typeof action === 'object' && action.kind === 'control' && 'operation' in action.action;
+}
+
+/** Returns the verb phrase that describes an action in a permission error. */
+function describeAction(action: NodeAction): string {
+  if (typeof action === 'string') return action;
+  if (isByzantineCommand(action)) return action.kind === 'reveal' ? 'reveal' : 'set Byzantine behaviour on';
+  return action.kind === 'control' ? 'send requests through' : 'step';
+}

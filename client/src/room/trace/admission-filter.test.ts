@@ -1,0 +1,152 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+import { describe, expect, test } from 'vitest';
+import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
+import { ObservedRuns } from './observed-runs.js';
+import { SafetyMonitor } from './safety-monitor.js';
+import { Telemetry } from './telemetry.js';
+
+const voters = ['a', 'b', 'c'];
+const raft: RunMembership = {
+  id: 'r',
+  protocol: 'raft',
+  group: null,
+  voters,
+  servers: voters,
+  observers: false,
+};
+
+function event(node: string, seq = 1, instance = 'server'): TraceEvent {
+  const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };
+  return { type: 'timerFired', timer: 'election', node, incarnation: 1, seq, run: 'r', instance, ...at };
+}
+
+/** Returns the events that are admitted in a room with this run. */
+function admitted(run: RunMembership, ...events: TraceEvent[]): readonly TraceEvent[] {
+  const admission = new TraceAdmissionFilter();
+  admission.followRuns([run]);
+  return admission.admit(events);
+}
+
+describe('admitting trace events', () => {
+  test('admits server events only from servers, and client events from any node', () => {
+    const [voter, client] = [event('a'), event('d', 1, 'client')];
+    expect(admitted(raft, voter, event('e'), client)).toEqual([voter, client]);
+  });
+
+  test('admits server events from non-voters in a run with observers', () => {
+    const emitted = [event('a'), event('e')];
+    expect(admitted({ ...raft, protocol: 'zab', observers: true }, ...emitted)).toEqual(emitted);
+  });
+
+  test('admits server events from every node in a gossip run, except from other groups', () => {
+    const emitted = [event('a'), event('d')];
+    expect(admitted({ ...raft, protocol: 'gossip' }, ...emitted)).toEqual(emitted);
+    expect(admitted({ ...raft, protocol: 'gossip', group: 1 }, ...emitted)).toEqual([event('a')]);
+  });
+
+  test('buffers events in order until the document lists their run and node', () => {
+    const admission = new TraceAdmissionFilter();
+    const emitted = [event('d', 1), event('d', 2, 'client'), event('d', 3)];
+    expect(admission.admit([...emitted, event('a')])).toEqual([]);
+    expect(admission.followRuns([raft])).toEqual([event('a')]);
+    expect(admission.admit([event('d', 4, 'client')])).toEqual([]);
+    expect(admission.followRuns([{ ...raft, servers: [...voters, 'd'] }])).toEqual([
+      ...emitted,
+      event('d', 4, 'client'),
+    ]);
+    expect(admission.followRuns([raft])).toEqual([]);
+  });
+
+  test('admits events from a node that has just left its group', () => {
+    const admission = new TraceAdmissionFilter();
+    admission.followRuns([{ ...raft, group: 1 }]);
+    admission.followRuns([{ ...raft, group: 1, servers: ['a', 'b'] }]);
+    expect(admission.admit([event('c')])).toEqual([event('c')]);
+    // A tab that joined later receives the same events from other tabs.
+    expect(admitted({ ...raft, group: 1, servers: ['a', 'b'] }, event('c'))).toEqual([event('c')]);
+  });
+
+  test("buffers events up to a limit, and a flood evicts only its sender's events", () => {
+    const admission = new TraceAdmissionFilter();
+    admission.followRuns([raft]);
+    admission.admit([event('d')]);
+    expect(admission.admit([event('d', 2, 'client')])).toEqual([]);
+    const flood = Array.from({ length: 5_000 }, (_, i) => event('x', i));
+    admission.admit(flood);
+    expect(admission.followRuns([{ ...raft, servers: [...voters, 'd', 'x'] }])).toEqual([
+      event('d'),
+      event('d', 2, 'client'),
+      ...flood.slice(-4_094),
+    ]);
+  });
+
+  test('admits a lost event for a server that the node does not have, unless it is a report', () => {
+    const lost: TraceEvent = {
+      ...event('d'),
+      type: 'lost',
+      message: 'a:1:1',
+      from: 'a',
+      to: 'd',
+      reason: 'no-instance',
+    };
+    expect(admitted(raft, lost)).toEqual([lost]);
+    expect(admitted(raft, { ...lost, report: 1 })).toEqual([]);
+  });
+
+  test('admits only runtime event types, such as gap, when no instance is named', () => {
+    const gap: TraceEvent = { ...event('d', 1, ''), type: 'gap', missing: 1, reports: 0 };
+    const vote: TraceEvent = {
+      ...event('d', 2, ''),
+      type: 'note',
+      code: 'vote-granted',
+      data: {},
+      report: 1,
+    };
+    expect(admitted(raft, gap, vote)).toEqual([gap]);
+  });
+});
+
+describe('a non-voter that claims to be leader and fabricates reports', () => {
+  const observation = {
+    role: 'leader',
+    epoch: Number.MAX_SAFE_INTEGER,
+    leader: 'x',
+    firstIndex: 1,
+    lastIndex: 1,
+    commitIndex: 1,
+    appliedIndex: 1,
+    logEpochs: [],
+    voters: ['x'],
+    detail: {},
+  };
+
+  function receiveForgedEvents(): Telemetry {
+    const telemetry = new Telemetry(100);
+    telemetry.followRuns([raft]);
+    for (const node of ['x', 'y']) {
+      telemetry.receive(node, [
+        { ...event(node), type: 'state', observation: { ...observation, leader: node }, timers: {} },
+        { ...event(node, 2), type: 'applied', first: 5, last: 5, digest: 'false', report: 1 },
+      ]);
+    }
+    telemetry.receive('a', [
+      { ...event('a'), type: 'applied', first: 5, last: 5, digest: 'true', report: 1 },
+    ]);
+    return telemetry;
+  }
+
+  test('does not change the observed leader or voters', () => {
+    const observed = new ObservedRuns('a', () => true);
+    observed.addEvents(receiveForgedEvents().events(), ['r']);
+    expect(observed.of('r')?.membership(voters).voters).toEqual(voters);
+    expect(observed.of('r')?.clusterStatus(null).leader).toBeNull();
+  });
+
+  test('does not cause an invariant violation', () => {
+    const run = { id: 'r', protocol: 'raft', voters, options: {}, recoveredFrom: null };
+    const safety = new SafetyMonitor();
+    safety.addEvents([], [run], () => receiveForgedEvents().events(), 0);
+    expect(safety.verdict(run, [])?.rules.filter(({ verdict }) => verdict === 'broken')).toEqual([]);
+    expect(safety.verdict(run, [])?.rules.some(({ verdict }) => verdict === 'holds')).toBe(true);
+  });
+});

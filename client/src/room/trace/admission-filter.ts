@@ -1,0 +1,97 @@
+import { instancesAt, type NodeId, type RunId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { hasServer, isRunMember, type RunEntry } from '../document/document.js';
+
+/** Maximum number of buffered events: a few seconds of a run that has just started. */
+const maxBufferedEvents = 4_096;
+
+/** The event types that a node's runtime emits itself, rather than for a protocol instance. */
+const runtimeEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['gap', 'pace', 'crashed']);
+
+/** The fields of a run's document entry that determine which nodes have a server in it. */
+export type RunMembership = Pick<RunEntry, 'id' | 'protocol' | 'group' | 'voters' | 'servers' | 'observers'>;
+
+/**
+ * Admits trace events only for protocol instances that the room document gives their node, so that a node
+ * without a server cannot pose as one. Other events are buffered until the document changes, because they may
+ * simply have arrived first. Later events from the same node and run are buffered too, to preserve their
+ * order.
+ */
+export class TraceAdmissionFilter {
+  #runs: ReadonlyMap<RunId, RunMembership> = new Map();
+  /** The run and node pairs that have buffered events. */
+  #blockedSources: ReadonlySet<string> = new Set();
+  #waiting: readonly TraceEvent[] = [];
+
+  admit(events: readonly TraceEvent[]): readonly TraceEvent[] {
+    const blocked = new Set(this.#blockedSources);
+    const early: TraceEvent[] = [];
+    const admitted = events.filter((event) => {
+      if (!blocked.has(sourceKeyOf(event)) && this.#isAuthorised(event)) return true;
+      blocked.add(sourceKeyOf(event));
+      early.push(event);
+      return false;
+    });
+    if (early.length > 0) {
+      this.#waiting = trimFairly([...this.#waiting, ...early]);
+      // Rebuild the set, or invented run ids would stay in it for ever.
+      this.#blockedSources = new Set(this.#waiting.map(sourceKeyOf));
+    }
+    return admitted;
+  }
+
+  /** Applies the room document's runs and returns the buffered events that can now be admitted. */
+  followRuns(runs: readonly RunMembership[]): readonly TraceEvent[] {
+    const before = this.#runs;
+    this.#runs = new Map(
+      runs.map((run) => {
+        // A node that has left a group may still report, directly or through others, what it did there. So
+        // include the initial voters and all earlier servers.
+        const servers = [...new Set([...(before.get(run.id)?.servers ?? []), ...run.voters, ...run.servers])];
+        return [run.id, { ...run, servers }];
+      }),
+    );
+    const waiting = this.#waiting;
+    this.#waiting = [];
+    this.#blockedSources = new Set();
+    return this.admit(waiting);
+  }
+
+  #isAuthorised({ run: id, node, instance, type, report }: TraceEvent): boolean {
+    const run = this.#runs.get(id);
+    const protocol = findManifest(run?.protocol ?? '');
+    if (run === undefined || protocol === null) return false;
+    // The runtime reports on all its instances together, and on messages addressed to an instance that it
+    // does not have.
+    if (instance === '') return runtimeEventTypes.has(type);
+    if (type === 'lost' && report === undefined) return true;
+    return isRunMember(run, node) && instancesAt(protocol, hasServer(run, node)).includes(instance);
+  }
+}
+
+/**
+ * Keeps at most `maxBufferedEvents` events. Drops the oldest events of the nodes that have the most, so a
+ * flood evicts only its sender's.
+ */
+function trimFairly(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  if (events.length <= maxBufferedEvents) return events;
+  const counts = new Map<NodeId, number>();
+  for (const { node } of events) counts.set(node, (counts.get(node) ?? 0) + 1);
+  const surplus = new Map<NodeId, number>();
+  let free = maxBufferedEvents;
+  for (const [node, count] of [...counts].sort(([, a], [, b]) => a - b)) {
+    const stored = Math.min(count, Math.floor(free / (counts.size - surplus.size)));
+    surplus.set(node, count - stored);
+    free -= stored;
+  }
+  return events.filter(({ node }) => {
+    const left = surplus.get(node) ?? 0;
+    surplus.set(node, left - 1);
+    return left <= 0;
+  });
+}
+
+function sourceKeyOf({ run, node }: TraceEvent): string {
+  return `${run} ${node}`;
+}

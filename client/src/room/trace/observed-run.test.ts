@@ -1,0 +1,70 @@
+import type { Observation } from '@quorate/shared/core';
+import type { TraceBody, TraceEvent } from '@quorate/shared/trace';
+import { beforeEach, describe, expect, test } from 'vitest';
+import { emptyObservedStatus, ObservedRun } from './observed-run.js';
+
+function event(node: string, body: TraceBody, run = 'r'): TraceEvent {
+  return {
+    ...body,
+    node,
+    incarnation: 1,
+    seq: 1,
+    count: 1,
+    run,
+    instance: 'server',
+    clock: 1,
+    atMs: 1,
+    wallMs: 1,
+  };
+}
+
+function state(role: string, epoch: number, leader: string | null, commitIndex: number) {
+  const log = {
+    firstIndex: 1,
+    lastIndex: commitIndex,
+    commitIndex,
+    appliedIndex: commitIndex,
+    logEpochs: [],
+  };
+  const observation: Observation = { role, epoch, leader, ...log, detail: {} };
+  return { type: 'state', observation, timers: {} } as const;
+}
+
+const gone = new Set<string>();
+const isUp = (node: string): boolean => !gone.has(node);
+beforeEach(() => gone.clear());
+
+describe('ObservedRun', () => {
+  test("reports its own server's state with the latest applied digest", () => {
+    const seen = new ObservedRun('r', 'me', isUp);
+    seen.addEvent(event('me', { ...state('follower', 2, 'other', 3), applied: [3, 'abc'] }));
+    seen.addEvent(event('me', state('leader', 9, 'me', 9), 'another run'));
+    expect(seen.ownStatus()).toMatchObject({ role: 'follower', epoch: 2, commitIndex: 3, digest: 'abc' });
+  });
+
+  test('reports an empty status after its own node crashes', () => {
+    const seen = new ObservedRun('r', 'me', isUp);
+    seen.addEvent(event('me', state('leader', 2, 'me', 3)));
+    seen.forgetOwn();
+    expect(seen.ownStatus()).toEqual(emptyObservedStatus);
+  });
+
+  test("reports the newest leader's state to a non-voter, ignoring followers and old leaders", () => {
+    const seen = new ObservedRun('r', 'me', isUp);
+    seen.addEvent(event('new', state('leader', 5, 'new', 7)));
+    seen.addEvent(event('old', state('leader', 4, 'old', 99)));
+    seen.addEvent(event('other', state('follower', 5, 'new', 1)));
+    const expected = { role: 'client', epoch: 5, commitIndex: 7 };
+    expect(seen.clusterStatus('client')).toMatchObject({ ...expected, leader: 'new' });
+    gone.add('new');
+    expect(seen.clusterStatus('client')).toMatchObject({ ...expected, leader: null });
+  });
+
+  test('reports no leader when the leader is down, even if this node still follows it', () => {
+    const seen = new ObservedRun('r', 'me', isUp);
+    seen.addEvent(event('me', state('follower', 2, 'other', 3)));
+    expect(seen.ownStatus().leader).toBe('other');
+    gone.add('other');
+    expect(seen.ownStatus()).toMatchObject({ epoch: 2, leader: null });
+  });
+});

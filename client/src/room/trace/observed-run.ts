@@ -1,0 +1,175 @@
+import { findLeader, isLeader, type NodeId, type Observation, serverInstance } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { NodeSummary, Status } from '../../api/types.js';
+
+/** The fields of `status()` that describe one node, or a cluster as seen by a non-voter. */
+export type ObservedStatus = Pick<
+  Status,
+  'role' | 'epoch' | 'leader' | 'lastIndex' | 'commitIndex' | 'appliedIndex' | 'digest'
+>;
+
+export const emptyObservedStatus: ObservedStatus = {
+  role: null,
+  epoch: 0,
+  leader: null,
+  lastIndex: 0,
+  commitIndex: 0,
+  appliedIndex: 0,
+  digest: null,
+};
+
+/**
+ * A cluster's members. `incoming` is the new voter set during a membership change, and `learners` cannot vote
+ * yet.
+ */
+export type ObservedMembership = Pick<Status, 'voters' | 'incoming' | 'learners'>;
+
+/** The extent of a node's log, as that node last reported it. */
+export type SurvivingLog = {
+  readonly node: string;
+  readonly lastIndex: number;
+  readonly committedIndex: number;
+};
+
+/**
+ * The latest state that this tab has observed in one run: its own server's, the leader's, and every other
+ * node's.
+ */
+export class ObservedRun {
+  readonly #run: string;
+  readonly #self: string;
+  readonly #isUp: (node: NodeId) => boolean;
+  #ownStatus: NodeSummary | null = null;
+  /** The newest incarnation of this tab's node. Events from earlier ones are stale. */
+  #incarnation = 0;
+  #lastLeader: { readonly node: NodeId; readonly observation: Observation } | null = null;
+  readonly #newest = new Map<string, NodeSummary>();
+
+  /** `isUp` returns whether a node is running, as far as the room knows. */
+  constructor(run: string, self: string, isUp: (node: NodeId) => boolean) {
+    this.#run = run;
+    this.#self = self;
+    this.#isUp = isUp;
+  }
+
+  /**
+   * Discards the state of this tab's own node after a crash, since it says nothing about the next
+   * incarnation.
+   */
+  forgetOwn(): void {
+    this.#ownStatus = null;
+  }
+
+  addEvent(event: TraceEvent): void {
+    if (event.run !== this.#run || event.instance !== serverInstance || event.type !== 'state') return;
+    const { node, observation, applied = null, decided = [], tally = [] } = event;
+    const reported = { observation, applied, decided, tally };
+    if (node === this.#self && event.incarnation >= this.#incarnation) {
+      this.#incarnation = event.incarnation;
+      this.#ownStatus = reported;
+    }
+    this.#newest.set(node, reported);
+    if (isLeader(node, observation) && observation.epoch >= (this.#leader?.epoch ?? 0))
+      this.#lastLeader = { node, observation };
+  }
+
+  /** Discards everything that a node has reported. */
+  forget(node: NodeId): void {
+    this.#newest.delete(node);
+    if (this.#lastLeader?.node === node) this.#lastLeader = null;
+  }
+
+  get #leader(): Observation | null {
+    return this.#lastLeader?.observation ?? null;
+  }
+
+  /**
+   * Returns the latest status of this node's own server. The leader is null if it is down, even while the
+   * server still follows it.
+   */
+  ownStatus(): ObservedStatus {
+    if (this.#ownStatus === null) return emptyObservedStatus;
+    const { role, epoch, leader, lastIndex, commitIndex, appliedIndex } = this.#ownStatus.observation;
+    const isLed = leader !== null && this.#isUp(leader);
+    return {
+      role,
+      epoch,
+      leader: isLed ? leader : null,
+      lastIndex,
+      commitIndex,
+      appliedIndex,
+      digest: this.#ownStatus.applied?.[1] ?? null,
+    };
+  }
+
+  /**
+   * Returns the cluster's status for a non-voter, as reported by the current leader or, if there is none, by
+   * the last one.
+   */
+  clusterStatus(role: string | null): ObservedStatus {
+    const leader = findLeader(
+      [...this.#newest].flatMap(([node, { observation }]) => (this.#isUp(node) ? [[node, observation]] : [])),
+    );
+    const reported = leader === null ? this.#leader : this.#newest.get(leader)?.observation;
+    if (!reported) return { ...emptyObservedStatus, role };
+    const { epoch, lastIndex, commitIndex } = reported;
+    return { ...emptyObservedStatus, role, epoch, leader, lastIndex, commitIndex };
+  }
+
+  /**
+   * Returns the most recently decided commands, from the node that has decided the most. That includes nodes
+   * that have since gone.
+   */
+  decided(): readonly string[] {
+    const reported = [...this.#newest.values()].filter(({ decided }) => decided.length > 0);
+    return reported.toSorted((one, other) => decidedCountOf(other) - decidedCountOf(one))[0]?.decided ?? [];
+  }
+
+  /** The highest commit index in any node's latest report. */
+  get committed(): number {
+    return Math.max(0, ...[...this.#newest.values()].map(({ observation }) => observation.commitIndex));
+  }
+
+  /** Returns each node's latest summary. */
+  nodes(): { readonly [node: string]: NodeSummary } {
+    return Object.fromEntries(this.#newest);
+  }
+
+  /**
+   * Returns the membership reported in the newest epoch, or `initial` if the protocol does not report one.
+   */
+  membership(initial: readonly string[]): ObservedMembership {
+    const observation = this.#ownStatus?.observation ?? null;
+    const ownStatus = observation?.voters === undefined ? null : observation;
+    const isOwnNewer = ownStatus !== null && ownStatus.epoch > (this.#leader?.epoch ?? 0);
+    const reported = isOwnNewer ? ownStatus : (this.#leader ?? ownStatus);
+    return {
+      voters: reported?.voters ?? initial,
+      incoming: reported?.incoming ?? [],
+      learners: reported?.learners ?? [],
+    };
+  }
+
+  /**
+   * Returns the node with the most up-to-date log (Raft §5.4.1), or null if none of these nodes has reported
+   * its log.
+   */
+  mostAdvanced(nodes: readonly string[]): SurvivingLog | null {
+    let best: { readonly epoch: number; readonly survivor: SurvivingLog } | null = null;
+    for (const node of nodes) {
+      const reported = this.#newest.get(node)?.observation;
+      if (reported === undefined) continue;
+      const epoch = reported.logEpochs.at(-1)?.[1] ?? 0;
+      const { lastIndex } = reported;
+      const isBetter =
+        best === null || epoch > best.epoch || (epoch === best.epoch && lastIndex > best.survivor.lastIndex);
+      if (isBetter) best = { epoch, survivor: { node, lastIndex, committedIndex: reported.commitIndex } };
+    }
+    return best?.survivor ?? null;
+  }
+}
+
+/** Returns the number of entries that a node has committed, or of broadcasts that it has delivered. */
+function decidedCountOf({ observation: { commitIndex, detail } }: NodeSummary): number {
+  return commitIndex + Number(detail['delivered'] ?? 0);
+}

@@ -1,0 +1,75 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+import { describe, expect, it } from 'vitest';
+import { SafetyMonitor } from './safety-monitor.js';
+
+const voters = ['a', 'b', 'c', 'd'];
+
+/**
+ * Returns the number of Byzantine nodes that the verdict reports as tolerated for a run with these options.
+ */
+function toleratedBy(protocol: string, options: unknown): number | undefined {
+  const run = { id: 'run', protocol, voters, options, recoveredFrom: null };
+  const runs = new SafetyMonitor();
+  runs.addEvents([], [run], () => [], 0);
+  return runs.verdict(run, [])?.byzantineTolerated;
+}
+
+describe('the number of tolerated Byzantine nodes', () => {
+  it('is f for PBFT, even with the read-only optimisation', () => {
+    expect(toleratedBy('pbft', {})).toBe(1);
+    expect(toleratedBy('pbft', { readOnlyOptimisation: true })).toBe(1);
+  });
+
+  it('is zero for Raft', () => {
+    expect(toleratedBy('raft', {})).toBe(0);
+  });
+});
+
+describe('conflicting reports from PBFT replicas c and d', () => {
+  function agreement(byzantineNodes: readonly string[], removed: readonly string[]): string | undefined {
+    const run = { id: 'run', protocol: 'pbft', voters, options: {}, recoveredFrom: null };
+    const at = {
+      run: 'run',
+      instance: 'server',
+      incarnation: 1,
+      seq: 1,
+      count: 1,
+      clock: 1,
+      atMs: 1,
+      wallMs: 1,
+    };
+    const reports = ['c', 'd'].map(
+      (node): TraceEvent => ({ ...at, type: 'applied', node, first: 1, last: 1, digest: node, report: 1 }),
+    );
+    const runs = new SafetyMonitor();
+    runs.addEvents([], [run], () => reports, 0);
+    return runs
+      .verdict(run, byzantineNodes, removed)
+      ?.rules.find(({ rule: invariant }) => invariant === 'agreement')?.verdict;
+  }
+
+  it.each([
+    { liars: ['c'], removed: [] },
+    { liars: ['a', 'c'], removed: [] },
+    { liars: ['a', 'c', 'b'], removed: [] },
+    { liars: [], removed: ['c'] },
+    { liars: ['a'], removed: ['b', 'c'] },
+  ])(
+    'are ignored if c is Byzantine or removed and nothing else explains them: %j',
+    ({ liars: byzantineNodes, removed }) => {
+      expect(agreement([], [])).toBe('broken');
+      expect(agreement(byzantineNodes, removed)).toBe('unchecked');
+    },
+  );
+
+  it.each([
+    { liars: ['a', 'b', 'c'], removed: [] },
+    { liars: ['a', 'b', 'c', 'd'], removed: [] },
+    { liars: ['a', 'b'], removed: ['c'] },
+  ])(
+    'remain a violation once more than f other replicas are Byzantine: %j',
+    ({ liars: byzantineNodes, removed }) => {
+      expect(agreement(byzantineNodes, removed)).toBe('broken');
+    },
+  );
+});

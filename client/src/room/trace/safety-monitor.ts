@@ -1,0 +1,119 @@
+import { type SafetyReport as Judged, TraceChecker } from '@quorate/shared/check';
+import type { NodeId, RunId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { SafetyReport } from '../../api/types.js';
+
+/** The description of a run whose invariants are checked. */
+export type CheckedRun = {
+  readonly id: RunId;
+  readonly protocol: string;
+  readonly voters: readonly NodeId[];
+  readonly options: unknown;
+  readonly recoveredFrom: { readonly node: NodeId } | null;
+};
+
+type RunCheck = {
+  readonly checker: TraceChecker;
+  cached: { readonly byzantineNodes: string; readonly result: Judged } | null;
+};
+
+/**
+ * Checks the invariants of the active runs. The last run's results are kept after it stops, so that they can
+ * still be inspected.
+ */
+export class SafetyMonitor {
+  readonly #checks = new Map<RunId, RunCheck>();
+
+  /**
+   * Processes a batch of events. A newly seen run is first checked against all the events that this tab has
+   * stored.
+   */
+  addEvents(
+    events: readonly TraceEvent[],
+    runs: readonly CheckedRun[],
+    storedEvents: () => readonly TraceEvent[],
+    /** The page's wall clock. */
+    nowMs: number,
+  ): void {
+    const fresh = runs.filter(({ id }) => !this.#checks.has(id));
+    for (const event of events) {
+      if (event.report === undefined && event.type !== 'gap' && event.type !== 'state') continue;
+      const found = this.#checks.get(event.run);
+      if (found === undefined) continue;
+      found.checker.add(event, nowMs);
+      found.cached = null;
+    }
+    for (const run of fresh) this.#open(run, storedEvents());
+    for (const id of [...this.#checks.keys()])
+      if (runs.length > 0 && !runs.some((run) => run.id === id)) this.#checks.delete(id);
+  }
+
+  /**
+   * Returns the verdict on a run, or null if it was not checked. Reports from `byzantineNodes` and `removed`
+   * nodes are ignored, except as `keepViolations` describes. `byzantineNodes` lists proven nodes before
+   * revealed ones, each in the order in which they became known.
+   */
+  verdict(
+    run: CheckedRun,
+    byzantineNodes: readonly NodeId[],
+    removed: readonly NodeId[] = [],
+  ): SafetyReport | null {
+    const found = this.#checks.get(run.id);
+    const protocol = findManifest(run.protocol);
+    if (found === undefined || protocol === null) return null;
+    // Options can affect liveness under Byzantine faults but never safety, so the default options give the
+    // tolerance for these invariants.
+    const tolerated =
+      protocol.faultModel.maxByzantineNodes?.(run.voters.length, protocol.parseOptions({})) ?? 0;
+    const key = `${byzantineNodes.join()} ${removed.join()}`;
+    if (found.cached?.byzantineNodes !== key) {
+      const result = found.checker.verdict(new Set([...byzantineNodes, ...removed]));
+      found.cached = {
+        byzantineNodes: key,
+        result: keepViolations(found.checker, result, byzantineNodes, tolerated),
+      };
+    }
+    return { ...found.cached.result, run: run.id, byzantineTolerated: tolerated, excluded: byzantineNodes };
+  }
+
+  /**
+   * Starts checking a run with the events already stored, since some may have arrived before the run was
+   * known.
+   */
+  #open({ id, protocol, options, recoveredFrom }: CheckedRun, storedEvents: readonly TraceEvent[]): void {
+    const checker = new TraceChecker(
+      findManifest(protocol)?.invariants.traceInvariants?.(options) ?? [],
+      recoveredFrom?.node,
+    );
+    for (const event of storedEvents) if (event.run === id) checker.add(event);
+    this.#checks.set(id, { checker, cached: null });
+  }
+}
+
+/**
+ * Restores the agreement violations that are explained by the first Byzantine nodes alone. More than `tolerated` of them can make
+ * correct replicas diverge, and such a replica must not erase that by turning Byzantine or being removed afterwards. The result does
+ * not depend on when reports arrived, so a reloaded page reaches it too.
+ */
+function keepViolations(
+  checker: TraceChecker,
+  result: Judged,
+  byzantineNodes: readonly NodeId[],
+  tolerated: number,
+): Judged {
+  // Without Byzantine fault tolerance, a single Byzantine node's own reports routinely conflict with those of correct nodes.
+  if (tolerated === 0) return result;
+  let { rules: invariants } = result;
+  // Discount as many nodes as possible.
+  for (let count = byzantineNodes.length; count > tolerated; count -= 1) {
+    const earlier = checker.verdict(new Set(byzantineNodes.slice(0, count))).rules;
+    invariants = invariants.map((invariant, i) => {
+      const isAgreement = invariant.kind === 'applied' || invariant.kind === 'prepared';
+      return isAgreement && invariant.verdict !== 'broken' && earlier[i]?.verdict === 'broken'
+        ? earlier[i]
+        : invariant;
+    });
+  }
+  return { ...result, rules: invariants };
+}

@@ -1,0 +1,128 @@
+import { evictOldest, type NodeId } from '@quorate/shared/core';
+import type { TraceChunk } from '../../node/index.js';
+
+/** The total size limit for essential events, in bytes. It is divided equally among the nodes. */
+const maxEssentialBytes = 64 * 1024 * 1024;
+/** The size limit is divided into at least this many shares. */
+const minShares = 8;
+const maxNodes = 256;
+/**
+ * The size limit for each node's detail events, in bytes: a few thousand events. It bounds how much a late
+ * reader has to decode.
+ */
+const maxDetailBytes = 64 * 1024;
+
+/** A position in a node's trace: just after the chunk with this incarnation and number. */
+export type TraceCursor = readonly [incarnation: number, number: number];
+
+export const startCursor: TraceCursor = [0, 0];
+
+/** The retained part of one node's trace. */
+class NodeTrace {
+  readonly #chunks: TraceChunk[] = [];
+  #essentialBytes = 0;
+  #detailBytes = 0;
+  /** Chunks before this index have had their detail events dropped. */
+  #firstDetailedIndex = 0;
+
+  get newest(): TraceCursor {
+    const last = this.#chunks.at(-1);
+    return last === undefined ? startCursor : [last.incarnation, last.number];
+  }
+
+  /** Inserts a chunk in order. Returns false if it is a duplicate. */
+  add(given: TraceChunk, maxBytes: number): boolean {
+    const at = this.#indexAfter(given);
+    const before = this.#chunks[at - 1];
+    if (before?.incarnation === given.incarnation && before.number === given.number) return false;
+    const isOld = at < this.#firstDetailedIndex;
+    const chunk = isOld ? withoutDetail(given) : given;
+    if (isOld) this.#firstDetailedIndex += 1;
+    this.#chunks.splice(at, 0, chunk);
+    this.#essentialBytes += chunk.essential.length;
+    this.#detailBytes += chunk.detail?.length ?? 0;
+    while (this.#detailBytes > maxDetailBytes && this.#firstDetailedIndex < this.#chunks.length - 1)
+      this.#dropDetail();
+    // Evict in large batches; shifting once per chunk would take quadratic time.
+    if (this.#essentialBytes > maxBytes) this.#cut(maxBytes / 2);
+    return true;
+  }
+
+  after([incarnation, number]: TraceCursor): readonly TraceChunk[] {
+    return this.#chunks.slice(this.#indexAfter({ incarnation, number }));
+  }
+
+  /**
+   * Returns the number of chunks at or before this position. That is nearly always all of them, so the search
+   * starts from the end.
+   */
+  #indexAfter({ incarnation, number }: Pick<TraceChunk, 'incarnation' | 'number'>): number {
+    return this.#chunks.findLastIndex((chunk) => !isAfter(chunk, { incarnation, number })) + 1;
+  }
+
+  #dropDetail(): void {
+    const chunk = this.#chunks[this.#firstDetailedIndex];
+    if (chunk === undefined) return;
+    this.#detailBytes -= chunk.detail?.length ?? 0;
+    this.#chunks[this.#firstDetailedIndex] = withoutDetail(chunk);
+    this.#firstDetailedIndex += 1;
+  }
+
+  #cut(maxBytes: number): void {
+    let gone = 0;
+    for (const { essential, detail } of this.#chunks) {
+      if (this.#essentialBytes <= maxBytes) break;
+      this.#essentialBytes -= essential.length;
+      this.#detailBytes -= detail?.length ?? 0;
+      gone += 1;
+    }
+    this.#chunks.splice(0, gone);
+    this.#firstDetailedIndex = Math.max(0, this.#firstDetailedIndex - gone);
+  }
+}
+
+/**
+ * Drops a chunk's detail events. The essential bytes are copied, because a view into a received frame would
+ * keep the whole frame in memory.
+ */
+function withoutDetail(chunk: TraceChunk): TraceChunk {
+  return { ...chunk, essential: chunk.essential.slice(), detail: null };
+}
+
+/** Stores encoded trace chunks for this tab's node and for the nodes that it follows. */
+export class TraceStore {
+  readonly #traces = new Map<NodeId, NodeTrace>();
+
+  /** Stores a chunk of a node's trace. Returns false if it is a duplicate. */
+  add(node: NodeId, chunk: TraceChunk): boolean {
+    const trace = this.#traces.get(node) ?? new NodeTrace();
+    // Reinsert the entry so that the least recently active node is evicted first.
+    this.#traces.delete(node);
+    this.#traces.set(node, trace);
+    evictOldest(this.#traces, maxNodes);
+    return trace.add(chunk, maxEssentialBytes / Math.max(minShares, this.#traces.size));
+  }
+
+  newest(node: NodeId): TraceCursor {
+    return this.#traces.get(node)?.newest ?? startCursor;
+  }
+
+  /** Returns the stored chunks of a node's trace that come after the cursor. */
+  after(node: NodeId, cursor: TraceCursor): readonly TraceChunk[] {
+    return this.#traces.get(node)?.after(cursor) ?? [];
+  }
+
+  /** Discards the trace of a tab that the room has forgotten. */
+  forget(node: NodeId): void {
+    this.#traces.delete(node);
+  }
+}
+
+type ChunkPosition = Pick<TraceChunk, 'incarnation' | 'number'>;
+
+export function isAfter(one: ChunkPosition, other: ChunkPosition): boolean {
+  return (
+    one.incarnation > other.incarnation ||
+    (one.incarnation === other.incarnation && one.number > other.number)
+  );
+}

@@ -1,0 +1,106 @@
+import { maxCounter, maxJump } from '@quorate/shared/core';
+import { encodeEnvelope, sessionRenewal } from '@quorate/shared/store';
+import { expect, test } from 'vitest';
+import { createSimulatedRoom } from './simulated-room.js';
+import { tabAt, tabsExcept, waitForAgreement, waitForLeader } from './testing/room-helpers.js';
+import { sendForgedMessage } from './testing/send-message.js';
+import type { VirtualTab } from './virtual-tab.js';
+
+const put = { op: 'put', path: '/a', value: 1 } as const;
+const epochOf = ({ quorate }: VirtualTab): number => quorate.status().epoch ?? 0;
+
+/** Starts three voters, and returns them by role. */
+async function start(protocol: string) {
+  const sim = createSimulatedRoom(3, 1);
+  const { tabs } = sim;
+  const run = await sim.waitFor(sim.host.quorate.start({ protocol, voters: tabs.map(({ id }) => id) }));
+  const leader = waitForLeader(sim, tabs);
+  const followers = tabsExcept(tabs, leader);
+  return { sim, tabs, run, leader, faulty: tabAt(followers, 0), follower: tabAt(followers, 1) };
+}
+
+/**
+ * For each protocol, builds a message that raises the receiver's term, epoch or ballot to at most `to`.
+ * `place` is the sender's index among the voters.
+ */
+const raising: { readonly [protocol: string]: (to: number, place: number) => unknown } = {
+  raft: (term) => ({ type: 'requestVoteResponse', term, voteGranted: false }),
+  zab: (acceptedEpoch) => ({ type: 'followerInfo', acceptedEpoch }),
+  'multi-paxos': (to, place) => ({
+    type: 'heartbeat',
+    ballot: to - ((to - 1 - place) % 3),
+    chosenIndex: 0,
+    round: 0,
+  }),
+};
+
+test.each(Object.entries(raising))(
+  '%s: one message from a server cannot exhaust the epochs',
+  async (protocol, raise) => {
+    const { sim, tabs, run, leader, faulty } = await start(protocol);
+    const before = epochOf(leader);
+    sendForgedMessage(faulty, leader, run, raise(maxCounter, tabs.indexOf(faulty)));
+    sim.advance(1_000);
+    expect(tabs.map(epochOf)).toEqual([before, before, before]);
+  },
+);
+
+test.each(Object.entries(raising))(
+  '%s: a node that has missed several large jumps catches up',
+  async (protocol, raise) => {
+    const { sim, tabs, run, faulty, follower, leader } = await start(protocol);
+    await sim.waitFor(follower.quorate.crash());
+    const running = [leader, faulty];
+    for (let jump = 0; jump < 3; jump++) {
+      const target = waitForLeader(sim, running);
+      const [sender, before] = [tabAt(tabsExcept(running, target), 0), epochOf(target)];
+      sendForgedMessage(sender, target, run, raise(before + maxJump, tabs.indexOf(sender)));
+      sim.advanceUntil(() => running.every((tab) => epochOf(tab) > before));
+    }
+    await sim.waitFor(leader.quorate.submit(put));
+    await sim.waitFor(sim.host.quorate.clearFaults());
+    sim.advanceUntil(() => (follower.quorate.status().appliedIndex ?? 0) > 0);
+    waitForAgreement(sim, tabs);
+    expect(epochOf(follower)).toBeGreaterThan(2 * maxJump);
+  },
+);
+
+test('a client opens a new session after a server has used up its sequence numbers', async () => {
+  const { sim, run, leader, faulty, follower } = await start('raft');
+  const { quorate, id: client } = follower;
+  const created = { op: 'create', path: '/mine', value: 1, ephemeral: true, sessionMs: 600_000 } as const;
+  await sim.waitFor(quorate.submit(created));
+  const found = await sim.waitFor(quorate.submit({ op: 'get', path: created.path }));
+  const session = ('owner' in found ? found.owner?.session : undefined) ?? 0;
+  const last = Number.MAX_SAFE_INTEGER;
+  const body = encodeEnvelope({
+    client,
+    session,
+    sequence: last,
+    firstUnanswered: last,
+    operation: sessionRenewal,
+  });
+  const forwarded = { client, hops: 1, configuration: { term: 0, index: 0 } };
+  sendForgedMessage(faulty, leader, run, {
+    type: 'clientRequests',
+    ...forwarded,
+    requests: [{ request: 1, mode: 'write', body }],
+  });
+  sim.advance(500);
+  await expect(sim.waitFor(quorate.submit(put))).rejects.toMatchObject({ code: 'session-expired' });
+  expect(await sim.waitFor(quorate.submit(put))).toMatchObject({ ok: true });
+});
+
+test('a Raft client ignores a configuration with an impossibly high term', async () => {
+  const { sim, run, faulty, follower } = await start('raft');
+  const configuration = { term: Number.MAX_SAFE_INTEGER, index: 1 };
+  sendForgedMessage(
+    faulty,
+    follower,
+    run,
+    { type: 'clusterServers', configuration, servers: ['nobody'] },
+    'client',
+  );
+  sim.advance(100);
+  expect(await sim.waitFor(follower.quorate.submit(put))).toMatchObject({ ok: true });
+});

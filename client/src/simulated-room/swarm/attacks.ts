@@ -1,0 +1,93 @@
+import { nextInt, pick, type RandomState } from '@quorate/shared/core';
+import { decodeValue, encodeValue } from '@quorate/shared/wire';
+import { type ControlMessage, encodeControlMessage } from '../../room/control-plane/messages.js';
+import type { RoomVersion, TabRecord } from '../../room/index.js';
+import type { VirtualTab } from '../virtual-tab.js';
+
+/**
+ * Marker names that show which attack succeeded: a forged room document, or a raw remote command that may be
+ * unauthorised.
+ */
+export const forgedName = 'forged';
+export const remoteCommandName = 'commandReply';
+/**
+ * Marker values for the `browser` field of a forged tab record. The second is used when every open tab knows
+ * that the sender was removed.
+ */
+const forgedBrowser = 'forged';
+export const removedTabBrowser = 'outlawed';
+/** A timestamp later than any that a real clock produces. */
+const futureStamp = 2 ** 47;
+
+type RemoteCommand = Extract<ControlMessage, { type: 'order' }>['sendToNode'];
+
+/**
+ * Sends every linked peer a message that an unmodified page would not send: a remote command without a
+ * permission check, or a forged room document. Returns the kind of attack.
+ */
+export function sendUnauthorisedMessage(
+  tab: VirtualTab,
+  tabs: readonly VirtualTab[],
+  random: RandomState,
+): 'crash' | 'rename' | 'forge' {
+  const name = { node: pick(random, tabs).id, name: remoteCommandName };
+  const commands: readonly RemoteCommand[] = [
+    { type: 'node', action: 'crash' },
+    { type: 'change', change: { kind: 'rename', ...name } },
+  ];
+  const sendToNode = pick(random, commands);
+  const id = nextInt(random, 1, 1_000);
+  const forged = tab.version === null ? null : forge(tab.version);
+  const message: ControlMessage =
+    forged !== null && nextInt(random, 0, 1) === 0
+      ? { type: 'news', document: forged, tabs: [], wantsReply: false }
+      : { type: 'order', id, sendToNode };
+  for (const peer of tab.mesh.links().keys()) tab.mesh.send(peer, 'control', encodeControlMessage(message));
+  if (message.type !== 'order') return 'forge';
+  return sendToNode.type === 'node' ? 'crash' : 'rename';
+}
+
+/**
+ * Sends a forged record which claims that a random tab has left, to every peer except that tab. Tab records
+ * are unsigned, so the victim has to correct it.
+ */
+export function sendForgedTabRecord(tab: VirtualTab, tabs: readonly VirtualTab[], random: RandomState): void {
+  const victim = pick(random, tabs).id;
+  const isRemoved = tabs.every(
+    ({ isOpen, version }) => !isOpen || version?.document.removed.includes(tab.id) === true,
+  );
+  const record: TabRecord = {
+    id: victim,
+    publicKey: null,
+    name: 'nobody',
+    joinedMs: 1,
+    stamp: futureStamp + Math.floor(tab.room.page.scheduler.now()),
+    watching: false,
+    hidden: true,
+    markLeft: true,
+    nodeState: 'idle',
+    browser: isRemoved ? removedTabBrowser : forgedBrowser,
+    answered: 0,
+    projectorReplay: null,
+    projectorOverlay: null,
+    links: [],
+  };
+  const forgedMessage = encodeControlMessage({
+    type: 'news',
+    document: null,
+    tabs: [record],
+    wantsReply: false,
+  });
+  for (const peer of tab.mesh.links().keys())
+    if (peer !== victim) tab.mesh.send(peer, 'control', forgedMessage);
+}
+
+/** Builds the next document version with changed names, reusing the current version's signatures. */
+function forge({ signed, document }: RoomVersion): RoomVersion['signed'] {
+  const body = decodeValue(signed.body) as { readonly charter: Uint8Array };
+  const names = [{ node: document.host, name: forgedName }];
+  return {
+    ...signed,
+    body: encodeValue({ ...body, document: { ...document, version: document.version + 1, names } }),
+  };
+}

@@ -1,0 +1,213 @@
+import type { TabInfo } from '../../api/types.js';
+import type { RoomVersion } from '../../room/index.js';
+import type { SimulatedRoom } from '../simulated-room.js';
+import type { VirtualTab } from '../virtual-tab.js';
+import type { ActionHistory } from './action-history.js';
+import { forgedName, remoteCommandName, removedTabBrowser } from './attacks.js';
+
+/** Maximum time between a crash command and the crash that it causes. */
+const crashWithinMs = 60_000;
+/** Time that a thawed tab needs to process its queued messages. */
+const awakeAfterMs = 5_000;
+
+/** Maximum time for a newly linked tab to receive the room document. */
+const documentDeadlineMs = 1_000;
+/** Deadline for a remote command: 10 s to establish a link, 5 s for the reply, and a margin. */
+const answeredWithinMs = 16_000;
+
+/** A violated room invariant and a description of the violation. */
+export type RoomViolation = { readonly rule: string; readonly why: string };
+
+/** Checks the invariants that must hold at all times in a simulated room. */
+export class RoomInvariantChecker {
+  readonly #sim: SimulatedRoom;
+  readonly #actionHistory: ActionHistory;
+  /** The current room document version of each tab, by node id. */
+  readonly #versions = new Map<string, RoomVersion>();
+  /** When each node was last seen running. */
+  readonly #ranAtMs = new Map<string, number>();
+  readonly #awakeSinceMs = new Map<string, number>();
+  /** For each tab without a room document, the time since which it has been linked to a tab that has one. */
+  readonly #unawareSinceMs = new Map<string, number>();
+  #violation: RoomViolation | null = null;
+
+  constructor(sim: SimulatedRoom, actionHistory: ActionHistory) {
+    this.#sim = sim;
+    this.#actionHistory = actionHistory;
+  }
+
+  /** Records and checks a document version that a tab has adopted. */
+  onVersionAdopted(tab: VirtualTab, version: RoomVersion): void {
+    const before = this.#versions.get(tab.id);
+    this.#actionHistory.onVersionAdopted(tab, version, before ?? null, this.#sim.clock.now());
+    this.#versions.set(tab.id, version);
+    if (before !== undefined && isOlder(version, before))
+      this.#violation ??= {
+        rule: 'monotonic-version',
+        why: `${tab.name} went back to version ${version.document.version}`,
+      };
+    const names = version.document.names.map(({ name }) => name);
+    const isOrdered =
+      names.includes(remoteCommandName) && !this.#actionHistory.hasAuthorisedCommand('rename', 'co-host');
+    if (isOrdered || names.includes(forgedName))
+      this.#violation ??= {
+        rule: 'rights',
+        why: `${tab.name} accepted an unauthorised change`,
+      };
+  }
+
+  /** Returns the first violated invariant, or null if all hold. */
+  check(): RoomViolation | null {
+    if (this.#violation !== null) return this.#violation;
+    const wrong = this.#actionHistory.findPermissionViolation();
+    if (wrong !== null) return { rule: 'rights', why: wrong };
+    for (const tab of this.#sim.openTabs) {
+      const broken = this.#checkTab(tab);
+      if (broken !== null) return broken;
+    }
+    const nowMs = this.#sim.clock.now();
+    const late = this.#actionHistory.waiting.find(
+      ({ isPrompt, tab, atMs }) =>
+        isPrompt && nowMs - Math.max(atMs, this.#awakeSinceMs.get(tab.id) ?? nowMs) > answeredWithinMs,
+    );
+    return late === undefined
+      ? null
+      : { rule: 'requests-complete', why: `${late.text} by ${late.tab.name} timed out` };
+  }
+
+  #checkTab(tab: VirtualTab): RoomViolation | null {
+    const { room, name, id, endReason } = tab;
+    if (tab.hasDuplicateNode)
+      return { rule: 'unique-nodes', why: `a superseded page of ${name} is still running its node` };
+    const { tabs } = room.info();
+    if (tabs.some(({ browser }) => browser === removedTabBrowser))
+      return { rule: 'rights', why: `${name} accepted a tab record from a removed tab` };
+    const ids = tabs.map((each) => each.id);
+    if (new Set(ids).size < ids.length) return { rule: 'unique-nodes', why: `${name} lists a node twice` };
+    if (endReason === null && tabs.filter(({ self }) => self).length !== 1)
+      return { rule: 'unique-nodes', why: `${name} does not list itself exactly once` };
+    const nowMs = this.#sim.clock.now();
+    // A frozen tab processes its messages only after it thaws.
+    if (tab.isFrozen) this.#awakeSinceMs.delete(id);
+    if (tab.isFrozen) return null;
+    const awakeSinceMs = this.#awakeSinceMs.get(id) ?? nowMs;
+    this.#awakeSinceMs.set(id, awakeSinceMs);
+    const isUnaware =
+      tab.version === null &&
+      this.#sim.openTabs.some(
+        (other) =>
+          !other.isFrozen && other.version !== null && tab.mesh.links().get(other.id)?.state === 'direct',
+      );
+    if (!isUnaware) this.#unawareSinceMs.delete(id);
+    const unawareSinceMs = this.#unawareSinceMs.get(id) ?? nowMs;
+    if (isUnaware) this.#unawareSinceMs.set(id, unawareSinceMs);
+    if (nowMs - unawareSinceMs > documentDeadlineMs)
+      return { rule: 'one-document', why: `${name} is linked but has not received the room document` };
+    const isRunning = room.nodeHandle?.alive !== false || endReason !== null;
+    if (isRunning && nowMs - awakeSinceMs >= awakeAfterMs) this.#ranAtMs.set(id, nowMs);
+    if (
+      !isRunning &&
+      !this.#actionHistory.hasAuthorisedCrash(id, (this.#ranAtMs.get(id) ?? 0) - crashWithinMs)
+    )
+      return {
+        rule: 'no-unauthorised-crash',
+        why: `the node of ${name} crashed without an authorised command`,
+      };
+    return null;
+  }
+}
+
+/**
+ * Whether a version precedes `before` in the documented order: an ended room is newest, then the charter
+ * version decides, then the document version.
+ */
+function isOlder({ document, charter }: RoomVersion, before: RoomVersion): boolean {
+  if (document.ended !== before.document.ended) return before.document.ended;
+  if (charter.version !== before.charter.version) return charter.version < before.charter.version;
+  return document.version < before.document.version;
+}
+
+/**
+ * Returns the first way in which the room has not yet converged, or null if it has. Call it after all faults
+ * are repaired. `isFullMesh` requires a direct link between every pair of tabs.
+ */
+export function findUnconvergedState(
+  sim: SimulatedRoom,
+  actionHistory: ActionHistory,
+  isFullMesh: boolean,
+): RoomViolation | null {
+  const present = sim.openTabs.filter(({ endReason }) => endReason !== 'removed');
+  // A paused or slowed run stays that way if no host or co-host is left, so its requests may never complete.
+  const isStuck = ({ room }: VirtualTab): boolean =>
+    room.run !== null &&
+    (room.run.paused || room.run.pace < 1) &&
+    present.every((tab) => !tab.room.isHost && !tab.room.info().coHost);
+  const waiting = actionHistory.waiting.find(({ tab }) => !isStuck(tab));
+  if (waiting !== undefined)
+    return { rule: 'requests-complete', why: `${waiting.text} by ${waiting.tab.name} never completed` };
+  const documents = new Set(present.map(({ version }) => version?.digest ?? null));
+  if (documents.size > 1)
+    return { rule: 'one-document', why: `tabs use ${documents.size} different room documents` };
+  if (present.some(({ version }) => version?.document.ended === true)) {
+    const unaware = present.find(({ endReason }) => endReason !== 'ended');
+    return unaware === undefined
+      ? null
+      : { rule: 'one-document', why: `${unaware.name} is still in a room that has ended` };
+  }
+  const gone = sim.openTabs.filter(({ endReason }) => endReason === 'removed');
+  const lingering = gone.find(({ ignoresRemoval, mesh }) => !ignoresRemoval && mesh.links().size > 0);
+  if (lingering !== undefined)
+    return { rule: 'roster-converges', why: `${lingering.name} was removed but still has links` };
+  for (const tab of present) {
+    const broken = findRosterMismatch(tab, present, gone) ?? findMissingLink(tab, present, isFullMesh);
+    if (broken !== null) return broken;
+  }
+  return null;
+}
+
+/** Serialises the fields of a tab's record on which all tabs must agree. */
+function describeTab({ watching, nodeState: node, hidden, browser, links }: TabInfo): string {
+  return JSON.stringify([watching, node, hidden, browser, links]);
+}
+
+function findRosterMismatch(
+  { name, room }: VirtualTab,
+  present: readonly VirtualTab[],
+  gone: readonly VirtualTab[],
+): RoomViolation | null {
+  const here = room.info().tabs.filter(({ presence }) => presence === 'here');
+  const missed = present.filter(({ id }) => here.every((tab) => tab.id !== id)).length;
+  const made =
+    here.length + missed - present.length + gone.filter(({ id }) => room.links.isPresent(id)).length;
+  if (missed + made > 0)
+    return {
+      rule: 'roster-converges',
+      why: `${name} is missing ${missed} tabs and lists ${made} that have left`,
+    };
+  for (const other of present) {
+    const own = other.room.info().tabs.find(({ self }) => self);
+    const seen = here.find(({ id }) => id === other.id);
+    if (own !== undefined && seen !== undefined && describeTab(own) !== describeTab(seen))
+      return {
+        rule: 'roster-converges',
+        why: `${name} sees ${other.name} as ${describeTab(seen)}, but its own record is ${describeTab(own)}`,
+      };
+  }
+  return null;
+}
+
+function findMissingLink(
+  { name, id, mesh }: VirtualTab,
+  present: readonly VirtualTab[],
+  isFullMesh: boolean,
+): RoomViolation | null {
+  const links = mesh.links();
+  const isLinked = (peer: VirtualTab): boolean => {
+    const state = links.get(peer.id)?.state;
+    return state === 'direct';
+  };
+  const others = present.filter((tab) => tab.id !== id);
+  const lost = others.filter((tab) => !isLinked(tab));
+  if (lost.length === 0 || (!isFullMesh && lost.length < others.length)) return null;
+  return { rule: 'all-linked', why: `${name} has no link to ${lost.map((tab) => tab.name).join(', ')}` };
+}

@@ -1,0 +1,24 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { fingerprintOf, runRoom } from './run-room.js';
+
+beforeEach(() => {
+  // Tabs log every attack that they detect, which would flood the test output.
+  vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+  vi.spyOn(console, 'error').mockImplementation(() => undefined);
+});
+
+// `npm run rooms` runs thousands of seeds.
+test.each(Array.from({ length: 8 }, (_, i) => i + 1))(
+  'a fuzzed room with seed %d violates no invariant',
+  async (seed) => {
+    const { broken, story } = await runRoom({ seed, tabs: 3 + (seed % 4), steps: 30 });
+    expect(broken, story.join('\n')).toBeNull();
+  },
+);
+
+test('the room fuzzer produces identical runs for the same seed and different runs for different seeds', async () => {
+  const steps = process.env['QUORATE_FULL'] === '1' ? 30 : 8;
+  const fingerprints = await Promise.all([5, 5, 6].map((seed) => fingerprintOf({ seed, tabs: 4, steps })));
+  expect(fingerprints[1]).toBe(fingerprints[0]);
+  expect(fingerprints[2]).not.toBe(fingerprints[0]);
+});

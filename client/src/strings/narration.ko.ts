@@ -1,0 +1,137 @@
+import { josa } from './josa.js';
+import { summarizeNames } from './names.ko.js';
+import type { narrationEn } from './narration.en.js';
+import { formatNumber } from './sentence.js';
+
+function shortNames(names: readonly string[]): string {
+  return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
+}
+
+/** Korean text for the narration of a replicated log: headlines, their explanations and the timeline. */
+export const narrationKo: typeof narrationEn = {
+  title: '해설',
+  time: '타임라인',
+  recap: '지금까지의 진행',
+  gotIt: '확인',
+  history: '복제 로그',
+  committedSoFar: '지금까지 커밋된 명령',
+  commandCount: (count) => `명령 ${formatNumber(count)}개`,
+  nothingDecided: '아직 없습니다.',
+  uncommitted: '커밋 전',
+  uncommittedCount: (count) => `커밋 전 엔트리 ${formatNumber(count)}개`,
+  committedLabel: '커밋됨',
+  continues: '이어짐',
+  at: (names) => names.join(', '),
+  onDisk: (names) => `디스크에만: ${names.join(', ')}`,
+  catchingUp: (names) => `복제 대기: ${names.join(', ')}`,
+  internalEntries: (count) => `리더 선출이나 세션 등의 내부 엔트리 ${formatNumber(count)}개`,
+  joinedCount: (count) => `${formatNumber(count)}명 참여`,
+  emptyLog: '로그에 아직 명령이 없습니다.',
+  noCommands: '보여 줄 명령이 없습니다. 리더 선출과 클라이언트 세션도 로그 엔트리를 만듭니다.',
+  now: '현재',
+  past: '과거',
+  resume: '재개',
+  projectorShowsPast: '프로젝터에 과거 시점이 표시되고 있습니다.',
+  earlier: (count) => `이전 이벤트 ${formatNumber(count)}개`,
+  later: (count) => `이후 ${formatNumber(count)}개`,
+  before: '뒤로',
+  nothingBefore: '아직 이벤트가 없습니다.',
+  isNow: '현재 시점입니다.',
+  slowly: '천천히 다시 보기',
+  timeline: {
+    leads: (node) => `${node} 리더`,
+    crashed: (names) => `${shortNames(names)} 다운`,
+    back: (node) => `${node} 재시작`,
+    commands: (count) => `명령 ${formatNumber(count)}개`,
+    overwritten: (word) => `${word} 덮어쓰임`,
+    equivocation: '모순된 메시지',
+    partitioned: (names) => `파티션: ${shortNames(names)}`,
+    parts: (count) => `파티션 ${count}개`,
+    link: (from, to, isBoth) => `${from} ${isBoth ? '↔' : '→'} ${to} 끊김`,
+    links: '일부 링크 끊김',
+    connected: '네트워크 복구',
+  },
+  cut: {
+    partitioned: (names) => `네트워크 파티션: ${summarizeNames(names)} 고립`,
+    partitionedWhy: '파티션(partition) 너머로는 어느 방향으로도 메시지가 가지 않습니다.',
+    parts: (count) => `네트워크가 파티션 ${count}개로 나뉘었습니다.`,
+    partsWhy: '파티션(partition) 사이에는 메시지가 오가지 않습니다.',
+    oneWay: (from, to) => `${from}의 메시지가 ${to}에게 가지 않습니다.`,
+    oneWayWhy: (from, to) => `${to}의 메시지는 ${from}에게 갑니다. 링크가 한 방향만 끊겼습니다.`,
+    link: (from, to) => `${josa(from, '과/와')} ${to} 사이의 링크가 끊겼습니다.`,
+    linkWhy: '다른 노드는 둘 모두와 통신할 수 있습니다.',
+    links: '일부 링크가 끊겼습니다.',
+    linksWhy: '직접 통신하지 못하는 노드들이 있지만 고립된 노드는 없습니다.',
+  },
+  leads: (node) => `${josa(node, '이/가')} 리더입니다.`,
+  leadsWhy: {
+    raft: (node, epoch, votes, of) =>
+      `${2 * votes > of ? `${of}표 중 ${votes}표로 ` : ''}임기(term) ${formatNumber(epoch)}의 리더가 된 ${josa(node, '이/가')} 하트비트를 보냅니다.`,
+    'multi-paxos': (_, epoch) =>
+      `1단계 완료: 정족수가 ${formatNumber(epoch)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+    zab: (_, epoch) =>
+      `정족수가 동기화를 마쳐 에포크(epoch) ${formatNumber(epoch)}의 브로드캐스트 단계가 시작되었습니다.`,
+    pbft: (node, epoch, _, of) =>
+      epoch === 0
+        ? `뷰 0의 프라이머리입니다. 레플리카 3f + 1개는 비잔틴 노드 f개를 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`
+        : `뷰 변경(view change)으로 ${josa(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
+  },
+  twoLeaders: (node, stale) => `새 리더는 ${node}인데, ${stale}도 아직 리더로 동작합니다.`,
+  twoLeadersWhy: (stale) => `${josa(stale, '은/는')} 새 리더가 선출된 것을 아직 모릅니다.`,
+  previousLeaderSilent: (stale) => `이전 리더 ${josa(stale, '은/는')} 응답이 없습니다.`,
+  leaderInMinority: (leader, up, of) =>
+    `리더 ${josa(leader, '은/는')} 다른 노드 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
+  leaderInMinorityWhy: (needed, of) =>
+    `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,
+  noQuorum: '정족수가 안 되어 진행할 수 없습니다.',
+  noQuorumWhy: (up, of, needed) =>
+    `노드 ${of}개 중 ${up}개만 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
+  allDown: '모든 노드가 다운되었습니다.',
+  allDownWhy: (words) =>
+    words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
+  restartAll: '모두 재시작',
+  noLeader: '리더가 없습니다.',
+  candidates: (names) => `${josa(summarizeNames(names), '이/가')} 타임아웃되어 후보가 되었습니다.`,
+  candidatesWhy: (epoch, needed, of) =>
+    `임기(term) ${formatNumber(epoch)}에서 노드마다 한 표입니다. 후보는 정족수(${of}표 중 ${needed}표)를 얻어야 합니다.`,
+  leaderCrashed: (node) => `리더 ${josa(node, '이/가')} 다운되었습니다.`,
+  noLeaderWhy: {
+    raft: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
+    'multi-paxos': '먼저 타임아웃된 노드가 더 큰 제안 번호로 1단계(준비)를 시작합니다.',
+    zab: '선출 단계에서는 히스토리(zxid)가 가장 최신인 노드에 투표합니다.',
+    pbft: '대기 중인 요청이 타임아웃되면 뷰 변경(view change)으로 프라이머리를 바꿉니다.',
+  },
+  notCommitted: (author, word) => `${author}의 ${josa(`“${word}”`, '은/는')} 아직 커밋 전입니다.`,
+  notCommittedWhy: (holders, of, needed) =>
+    holders < needed
+      ? `로그 ${of}개 중 ${holders}개에 있습니다. 커밋하려면 정족수 ${needed}개가 필요합니다.`
+      : `로그 ${of}개 중 ${holders}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
+  agree: (agree, needed) => `정족수 ${needed} 중 ${agree}`,
+  agreeWhy: (agree, needed) =>
+    agree < needed
+      ? `prepare 단계: ${agree}개가 일치합니다. 비잔틴 노드가 있을 수 있어 정족수는 ${needed}개입니다.`
+      : `commit 단계: 정족수 ${needed}개가 prepare를 마쳐 COMMIT을 주고받습니다.`,
+  equivocation: (who, to, word, other, otherWord) => {
+    const sender = josa(who ?? '한 노드', '이/가');
+    return otherWord === null
+      ? `${sender} ${josa(`“${word}”`, '을/를')} ${to}에게는 보내고 ${other}에게는 보내지 않았습니다.`
+      : `${sender} ${to}에게는 “${word}”, ${other}에게는 “${otherWord}”부터 보냈습니다.`;
+  },
+  equivocationWhy:
+    '프라이머리는 모두에게 같은 순서를 보내야 합니다. 모순된 메시지(equivocation)는 비잔틴 장애입니다.',
+  equivocationUnnamedWhy: '비잔틴 장애: 두 레플리카가 같은 순번에 서로 다른 요청을 받았습니다.',
+  committed: (author, word) => `${author}의 ${josa(`“${word}”`, '이/가')} 커밋되었습니다.`,
+  committedWhy: (holders, of) =>
+    `로그 ${of}개 중 ${holders}개에 있습니다. 정족수가 저장했으므로 노드가 다운되어도 남습니다.`,
+  committedByQuorum: (needed, of, tolerated) =>
+    `정족수(${of}개 중 ${needed}개)가 커밋했습니다. 3f + 1개 중 비잔틴 노드 f개까지 견딥니다(지금 f = ${tolerated}).`,
+  committedOnRetry: '처음 엔트리는 덮어쓰였지만, 클라이언트가 재시도한 새 엔트리가 커밋되었습니다.',
+  retried: '클라이언트가 같은 명령을 새 엔트리로 재시도했습니다.',
+  committedInARow: (count) => `${formatNumber(count)}건 연속 커밋되었습니다.`,
+  overwritten: (node, word) => `${node}의 로그에서 ${josa(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
+  overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
+  crashed: (names) => `${josa(summarizeNames(names), '이/가')} 다운되었습니다.`,
+  back: (names) => `${josa(summarizeNames(names), '이/가')} 재시작했습니다.`,
+  upWhy: (up, of, needed) => `노드 ${of}개 중 ${up}개가 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
+  restartedWhy: '디스크에서 로그를 복구하고, 놓친 엔트리는 다른 노드에서 받습니다.',
+};

@@ -1,0 +1,218 @@
+import { summarizeNames } from './names.en.js';
+import { formatNumber, plural } from './sentence.js';
+
+/**
+ * The outcome of a poll, which is used to explain the correct answer. Names and commands are already marked
+ * with `isolated`.
+ */
+export type PollOutcome = {
+  /** The correct choice: the key of a predefined answer, a node ID or a command. */
+  readonly choice: string;
+  readonly text: string;
+  /** The protocol's key in `ProtocolTextTable`. */
+  readonly protocol: string;
+  /**
+   * A node that could have won instead but was missing a command that the winner had, or null if there is
+   * none.
+   */
+  readonly lacking: { readonly node: string; readonly word: string } | null;
+};
+
+/**
+ * The text of one poll topic. `about` holds the names and commands that the poll refers to, already marked
+ * with `isolated`.
+ */
+export type PollTopicText = {
+  readonly before: (about: readonly string[]) => string;
+  readonly ask: (about: readonly string[]) => string;
+  /** Returns a hint about what to look at on screen, given the protocol's key in `ProtocolTextTable`. */
+  readonly hint?: (words: string) => string;
+  readonly choices: { readonly [choice: string]: string };
+  /** Explains the outcome once the answer is revealed. */
+  readonly why: (outcome: PollOutcome) => string;
+};
+
+const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
+
+/** Explains why a node became the leader, or why no node did. */
+function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
+  if (choice === 'nobody') return 'Too few nodes are up to form a quorum.';
+  if (protocol === 'pbft') return `Each view change rotates the primary, and ${text} was next.`;
+  if (protocol === 'multi-paxos') return `${text} got promises from a quorum in phase 1.`;
+  if (lacking !== null) return `${lacking.node}’s log was behind: it lacked ${lacking.word}.`;
+  return protocol === 'zab'
+    ? `No voter had a newer zxid than ${text}.`
+    : `${text} timed out, became a candidate and won a quorum of votes.`;
+}
+
+/** English text for polls, which ask the class to predict what the cluster will do. */
+export const pollsEn = {
+  topics: {
+    'warm-up': {
+      before: () => 'While we wait:',
+      ask: () => 'Which word is on the projector?',
+      choices: {},
+      why: () => '',
+    },
+    'who-leads': {
+      before: ([node]) => `The leader, ${node}, has crashed.`,
+      ask: () => 'Who is the next leader?',
+      hint: (words) =>
+        protocolsWithElectionTimeout.has(words)
+          ? 'The ring is the election timeout. The first node to time out tries to become leader.'
+          : '',
+      choices: { nobody: 'no leader' },
+      why: explainLeader,
+    },
+    'who-wins': {
+      before: () => 'Several candidates are requesting votes in the same term.',
+      ask: () => 'Who wins the election?',
+      choices: { nobody: 'no winner' },
+      why: ({ choice, text }) =>
+        choice === 'nobody'
+          ? 'No candidate reached a quorum in that term.'
+          : `${text} won a quorum of votes.`,
+    },
+    'who-lies': {
+      before: ([node, one, other]) =>
+        `${one} and ${other} claim that ${node} sent them conflicting messages.`,
+      ask: () => 'Who is Byzantine?',
+      choices: { 'one-of-them': 'one of the accusers', 'nobody-knows': 'impossible to tell' },
+      why: ({ choice, text }) =>
+        choice === 'nobody-knows'
+          ? 'Without signed evidence, either side could be lying.'
+          : `${text} signed both messages.`,
+    },
+    'same-for-all': {
+      before: ([count]) =>
+        `${count} Byzantine replicas are secretly colluding. Two more commands are submitted.`,
+      ask: () => 'Will the correct replicas agree?',
+      choices: { yes: 'yes', no: 'no', neither: 'neither commits' },
+      why: ({ choice }) =>
+        choice === 'no'
+          ? 'More than f were Byzantine, so two quorums overlapped only in colluders.'
+          : 'The colluders did not get conflicting requests committed.',
+    },
+    'is-next-decided': {
+      before: () => 'One Byzantine replica has secretly gone silent.',
+      ask: () => 'Will the next command commit?',
+      choices: { yes: 'yes', 'new-leader': 'yes, after a view change', no: 'no' },
+      why: ({ choice }) =>
+        choice === 'yes'
+          ? 'The other replicas still formed a quorum.'
+          : choice === 'no'
+            ? 'Too few replicas are left for a quorum.'
+            : 'The request timed out, so a view change replaced the primary.',
+    },
+    'whose-word': {
+      before: () => 'Two nodes act as leader, and each has an uncommitted command.',
+      ask: () => 'Which command commits first?',
+      choices: {},
+      why: () => 'Its leader replicated it to a quorum.',
+    },
+    'what-is-read': {
+      before: ([node, path, newer]) =>
+        `The others changed ${path} to ${newer}. ${node} is partitioned, with a slow clock and a lease for local reads.`,
+      ask: ([node]) => `What does ${node} read?`,
+      choices: { 'no-answer': 'no reply' },
+      why: ({ choice }) =>
+        choice === 'no-answer'
+          ? 'Its lease had expired, and it could not reach a quorum.'
+          : 'A stale read: by its slow clock, the lease had not expired.',
+    },
+    'is-struck': {
+      before: ([node, word]) =>
+        `${word} is in ${node}’s log. The other partition continued without it. Now the network heals.`,
+      ask: ([node, word]) => `What happens to ${word} in ${node}’s log?`,
+      choices: { stays: 'it stays', struck: 'it is overwritten', both: 'both stay' },
+      why: () => 'That entry was uncommitted, so the new leader overwrote it.',
+    },
+    'is-lost': {
+      before: ([, word]) => `${word} was overwritten.`,
+      ask: ([, word]) => `Is ${word} lost?`,
+      choices: { lost: 'yes', behind: 'no, it gets a later index', 'old-place': 'no, it gets its old index' },
+      why: ({ choice }) =>
+        choice === 'lost'
+          ? 'No retry by its client was committed.'
+          : 'The client got no reply, so it retried.',
+    },
+    'when-decided': {
+      before: ([, word]) => `${word} is in the log, but too few nodes are up.`,
+      ask: () => 'When does it commit?',
+      choices: { now: 'immediately', 'when-back': 'when a node restarts', never: 'never' },
+      why: ({ choice }) =>
+        ({
+          now: 'The running nodes formed a quorum.',
+          'when-back': 'A quorum is up again.',
+          never: 'A quorum is up again, but it has not committed that entry.',
+        })[choice] ?? '',
+    },
+    'what-is-left': {
+      before: ([node]) => `${node} crashed and has missed some entries since.`,
+      ask: ([node]) => `What is in ${node}’s log right after it restarts?`,
+      choices: { nothing: 'nothing', 'until-then': 'entries up to the crash', everything: 'everything' },
+      why: () => 'Those entries were on its disk. It gets the rest from the other nodes.',
+    },
+    'which-value': {
+      before: ([value, node, proposer, wanted]) =>
+        `${node} has accepted ${value}. Now ${proposer} wants to propose ${wanted}.`,
+      ask: () => 'Which value is chosen?',
+      hint: () => 'Exactly a quorum of acceptors is up.',
+      choices: { nothing: 'none' },
+      why: ({ choice, text }) =>
+        choice === 'nothing'
+          ? 'Too few acceptors were up for a quorum.'
+          : `Phase 1 needed every running acceptor. A proposer that learns of ${text} must propose it.`,
+    },
+    'will-hear': {
+      before: ([by, text]) => `${by} broadcast ${text} and crashed before it reached every node.`,
+      ask: ([, text, node]) => `Will ${node} ever deliver ${text}?`,
+      choices: { yes: 'yes', no: 'no', 'if-back': 'if the sender restarts' },
+      why: ({ choice }) =>
+        ({
+          yes: 'The nodes that had delivered it relayed it.',
+          no: 'No other node relays it, and the sender lost it in the crash.',
+          'if-back': 'It was still on the sender’s disk.',
+        })[choice] ?? '',
+    },
+  } as { readonly [topic: string]: PollTopicText },
+  askClass: (question: string) => `Poll: ${question}`,
+  ownQuestion: 'Your question',
+  ownChoice: (letter: string) => `Option ${letter}`,
+  ownMore: 'Add option',
+  ownMissing: 'Enter a question and at least two options.',
+  startPoll: 'Start poll',
+  answered: (answered: number, asked: number) =>
+    `${formatNumber(answered)} of ${formatNumber(asked)} answered`,
+  haveAnswered: 'answered',
+  lacks: (word: string) => `lacks “${word}”`,
+  crashed: 'crashed',
+  you: (name: string) => `${name} (you)`,
+  stillSending:
+    'Your answer has not arrived yet. Keep this tab open; it will be sent when the connection is back.',
+  canChange: 'You can change your answer until the poll closes. It is not graded.',
+  discussNow: 'Convince your neighbour. You can still change your answer.',
+  discuss: 'Discuss',
+  discussTitle: 'Records the first answers, then lets students change theirs.',
+  resumeAndReveal: 'Resume and reveal',
+  asleep: (names: readonly string[]) =>
+    `${plural(names.length, 'Tab')} asleep: ${summarizeNames(names)}. Wait, or resume anyway.`,
+  close: 'Close',
+  done: 'Done',
+  closePoll: 'Close poll',
+  showAnswers: 'Show answers',
+  hideAnswers: 'Hide answers',
+  watchProjector: 'Watch the projector.',
+  yourAnswer: (choice: string) => `Your answer: ${choice}`,
+  notAnswered: 'You did not answer, but watch what happens.',
+  isRight: 'Correct.',
+  isWrong: 'Not this time.',
+  answer: 'Correct answer',
+  yours: 'Your answer',
+  noneIsRight: 'There is no right or wrong answer. Discuss it.',
+  isVoid: 'The situation changed in the meantime, so this poll doesn’t count.',
+  correctCount: (last: number, of: number) =>
+    `${formatNumber(last)} of ${formatNumber(of)} answered correctly.`,
+  correctBeforeDiscussion: (first: number) => `Before the discussion: ${formatNumber(first)}.`,
+  back: 'Back to my node',
+};

@@ -1,0 +1,64 @@
+import { useState } from 'preact/hooks';
+import { runStrings, strings } from '../../strings/index.js';
+import type { ChallengeSubmissions } from '../app.js';
+import { Button } from '../parts/Button.js';
+import { CopyField } from '../parts/CopyField.js';
+import { copyText } from '../parts/copy-text.js';
+import { useTransientText } from '../parts/useTransientText.js';
+import { useScreen } from '../screen.js';
+import { StudentNameForm } from './StudentNameForm.js';
+
+/**
+ * Lets a student copy their moves and an explanation to send to the teacher. The student must enter a name
+ * first.
+ */
+export function SubmitSolution({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const text = runStrings.value.challenges;
+  return (
+    <details class="hand-in">
+      <summary>{text.handIn}</summary>
+      {submissions.name === '' ? (
+        <>
+          <p>{text.ownFirst}</p>
+          <StudentNameForm submissions={submissions} />
+        </>
+      ) : (
+        <ExplanationForm submissions={submissions} />
+      )}
+    </details>
+  );
+}
+
+function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const screen = useScreen();
+  const text = runStrings.value.challenges;
+  const [why, setWhy] = useState('');
+  const [feedback, setFeedback] = useTransientText();
+  const [hasFailed, setFailed] = useState(false);
+  const disabledReason = why.trim() === '' ? text.handInFirst : null;
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(submissions.encodeSubmission(why));
+    setFailed(!isCopied);
+    setFeedback(isCopied ? strings.peek().common.copied : null);
+  };
+  // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
+  return (
+    <div class="hand-in-line">
+      <label>
+        {text.why}
+        <textarea
+          rows={2}
+          maxLength={400}
+          value={why}
+          onInput={(event) => setWhy(event.currentTarget.value)}
+        />
+      </label>
+      <Button disabledReason={disabledReason} onClick={() => screen.act(copy)}>
+        {feedback ?? text.copy}
+      </Button>
+      {disabledReason === null && (
+        <CopyField label={text.line} text={submissions.encodeSubmission(why)} hasFailed={hasFailed} />
+      )}
+    </div>
+  );
+}

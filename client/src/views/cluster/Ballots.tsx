@@ -1,0 +1,173 @@
+import type { Observation } from '@quorate/shared/core';
+import { Fragment } from 'preact';
+import {
+  isSameValue,
+  paxosProgressOf,
+  paxosStateOf,
+  paxosStatesOf,
+  type ReportedValue,
+} from '../../narration/index.js';
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
+import { leaderOf } from '../model/node-appearance.js';
+import { PaxosOutcome } from '../parts/PaxosOutcome.js';
+import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { epochColourIndex } from '../protocol-profiles.js';
+import { redact } from '../redaction/redact.js';
+import { UserText } from '../redaction/UserText.js';
+import { useScreen } from '../screen.js';
+import { epochColourVar } from '../theme.js';
+import { NodeRowHeader } from './NodeRowHeader.js';
+
+/**
+ * Shows the chosen Paxos value and the progress towards it. Outside the projector view, it also shows what
+ * each voter has promised and accepted.
+ */
+export function BallotsPanel() {
+  const screen = useScreen();
+  const text = runStrings.value.ballots;
+  const title = useProtocolTerms().record;
+  const members = useClusterMembers();
+  const { voters } = screen.app.status.value;
+  const nodeStates = paxosStatesOf(members);
+  const progress = paxosProgressOf(nodeStates);
+  const values = progress.kind === 'chosen' ? progress.values : [];
+  return (
+    <section class="panel ballots" aria-label={title}>
+      <div class={`choice ${values.length === 0 ? 'open' : ''}`}>
+        <strong>
+          {values.length === 0 && text.nothingChosen}
+          {values.map((value, i) => (
+            <Fragment key={i}>
+              {i > 0 && ' ≠ '}
+              <UserText text={value.text} />
+            </Fragment>
+          ))}
+        </strong>
+        <p role="status">
+          <PaxosOutcome nodeStates={nodeStates} />
+        </p>
+      </div>
+      {!screen.isProjector && (
+        <Table members={members.filter(({ id }) => voters.includes(id))} first={values[0]} />
+      )}
+    </section>
+  );
+}
+
+/**
+ * The table of each voter's Paxos state. If two values were chosen, any that differs from `first` is marked.
+ */
+function Table(props: {
+  readonly members: readonly ClusterMember[];
+  readonly first: ReportedValue | undefined;
+}) {
+  const screen = useScreen();
+  const text = runStrings.value.ballots;
+  const leader = leaderOf(screen.store.panels.value);
+  return (
+    <div class="strips">
+      <table class="close">
+        <thead>
+          <tr>
+            <td />
+            {[text.promised, text.accepted, text.chosen].map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {props.members.map((member) => (
+            <Row key={member.id} member={member} isLeader={member.id === leader} first={props.first} />
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+/** Shows one node's promised ballot, accepted value and chosen value, for the phone screen. */
+export function OwnBallots(props: { readonly observation: Observation }) {
+  const text = runStrings.value.ballots;
+  const { promised, accepted, chosen } = paxosStateOf(props.observation);
+  return (
+    <dl class="fields own-ballots">
+      <div>
+        <dt>{text.promised}</dt>
+        <dd>{promised === 0 ? '–' : <Ballot ballot={promised} />}</dd>
+      </div>
+      <div>
+        <dt>{text.accepted}</dt>
+        <dd>{accepted === null ? '–' : <Accepted {...accepted} />}</dd>
+      </div>
+      <div>
+        <dt>{text.chosen}</dt>
+        <dd>{chosen === null ? '–' : <Value value={chosen} />}</dd>
+      </div>
+    </dl>
+  );
+}
+
+function Row(props: {
+  readonly member: ClusterMember;
+  readonly isLeader: boolean;
+  readonly first: ReportedValue | undefined;
+}) {
+  const { member, first } = props;
+  const observation = member.node?.observation ?? null;
+  const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
+  if (observation === null) {
+    return (
+      <tr class={isGone ? 'gone' : ''}>
+        <NodeRowHeader member={member} isLeader={props.isLeader} />
+      </tr>
+    );
+  }
+  const { promised, accepted, chosen } = paxosStateOf(observation);
+  const isDivergent = chosen !== null && first !== undefined && !isSameValue(chosen, first);
+  return (
+    <tr class={isGone ? 'gone' : ''}>
+      <NodeRowHeader member={member} isLeader={props.isLeader} />
+      <td>{promised > 0 && <Ballot ballot={promised} />}</td>
+      <td>{accepted !== null && <Accepted {...accepted} />}</td>
+      <td class={isDivergent ? 'apart' : ''}>
+        {chosen !== null && <Value value={chosen} isDivergent={isDivergent} />}
+      </td>
+    </tr>
+  );
+}
+
+/** Shows a ballot number in the colour that its messages and the nodes that promised it also use. */
+function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
+  const { profile } = useScreen();
+  const { ballot } = props;
+  return (
+    <span
+      class={`entry ${props.isOpen === true ? 'open' : ''}`}
+      style={{ '--epoch': epochColourVar(epochColourIndex(profile, ballot)) }}
+    >
+      {formatNumber(ballot)}
+    </span>
+  );
+}
+
+function Accepted(props: { readonly ballot: number; readonly value: ReportedValue }) {
+  return (
+    <span class="told-value">
+      <Ballot ballot={props.ballot} /> <Value value={props.value} />
+    </span>
+  );
+}
+
+function Value(props: { readonly value: ReportedValue; readonly isDivergent?: boolean }) {
+  const screen = useScreen();
+  const { text, by } = props.value;
+  return (
+    <span class="clip" title={runStrings.value.ballots.of(redact(text), screen.nameOf(by))}>
+      {props.isDivergent === true && <span class="apart-mark">≠ </span>}
+      <UserText text={text} />
+    </span>
+  );
+}

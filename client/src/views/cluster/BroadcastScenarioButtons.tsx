@@ -1,0 +1,41 @@
+import { runStrings } from '../../strings/index.js';
+import type { ClusterMember } from '../members.js';
+import { Button } from '../parts/Button.js';
+import { NewPollButton, SuggestedPollButton } from '../polls/PollButtons.js';
+import { pauseForScenarioPolls } from '../polls/scenario-pauses.js';
+import { useScreen } from '../screen.js';
+import { crashMidBroadcast } from './mid-send-crashes.js';
+import { PauseConditionSelect } from './PauseConditionSelect.js';
+
+/** The buttons that start scenarios and polls for broadcast protocols. */
+export function BroadcastScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
+  const screen = useScreen();
+  const text = runStrings.value.cluster;
+  const { quorate } = screen.app;
+  const self = screen.self?.id;
+  const others = props.members.map((member) => member.id).filter((id) => id !== self);
+  const hostOnly = screen.controlsDisabledReason();
+  const elsewhere = screen.app.status.value.isMember ? null : screen.sendDisabledReason();
+  const disabledReason = hostOnly ?? elsewhere ?? (others.length < 2 ? text.tooFew : null);
+  return (
+    <fieldset class="setups" aria-label={text.scenarios}>
+      {screen.self?.nodeState === 'crashed' ? (
+        <Button onClick={() => screen.act(() => quorate.restart())}>{text.restart}</Button>
+      ) : (
+        <Button
+          disabledReason={disabledReason}
+          title={text.crashMidBroadcastTitle}
+          onClick={() => {
+            pauseForScenarioPolls(screen, 'half-way');
+            screen.act(() => crashMidBroadcast(quorate, others, text.crashMidBroadcastMessage));
+          }}
+        >
+          {text.crashMidBroadcast}
+        </Button>
+      )}
+      <PauseConditionSelect />
+      <NewPollButton />
+      <SuggestedPollButton />
+    </fieldset>
+  );
+}

@@ -1,0 +1,44 @@
+import { formatNumber, runStrings } from '../../strings/index.js';
+import { type ClusterMember, memberStateText } from '../members.js';
+import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { useScreen } from '../screen.js';
+
+/** A visually hidden table of the cluster's nodes, for screen readers. */
+export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
+  const text = runStrings.value;
+  const { profile } = useScreen();
+  const terms = protocolTermsOf(profile);
+  return (
+    <div class="unseen">
+      <table>
+        <caption>{text.cluster.asTable}</caption>
+        <thead>
+          <tr>
+            {terms.columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {props.members.map((member) => {
+            const observation = member.node?.observation ?? null;
+            const numbers = observation === null ? [] : profile.tableColumnsOf(observation);
+            const role = observation?.role ?? '';
+            return (
+              <tr key={member.id}>
+                <th scope="row">{member.name}</th>
+                <td>{text.roles[role] ?? role}</td>
+                {terms.columns.slice(2, -1).map((column, i) => (
+                  <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
+                ))}
+                <td>{memberStateText(member)}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}

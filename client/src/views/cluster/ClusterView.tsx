@@ -1,0 +1,51 @@
+import { runStrings } from '../../strings/index.js';
+import { GroupBar } from '../groups/GroupBar.js';
+import { GroupOverview } from '../groups/Overview.js';
+import { Tabs } from '../parts/Tabs.js';
+import { clusterViewPanes, useScreen } from '../screen.js';
+import { ClusterPanel } from './ClusterPanel.js';
+import { HeadlineBar } from './HeadlineBar.js';
+import { SidePanelButtons } from './PanelButtons.js';
+import { ResultsPane } from './ResultsPane.js';
+import { ScenarioButtons } from './ScenarioButtons.js';
+import { SidePanel } from './SidePanel.js';
+
+/** The main screen, which shows either one run in detail or the overview of all groups. */
+export function ClusterView() {
+  const screen = useScreen();
+  return (
+    <>
+      {screen.groups.length > 0 && <GroupBar />}
+      {screen.isOverview.value ? <GroupOverview /> : <RunLayout />}
+    </>
+  );
+}
+
+/** Lays out one run: the headline, the cluster diagram and the results. Everything else is in side panels. */
+export function RunLayout() {
+  const { pane, app } = useScreen();
+  const text = runStrings.value;
+  const titles = { cluster: text.cluster.title, written: text.record.title };
+  return (
+    <main class={`stage shows-${pane.value}`}>
+      <HeadlineBar />
+      <ClusterPanel />
+      <ResultsPane />
+      <div class="stage-foot">
+        <div class="halves">
+          <Tabs
+            label={text.panels.viewSwitch}
+            of={clusterViewPanes.map((each) => [each, titles[each]])}
+            shown={pane.value}
+            show={(each) => {
+              pane.value = each;
+            }}
+          />
+        </div>
+        {app.recorded === undefined && <ScenarioButtons />}
+        <SidePanelButtons />
+      </div>
+      <SidePanel />
+    </main>
+  );
+}

@@ -1,0 +1,46 @@
+import { runStrings } from '../../strings/index.js';
+import { elideCommonPrefix } from '../parts/abbreviate.js';
+import { epochColourIndex } from '../protocol-profiles.js';
+import { redact } from '../redaction/redact.js';
+import { UserText } from '../redaction/UserText.js';
+import { useScreen } from '../screen.js';
+import { epochColourVar } from '../theme.js';
+
+/** The number of recent commands to display. */
+const maxShown = 12;
+
+/** Lists the most recently committed commands in log order. */
+export function CommittedCommands() {
+  const screen = useScreen();
+  const text = runStrings.value.narration;
+  const { committed } = screen.store.panels.value.narration;
+  const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
+  const texts = inOrder.map((entry) => entry.text);
+  return (
+    <section class="decided" aria-label={text.committedSoFar}>
+      <h3>
+        {text.committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
+      </h3>
+      {inOrder.length === 0 ? (
+        <p class="empty">{text.nothingDecided}</p>
+      ) : (
+        <ul class="words">
+          {inOrder.map((entry, place) => (
+            <li
+              key={entry.index}
+              style={{
+                order: -place,
+                '--epoch': epochColourVar(epochColourIndex(screen.profile, entry.epoch)),
+              }}
+            >
+              <strong title={redact(entry.text)}>
+                <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} isRepeat />
+              </strong>{' '}
+              <small>{screen.nameOf(entry.author)}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

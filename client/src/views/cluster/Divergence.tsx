@@ -1,0 +1,92 @@
+import { markName, runStrings } from '../../strings/index.js';
+import type { ClusterMember } from '../members.js';
+import {
+  divergentNodesAt,
+  divergentStoresAt,
+  findFirstDivergence,
+  type NodeDigests,
+} from '../model/digests.js';
+import type { LogColumn } from '../model/log-strip.js';
+import { Sentence } from '../parts/Sentence.js';
+import { useScreen } from '../screen.js';
+import { agreementViolationOf } from './violation.js';
+
+/** The nodes that differ from the majority in each column. Columns in which all nodes agree are omitted. */
+export type DivergenceByColumn = ReadonlyMap<number, ReadonlySet<string>>;
+
+/**
+ * Returns, for each displayed log index, the nodes whose store differs from the majority's after applying
+ * that entry.
+ */
+export function storeDivergence(
+  columns: readonly LogColumn[],
+  stores: NodeDigests,
+  members: readonly ClusterMember[],
+): DivergenceByColumn {
+  return byColumn(columns, (index) => {
+    const there = members.filter(({ node }) => (node?.observation?.appliedIndex ?? 0) >= index);
+    return divergentStoresAt(stores, ids(there), index);
+  });
+}
+
+/** Returns, for each displayed sequence number, the replicas whose batch differs from the majority's. */
+export function batchDivergence(
+  columns: readonly LogColumn[],
+  batches: NodeDigests,
+  members: readonly ClusterMember[],
+): DivergenceByColumn {
+  return byColumn(columns, (sequence) => {
+    // Byzantine replicas would make one correct replica look like the odd one out. If correct replicas differ, neither side is right.
+    const correct = ids(
+      members.filter(
+        ({ id, byzantineStrategies }) => byzantineStrategies === null && batches.get(id)?.has(sequence),
+      ),
+    );
+    const isSplit =
+      members.some(({ byzantineStrategies }) => byzantineStrategies !== null) &&
+      divergentNodesAt(batches, correct, sequence).size > 0;
+    return isSplit ? new Set(correct) : divergentNodesAt(batches, ids(members), sequence);
+  });
+}
+
+function ids(members: readonly ClusterMember[]): readonly string[] {
+  return members.map(({ id }) => id);
+}
+
+function byColumn(
+  columns: readonly LogColumn[],
+  divergentAt: (index: number) => ReadonlySet<string>,
+): DivergenceByColumn {
+  const indices = columns.flatMap((column) => (column.kind === 'fold' ? [] : [column.index]));
+  return new Map(
+    indices
+      .map((index) => [index, divergentAt(index)] as const)
+      .filter(([, divergent]) => divergent.size > 0),
+  );
+}
+
+/** Reports in one sentence where the nodes first diverge. Renders `otherwise` while they agree. */
+export function DivergenceLine(props: {
+  readonly members: readonly ClusterMember[];
+  readonly of: 'stores' | 'batches';
+  readonly otherwise: preact.JSX.Element;
+}) {
+  const screen = useScreen();
+  const text = runStrings.value.divergence;
+  const first = findFirstDivergence(screen.store.panels.value[props.of], ids(props.members));
+  if (first === null) return props.otherwise;
+  const isViolated = props.of === 'batches' && agreementViolationOf(screen) !== null;
+  const who = first.nodes.map((id) => markName(screen.nameOf(id)));
+  return (
+    <p class="entry-line apart-line" role="status">
+      <span class="apart-mark">≠</span>{' '}
+      <Sentence
+        text={
+          isViolated
+            ? text.diverged(first.position)
+            : (props.of === 'stores' ? text.entry : text.batch)(first.position, who)
+        }
+      />
+    </p>
+  );
+}

@@ -1,0 +1,318 @@
+import type { PollInfo } from '../../api/types.js';
+import {
+  type CommandEntry,
+  headlineHoldMs,
+  headlineOf,
+  isEntryRetried,
+  leadersOf,
+  replayRangeOf,
+} from '../../narration/index.js';
+import { markName, runStrings, splitSentence } from '../../strings/index.js';
+import { Branches } from '../branches/Branches.js';
+import { compareWithParentBranch } from '../branches/branch-comparison.js';
+import { useClusterMembers } from '../members.js';
+import { Button } from '../parts/Button.js';
+import { Sentence } from '../parts/Sentence.js';
+import { useTick } from '../parts/useTick.js';
+import { PollControls } from '../polls/PollControls.js';
+import { isPollPending } from '../polls/pending.js';
+import { explainPollResult, pollTextOf } from '../polls/poll-text.js';
+import { quorumOf } from '../quorum.js';
+import { quoteUserText } from '../redaction/redact.js';
+import { UserText } from '../redaction/UserText.js';
+import { type Screen, useScreen } from '../screen.js';
+import { describeBroadcast } from './describe-broadcast.js';
+import { describeEquivocation } from './describe-equivocation.js';
+import { describePartition } from './describe-partition.js';
+import { describePaxos } from './describe-paxos.js';
+import { describeViolation } from './describe-violation.js';
+import { explainCommit } from './explain-commit.js';
+import { Timeline } from './Timeline.js';
+import { useAlarmHeadline } from './use-alarm.js';
+import { usePartitions } from './use-partitions.js';
+
+/** A speed at which individual messages can be followed by eye. */
+const readableTimeScale = 1 / 20;
+
+/**
+ * The buttons that step back, replay and return to the present. All are always rendered, so that none moves
+ * under the pointer.
+ */
+function TimeControls() {
+  const screen = useScreen();
+  const text = runStrings.value.narration;
+  const { narration, clock } = screen.store.timelineView.value;
+  const { events: timelineEvents } = narration;
+  const past = screen.store.past.shown.value;
+  const isNow = past === null && screen.jumpedTo.value === null;
+  const last = timelineEvents.findLastIndex(
+    (timelineEvent) => past === null || timelineEvent.atMs <= past.clusterMs,
+  );
+  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
+  const pace =
+    screen.app.recorded === undefined ? clock.timeScale : Math.min(clock.timeScale, readableTimeScale);
+  const replay = replayRangeOf(timelineEvents, last, pace);
+  return (
+    <div class="buttons headline-ways">
+      <Button
+        disabledReason={screen.previousEventIndex() === null ? text.nothingBefore : null}
+        onClick={() => screen.stepBack()}
+      >
+        ◀ {text.before}
+      </Button>
+      <Button
+        disabledReason={replay === null ? text.nothingBefore : null}
+        onClick={() => replay !== null && screen.replay(replay)}
+      >
+        {text.slowly}
+      </Button>
+      <Button
+        kind={isNow ? 'plain' : 'main'}
+        disabledReason={isNow ? text.isNow : null}
+        onClick={() => screen.goToNow()}
+      >
+        {screen.app.recorded === undefined
+          ? runStrings.value.safety.toNow
+          : runStrings.value.recordings.toEnd}
+      </Button>
+    </div>
+  );
+}
+
+type HeadlineText = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
+
+/**
+ * Shows the headline, a large sentence about the current state of the run, with its explanation and the
+ * timeline below.
+ */
+export function HeadlineBar() {
+  const screen = useScreen();
+  // Render again every second, because headlines expire with time.
+  useTick(1_000);
+  const question = screen.poll.value;
+  const alarm = useAlarmHeadline();
+  const partitionHeadline = usePartitionHeadline();
+  const comparison = compareWithParentBranch(screen);
+  const headlineText = chooseHeadline(screen, alarm, partitionHeadline);
+  return (
+    <section class="headline" aria-label={runStrings.value.narration.title}>
+      <div
+        class={headlineText?.isViolation === true ? 'headline-words violated' : 'headline-words'}
+        aria-live="polite"
+      >
+        {headlineText !== null && (
+          <>
+            <h1 title={plain(headlineText.text)}>
+              {/* Make user-written text clickable here, because the headline is where the host most wants to hide it. */}
+              <Sentence text={headlineText.text} quote={(word) => <UserText text={word} />} />
+            </h1>
+            <p title={plain(headlineText.why)}>
+              <Sentence text={headlineText.why} />
+            </p>
+          </>
+        )}
+      </div>
+      {!screen.isProjector &&
+        (question !== null && screen.isPollOwner ? <PollControls question={question} /> : <TimeControls />)}
+      <Timeline differsAt={comparison?.position ?? null} />
+      <Branches comparison={comparison} />
+    </section>
+  );
+}
+
+/**
+ * Chooses the text of the headline. An agreement violation outranks all other events for the rest of the run.
+ */
+export function chooseHeadline(
+  screen: Screen,
+  alarm: HeadlineText | null,
+  partitionHeadline: HeadlineText | null,
+): HeadlineText | null {
+  const question = screen.poll.value;
+  const violation = describeViolation(screen);
+  const urgent = violation === null ? alarm : { ...violation, isViolation: true };
+  if (question !== null) return describePoll(screen, question, urgent);
+  const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(screen);
+  return headlineText !== null && violation === null && isPollPending(screen)
+    ? { ...headlineText, why: '' }
+    : headlineText;
+}
+
+/**
+ * Returns a headline if no partition has a quorum or the leader is in a minority partition. Returns null
+ * otherwise.
+ */
+function usePartitionHeadline(): HeadlineText | null {
+  const screen = useScreen();
+  const partitions = usePartitions(useClusterMembers());
+  const text = runStrings.value.narration;
+  if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
+    const largest = Math.max(...partitions.map(({ up }) => up));
+    return {
+      text: text.noQuorum,
+      why: runStrings.value.partitions.noQuorumWhy(quorumOf(screen).needed, largest),
+    };
+  }
+  const [leader, ...others] = leadersOf(screen.store.panels.value.narration);
+  const partition = partitions.find(({ nodes }) => leader !== undefined && nodes.includes(leader));
+  if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum)
+    return null;
+  return {
+    text: text.leaderInMinority(
+      markName(screen.nameOf(leader)),
+      partition.up,
+      quorumOf(screen).voters.length,
+    ),
+    why: text.leaderInMinorityWhy(quorumOf(screen).needed, quorumOf(screen).voters.length),
+  };
+}
+
+/**
+ * Returns the headline during a poll: first the question and its progress, and then the correct answer, its
+ * explanation and how many students chose it.
+ */
+function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
+  const text = runStrings.value.polls;
+  const { ask, before, choices } = pollTextOf(screen, question);
+  if (question.phase !== 'told')
+    return {
+      text: ask,
+      why:
+        question.phase === 'closed'
+          ? (alarm?.text ?? describeCurrentState(screen)?.text ?? before)
+          : text.answered(question.answered, question.participants),
+    };
+  const { correctChoice, counts } = question;
+  if (counts === null) return alarm ?? describeCurrentState(screen);
+  const { first, last } = counts;
+  if (correctChoice === null && question.topic !== 'own') return { text: ask, why: text.isVoid };
+  if (correctChoice === null)
+    return { text: ask, why: choices.map((choice, i) => `${choice.text}: ${last[i] ?? 0}`).join(' · ') };
+  const all = last.reduce((sum, count) => sum + count, 0);
+  const parts = [
+    alarm?.isViolation === true ? alarm.text : '',
+    explainPollResult(screen, question),
+    isRetryShown(screen, question) ? runStrings.value.narration.retried : '',
+    all === 0 ? '' : text.correctCount(last[correctChoice] ?? 0, all),
+    first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
+  ];
+  return {
+    text: `${ask} ${markName(choices[correctChoice]?.text ?? '')}.`,
+    why: parts.filter((each) => each !== '').join(' '),
+  };
+}
+
+/** Returns whether the overwritten entry that the poll was about is back in the log. */
+function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
+  const { narration } = screen.store.panels.value;
+  const word = narration.uncommitted.get(`${index}/${epoch}`);
+  return topic === 'is-struck' && word !== undefined && isEntryRetried(narration, word);
+}
+
+/** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */
+function plain(sentence: string): string {
+  return splitSentence(sentence)
+    .map(({ text }) => text)
+    .join('');
+}
+
+/** Returns the headline for the current state of the run, ignoring polls. */
+export function describeCurrentState(screen: Screen): HeadlineText | null {
+  const last = screen.store.panels.value.narration.events.at(-1);
+  const isRecentCut = last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < headlineHoldMs;
+  const cut = isRecentCut ? describePartition(screen, last.links) : null;
+  if (cut !== null) return cut;
+  return { log: describeLogProtocol, decision: describePaxos, broadcast: describeBroadcast }[screen.kind](
+    screen,
+  );
+}
+
+/**
+ * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
+ * crashed on purpose.
+ */
+function areTabsAbsent({ tabs }: Screen, nodes: readonly string[]): boolean {
+  return nodes.every((node) => tabs.find(({ id }) => id === node)?.presence === 'crashed');
+}
+
+function describeLogProtocol(screen: Screen): HeadlineText | null {
+  const { narration: text, offline } = runStrings.value;
+  const quorum = quorumOf(screen);
+  const { needed } = quorum;
+  const of = quorum.voters.length;
+  const name = (node: string): string => markName(screen.nameOf(node));
+  const authorAndText = ({ author, text: words }: CommandEntry): [string, string] => [
+    name(author),
+    quoteUserText(words),
+  ];
+  const headline = headlineOf(screen.store.panels.value.narration, quorum, screen.store.localNowMs());
+  const { terminology } = screen.profile;
+  switch (headline?.kind) {
+    case undefined:
+      return null;
+    case 'leads': {
+      const { node, epoch, votes } = headline;
+      return {
+        text: text.leads(name(node)),
+        why: text.leadsWhy[terminology]?.(name(node), epoch, votes, of) ?? '',
+      };
+    }
+    case 'two-lead': {
+      const { node, stale } = headline;
+      // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be
+      // reported as down.
+      if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
+        return { text: text.leads(name(node)), why: text.previousLeaderSilent(name(stale)) };
+      return { text: text.twoLeaders(name(node), name(stale)), why: text.twoLeadersWhy(name(stale)) };
+    }
+    case 'too-few':
+      return headline.up === 0
+        ? { text: text.allDown, why: text.allDownWhy(screen.store.panels.value.narration.committed.size) }
+        : { text: text.noQuorum, why: text.noQuorumWhy(headline.up, of, needed) };
+    case 'asks':
+      return {
+        text: text.candidates(headline.nodes.map(name)),
+        why: text.candidatesWhy(headline.epoch, needed, of),
+      };
+    case 'leaderless': {
+      const { crashed } = headline;
+      return {
+        text:
+          crashed === null
+            ? text.noLeader
+            : (areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed)(name(crashed)),
+        why: text.noLeaderWhy[terminology] ?? '',
+      };
+    }
+    case 'waits':
+      return {
+        text: text.notCommitted(...authorAndText(headline.entry)),
+        why: text.notCommittedWhy(headline.holders, of, needed),
+      };
+    case 'agreeing': {
+      const { entry, prepareCount } = headline;
+      return {
+        text: text.notCommitted(name(entry.author), quoteUserText(entry.text)),
+        why: text.agreeWhy(Math.min(prepareCount, needed), needed),
+      };
+    }
+    case 'equivocation':
+      return describeEquivocation(screen, headline);
+    case 'decided': {
+      const { entry, count, holders, isRetry } = headline;
+      const why = count === 1 ? explainCommit(screen, holders) : text.committedInARow(count);
+      return { text: text.committed(...authorAndText(entry)), why: isRetry ? text.committedOnRetry : why };
+    }
+    case 'struck':
+      return {
+        text: text.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
+        why: headline.isRetried ? `${text.overwrittenWhy} ${text.retried}` : text.overwrittenWhy,
+      };
+    case 'crashed': {
+      const crashed = areTabsAbsent(screen, headline.nodes) ? offline.nodes : text.crashed;
+      return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };
+    }
+    case 'back':
+      return { text: text.back(headline.nodes.map(name)), why: text.restartedWhy };
+  }
+}

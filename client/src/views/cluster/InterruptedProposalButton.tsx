@@ -1,0 +1,35 @@
+import { paxosStatesOf } from '../../narration/index.js';
+import { runStrings } from '../../strings/index.js';
+import { useClusterMembers } from '../members.js';
+import { Button } from '../parts/Button.js';
+import { pauseForScenarioPolls } from '../polls/scenario-pauses.js';
+import { useScreen } from '../screen.js';
+import { crashMidProposal } from './mid-send-crashes.js';
+
+/**
+ * A button that sets up a Paxos scenario in which one node has accepted a value and only a bare quorum is
+ * still running.
+ */
+export function InterruptedProposalButton() {
+  const screen = useScreen();
+  const text = runStrings.value.ballots;
+  const { voters } = screen.app.status.value;
+  const self = screen.self?.id ?? '';
+  const isBegun = paxosStatesOf(useClusterMembers()).some(({ promised }) => promised > 0);
+  const isFit = voters.length >= 5 && voters.length % 2 === 1 && voters.includes(self);
+  const disabledReason =
+    screen.controlsDisabledReason() ?? screen.sendDisabledReason() ?? (isFit ? null : text.needsFive);
+  return (
+    <Button
+      disabledReason={disabledReason ?? (isBegun ? text.alreadyProposed : null)}
+      title={text.crashMidProposalTitle}
+      onClick={() => {
+        const others = voters.filter((id) => id !== self);
+        pauseForScenarioPolls(screen, 'value');
+        screen.act(() => crashMidProposal(screen.app.quorate, others, text.crashMidProposalValue));
+      }}
+    >
+      {text.crashMidProposal}
+    </Button>
+  );
+}

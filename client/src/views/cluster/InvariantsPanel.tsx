@@ -1,0 +1,259 @@
+import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
+import type { ComponentChildren } from 'preact';
+import type { SafetyReport as Judged } from '../../api/types.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { clusterTimeAt, localTimeOfEvent } from '../model/clock.js';
+import { Button } from '../parts/Button.js';
+import { protocolName } from '../parts/protocol-names.js';
+import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { Sentence } from '../parts/Sentence.js';
+import { type Screen, useScreen } from '../screen.js';
+import { displayedSafety, simulationLagMs } from './displayed-safety.js';
+import { accusedAtDisplayedTime, EvidenceBanner } from './Evidence.js';
+
+const glyphs = { holds: '✓', broken: '✗', unchecked: '…' } as const;
+
+/**
+ * Summarises the status of all invariants in a few words. `isAlarm` is true if one is violated or there is
+ * evidence against a node.
+ */
+export function summariseInvariants(
+  screen: Screen,
+  { rules, missing }: Judged,
+): { readonly text: string; readonly isAlarm: boolean } {
+  const text = runStrings.value.safety;
+  const [broken, holding] = (['broken', 'holds'] as const).map(
+    (wanted) => rules.filter(({ verdict }) => verdict === wanted).length,
+  );
+  if (broken !== undefined && broken > 0) return { text: `✗ ${text.violatedInShort(broken)}`, isAlarm: true };
+  if (accusedAtDisplayedTime(screen).nodes.length > 0)
+    return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
+  const isWhole = holding === rules.length && missing === 0;
+  return { text: isWhole ? `✓ ${text.holdInShort(rules.length)}` : text.title, isAlarm: false };
+}
+
+/**
+ * Lists the invariants that are checked against the nodes' reports, each with its status. A violation comes
+ * with an explanation and links to its events.
+ */
+export function InvariantsPanel() {
+  const screen = useScreen();
+  const safety = displayedSafety(screen);
+  const text = runStrings.value.safety;
+  if (safety === null) return null;
+  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
+    safety.rules.filter(({ verdict }) => verdict === wanted);
+  return (
+    <section class="panel safety" aria-label={text.title}>
+      <Head {...{ safety, screen }} />
+      <EvidenceBanner />
+      <ul class="safety-rules">
+        {invariantsWith('broken').map((invariant) => (
+          <ViolatedInvariant key={invariant.rule} {...{ invariant, safety, screen }} />
+        ))}
+        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((invariant) => (
+          <li key={invariant.rule}>
+            <Verdict invariant={invariant} />
+            <p class="soft">{text.sentenceOf(invariant.rule, invariant.sentence)}</p>
+          </li>
+        ))}
+      </ul>
+      <p class="soft">
+        {text.tolerance(safety.byzantineTolerated)}
+        {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
+      </p>
+    </section>
+  );
+}
+
+function Head(props: { readonly safety: Judged; readonly screen: Screen }) {
+  return (
+    <header>
+      <h2>{runStrings.value.safety.title}</h2>
+      <p role="status">
+        <Summary {...props} />
+      </p>
+    </header>
+  );
+}
+
+function Summary({ safety, screen }: { readonly safety: Judged; readonly screen: Screen }) {
+  const text = runStrings.value.safety;
+  const { rules, missing, reporters, excluded } = safety;
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  const isAlone = excluded.length > 0 && reporters < 2;
+  const broken = rules.filter(({ verdict }) => verdict === 'broken').length;
+  const unreported = rules.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = broken > 0 ? 'broken' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
+  const summary =
+    broken > 0
+      ? text.someViolated(broken, rules.length)
+      : isAlone
+        ? text.uncheckable
+        : missing > 0
+          ? text.incomplete(missing)
+          : unreported > 0
+            ? text.someHold(rules.length - unreported, rules.length)
+            : text.allHold(rules.length);
+  return (
+    <span class={`verdict ${look}`}>
+      <span aria-hidden="true">{glyphs[look]}</span> {summary}
+      {/* A violated invariant shows this warning in its own line. */}
+      {broken === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
+    </span>
+  );
+}
+
+/** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
+function describeExceededTolerance(
+  { excluded, byzantineTolerated: tolerated }: Judged,
+  screen: Screen,
+): string | null {
+  const { voters, protocol } = screen.app.status.value;
+  if (excluded.length <= tolerated) return null;
+  return runStrings.value.safety.tooMany(
+    excluded.length,
+    voters.length,
+    protocolName(protocol ?? ''),
+    tolerated,
+  );
+}
+
+type InvariantProps = {
+  readonly invariant: InvariantVerdict;
+  readonly safety: Judged;
+  readonly screen: Screen;
+};
+
+function ViolatedInvariant(props: InvariantProps) {
+  return (
+    <li>
+      <Verdict invariant={props.invariant}>
+        <LikelyCause {...props} />
+      </Verdict>
+      <Reasons invariant={props.invariant} screen={props.screen} />
+    </li>
+  );
+}
+
+function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
+  const text = runStrings.value.safety;
+  const { rule: invariant, verdict, sentence } = props.invariant;
+  return (
+    <span class={`verdict ${verdict}`}>
+      <span aria-hidden="true">{glyphs[verdict]}</span>{' '}
+      <strong title={sentence}>{text.nameOf(invariant)}</strong> {text.verdicts[verdict]}
+      {props.children}
+    </span>
+  );
+}
+
+/** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
+function LikelyCause({ invariant, safety, screen }: InvariantProps) {
+  const text = runStrings.value.safety;
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
+  if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
+  const suspects = invariant.unless.map((id) => markName(screen.nameOf(id)));
+  // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
+  // cause.
+  const { byzantineTolerated: tolerated } = safety;
+  const { voters } = screen.app.status.value;
+  const why = tolerated === 0 ? text.eitherWay(suspects) : text.unless(suspects, tolerated, voters.length);
+  return <Sentence text={`: ${why}`} />;
+}
+
+function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; readonly screen: Screen }) {
+  const text = runStrings.value.safety;
+  const [found] = invariant.breaks;
+  if (found === undefined) return null;
+  const description = reasonOf(invariant, found, screen);
+  return (
+    <div class="reason">
+      <p>
+        <Sentence text={description} />
+        {invariant.count > 1 && <small> {text.andMore(invariant.count - 1)}</small>}
+      </p>
+      <div class="buttons">
+        {found.sides.map(({ event }) => (
+          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(screen, event, description)}>
+            {text.show(screen.nameOf(event.node))}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
+ * explain.
+ */
+export function explainViolation(invariant: InvariantVerdict, safety: Judged, screen: Screen): string {
+  const toleranceWarning = describeExceededTolerance(safety, screen);
+  return toleranceWarning === null ? describeFirstConflict(invariant, screen) : `${toleranceWarning}.`;
+}
+
+/**
+ * Describes the first conflict among the reports about an invariant. Returns an empty string if there is
+ * none.
+ */
+export function describeFirstConflict(invariant: InvariantVerdict, screen: Screen): string {
+  const [found] = invariant.breaks;
+  return found === undefined ? '' : reasonOf(invariant, found, screen);
+}
+
+/** Describes one conflict between reports, with the names and numbers involved. */
+function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation, screen: Screen): string {
+  const { reasons } = runStrings.value.safety;
+  const name = (id: string): string => markName(screen.nameOf(id));
+  const [one, other] = sides;
+  if (one === undefined || other === undefined) return '';
+  const last = subject.split(' ').at(-1) ?? '';
+  const speakers = sides.map(({ nodes }) => nodes.map(name));
+  const [first = [], second = []] = speakers;
+  const me = name(one.event.node);
+  const { epoch } = protocolTermsOf(screen.profile);
+  switch (kind) {
+    case 'leads':
+      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'votes':
+      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'fresh-reads':
+      return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
+    case 'one-value':
+      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
+    case 'applied':
+      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
+      return reasons.applied(last, first, one.value.slice(0, 6), second, other.value.slice(0, 6));
+    case 'prepared':
+      return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
+    case 'in-order':
+      return reasons.inOrder(me, other.value, one.value);
+    case 'epoch-monotonic':
+      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
+    case 'delivered-once':
+      return reasons.twice(me, last);
+    case 'same-content':
+      return reasons.content(first, second);
+    case 'fifo':
+      return reasons.fifo(me, other.value, one.value);
+  }
+}
+
+/**
+ * Jumps to a reported event: highlights it in the event log, centres the space-time diagram on it and selects
+ * its node.
+ */
+function jump(screen: Screen, event: TraceViolation['sides'][number]['event'], description: string): void {
+  const { clock, run } = screen.store.panels.peek();
+  if (run === null) return;
+  const atMs = clusterTimeAt(
+    clock,
+    localTimeOfEvent(clock, event.node, event.wallMs + simulationLagMs(screen)),
+  );
+  screen.jumpedTo.value = { run, node: event.node, atMs, description };
+  screen.chosenNode.value = event.node;
+  screen.showPanel('messages');
+  screen.store.requestRedraw();
+}

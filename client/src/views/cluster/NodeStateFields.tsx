@@ -1,0 +1,68 @@
+import { formatNumber, runStrings } from '../../strings/index.js';
+import type { ClusterMember } from '../members.js';
+import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { redact } from '../redaction/redact.js';
+import { useScreen } from '../screen.js';
+
+const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
+/** A detail field that is omitted because it duplicates the observation's epoch. */
+const redundantField = 'currentTerm';
+
+/** Lists every field of the state that a node's protocol reports. */
+export function NodeStateFields(props: { readonly member: ClusterMember }) {
+  const screen = useScreen();
+  const text = runStrings.value.inspector;
+  const terms = useProtocolTerms();
+  const observation = props.member.node?.observation ?? null;
+  if (observation === null) return null;
+  const nameIfNode = (value: string | number | boolean | null): string => {
+    if (typeof value === 'number') return formatNumber(value);
+    if (typeof value !== 'string') return value === null ? '–' : String(value);
+    // The value may be a node id or a space-separated list of ids.
+    const tokens = value.split(' ');
+    return tokens.every((token) => screen.tab(token) !== undefined)
+      ? tokens.map((id) => screen.nameOf(id)).join(', ')
+      : redact(value);
+  };
+  const names = {
+    ...runStrings.value.sequences.detail,
+    ...runStrings.value.broadcastDetail,
+    ...text.detail,
+    ...(screen.kind === 'decision' ? runStrings.value.ballots.detail : {}),
+  };
+  const known = (name: string, value: string | number | boolean | null): string | undefined =>
+    runStrings.value.sequences.values[name]?.[String(value)];
+  const details = Object.entries(observation.detail).filter(([name]) => name !== redundantField);
+  // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
+  const named = (name: string): string => {
+    const origin = /^delivered of (\S+)$/.exec(name)?.[1];
+    return origin === undefined ? name : runStrings.value.deliveries.deliveredFrom(screen.nameOf(origin));
+  };
+  const detailRows = details.map(
+    ([name, value]) => [names[name] ?? named(name), known(name, value) ?? nameIfNode(value)] as const,
+  );
+  const ofLog: readonly (readonly [string, string])[] = [
+    [terms.epoch, formatNumber(observation.epoch)],
+    [terms.leader, nameIfNode(observation.leader)],
+    ...indexNames.flatMap((index): readonly (readonly [string, string])[] => {
+      const name = terms.indices[index];
+      return name === undefined ? [] : [[name, formatNumber(observation[index])]];
+    }),
+    ...detailRows,
+    [text.digest, props.member.node?.digest?.slice(0, 8) ?? '–'],
+  ];
+  const rows = screen.kind === 'log' ? ofLog : detailRows;
+  return (
+    <div class="part">
+      <h3>{text.details}</h3>
+      <dl class="fields">
+        {rows.map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}

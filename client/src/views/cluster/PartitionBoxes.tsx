@@ -1,0 +1,55 @@
+import type { NetworkPartition } from '../../narration/index.js';
+import { runStrings } from '../../strings/index.js';
+import type { Box } from '../model/geometry.js';
+import { quorumOf } from '../quorum.js';
+import { useScreen } from '../screen.js';
+
+type Props = {
+  readonly partitions: readonly NetworkPartition[];
+  readonly boxes: readonly Box[];
+  readonly fontPx: number;
+};
+
+/** A box narrower than this shows only its number of voters, and not whether it has a quorum. */
+const titleWidthEm = 13;
+
+/**
+ * Draws a box around each network partition, labelled with its voter count, its quorum status and its number
+ * of clients.
+ */
+export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
+  const screen = useScreen();
+  const { kind } = screen;
+  const { voters } = quorumOf(screen);
+  const text = runStrings.value.partitions;
+  return (
+    <g class="islands">
+      {partitions.map(({ nodes, clients, up, hasQuorum }, i) => {
+        const box = boxes[i];
+        if (box === undefined) return null;
+        const middle = (box.left + box.right) / 2;
+        const isNarrow = box.right - box.left < fontPx * titleWidthEm;
+        return (
+          <g key={nodes.join()} class={hasQuorum || kind === 'broadcast' ? 'island' : 'island stuck'}>
+            <rect
+              x={box.left + 1}
+              y={box.top + 1}
+              width={box.right - box.left - 2}
+              height={box.bottom - box.top - 2}
+              rx={fontPx * 1.6}
+            />
+            <text class="island-title" x={middle} y={box.top + fontPx * 1.75}>
+              <tspan>{text.count(up, voters.length)}</tspan>
+              {kind !== 'broadcast' && !isNarrow && `: ${hasQuorum ? text.hasQuorum : text.noQuorum}`}
+            </text>
+            {clients.length > 0 && (
+              <text class="island-clients" x={middle} y={box.bottom - fontPx * 0.9}>
+                {text.clients(clients.length)}
+              </text>
+            )}
+          </g>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,69 @@
+import type { ProtocolKind } from '@quorate/shared/core';
+import { type Milestone, milestones } from '@quorate/shared/runtime';
+import { runStrings } from '../../strings/index.js';
+import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { type Screen, useScreen } from '../screen.js';
+
+const violationOption = 'break';
+/**
+ * The milestones at which each kind of protocol can pause. Single-decree Paxos has no leader, and broadcast
+ * has no votes either.
+ */
+const milestonesOf: { readonly [Kind in ProtocolKind]: readonly Milestone[] } = {
+  log: milestones,
+  decision: ['vote', 'commit'],
+  broadcast: [],
+};
+
+/** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */
+export function PauseConditionSelect() {
+  const screen = useScreen();
+  const text = runStrings.value.step;
+  const { until } = screen.app.status.value;
+  const { quorate } = screen.app;
+  const disabledReason = screen.controlsDisabledReason();
+  const playground = screen.app.playground?.challenge === null ? screen.app.playground : null;
+  const pausesOnViolation = playground?.pausesOnViolation.value === true;
+  const shown = milestonesOf[screen.kind];
+  if (shown.length === 0 && playground === null) return null;
+  const awaited = until ?? (pausesOnViolation ? violationOption : '');
+  return (
+    <select
+      class={awaited === '' ? 'button stop-when' : 'button stop-when armed'}
+      value={awaited}
+      disabled={disabledReason !== null}
+      title={disabledReason ?? text.pauseWhen}
+      aria-label={text.pauseWhen}
+      onChange={({ currentTarget }) => {
+        playground?.setPauseOnViolation(currentTarget.value === violationOption);
+        const chosen = milestones.find((each) => each === currentTarget.value);
+        screen.act(() =>
+          chosen === undefined ? quorate.resume(screen.run) : quorate.step({ until: chosen }, screen.run),
+        );
+      }}
+    >
+      <option value="">{text.pauseWhen}</option>
+      {shown.map((milestone) => (
+        <option key={milestone} value={milestone}>
+          {until === milestone
+            ? text.stops(milestoneText(screen, milestone))
+            : milestoneText(screen, milestone)}
+        </option>
+      ))}
+      {playground !== null && (
+        <option value={violationOption}>
+          {pausesOnViolation ? text.stops(text.invariantViolated) : text.invariantViolated}
+        </option>
+      )}
+    </select>
+  );
+}
+
+/** Describes a milestone in the protocol's own terms, such as `a candidate gets a vote`. */
+export function milestoneText(screen: Screen, milestone: Milestone): string {
+  const text = runStrings.value.step;
+  if (milestone === 'vote') return protocolTermsOf(screen.profile).voteBreakpoint;
+  return milestone === 'commit' && screen.kind === 'decision'
+    ? text.valueLearned
+    : text.milestones[milestone];
+}

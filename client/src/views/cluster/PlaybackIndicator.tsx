@@ -1,0 +1,54 @@
+import type { Status } from '../../api/types.js';
+import { runStrings, strings } from '../../strings/index.js';
+import { PauseIcon } from '../parts/icons.js';
+import { formatSpeed } from '../parts/SpeedSlider.js';
+import { type Screen, useScreen } from '../screen.js';
+import { milestoneText } from './PauseConditionSelect.js';
+
+/**
+ * Indicates that the run is paused or that an earlier time is displayed. The projector view has no speed
+ * slider, so there it also shows the speed.
+ */
+export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
+  const screen = useScreen();
+  const { paused, pace, stoppedAt } = screen.app.status.value;
+  if (!screen.isRunActive) return null;
+  if (screen.store.past.shown.value !== null)
+    return (
+      <p class="pace-mark paused" role="status">
+        ◀ {runStrings.value.narration.past}
+        {hint}
+      </p>
+    );
+  const replayed = screen.app.room.value?.projectorReplay ?? null;
+  if (replayed !== null && replayed.run === screen.run && !screen.isProjector)
+    return (
+      <p class="pace-mark paused" role="status">
+        ◀ {runStrings.value.narration.projectorShowsPast}
+      </p>
+    );
+  if (paused)
+    return (
+      <p class="pace-mark paused" role="status">
+        <PauseIcon /> {pauseReasonText(screen, stoppedAt)}
+        {hint}
+      </p>
+    );
+  return screen.isProjector ? <p class="pace-mark">{formatSpeed(pace)}</p> : null;
+}
+
+/** Describes why the run is paused, if a reason was given. */
+export function pauseReasonText(screen: Screen, stoppedAt: Status['stoppedAt']): string {
+  const text = runStrings.value.step;
+  switch (stoppedAt) {
+    case null:
+      return strings.value.bar.paused;
+    case 'question':
+      // The playground has no polls.
+      return screen.app.playground === null ? text.reasons.question : strings.value.bar.paused;
+    case 'words':
+      return text.reasons.words;
+    default:
+      return text.stopped(milestoneText(screen, stoppedAt));
+  }
+}

@@ -1,0 +1,36 @@
+import { votersWithoutMajority } from '../../api/majorities.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { findRejoinedVoters, restoreRejoinedVoters } from '../model/rejoined-voters.js';
+import { Button } from '../parts/Button.js';
+import { Sentence } from '../parts/Sentence.js';
+import { useScreen } from '../screen.js';
+
+/**
+ * A notice about voters that lost their identity and rejoined as new nodes, with a button for the host to
+ * make them voters again.
+ */
+export function RejoinedVotersNotice() {
+  const screen = useScreen();
+  const text = runStrings.value.offline;
+  const { status, quorate } = screen.app;
+  const rejoined = findRejoinedVoters(screen.tabs, status.value.voters);
+  if (rejoined.size === 0 || screen.isProjector || screen.store.past.shown.value !== null) return null;
+  const here = new Set(screen.tabs.filter(({ presence }) => presence === 'here').map(({ id }) => id));
+  const isStuck = votersWithoutMajority(status.value, (id) => here.has(id)) !== null;
+  return (
+    <div class="stage-note" role="status">
+      <p class="why">
+        <Sentence text={text.voters([...rejoined.values()].map(({ name }) => markName(name)))} />{' '}
+        {screen.canControlCluster && !screen.supportsReconfiguration && text.stopFirst}
+      </p>
+      {screen.canControlCluster && screen.supportsReconfiguration && (
+        <Button
+          kind={isStuck ? 'fault' : 'main'}
+          onClick={() => screen.act(() => restoreRejoinedVoters(quorate, screen.run))}
+        >
+          {isStuck ? text.unsafeRecovery : text.restoreVoter}
+        </Button>
+      )}
+    </div>
+  );
+}

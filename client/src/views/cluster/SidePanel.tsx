@@ -1,0 +1,67 @@
+import type { JSX } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { strings } from '../../strings/index.js';
+import { type Panel, useScreen } from '../screen.js';
+import { CostsPanel } from './Costs.js';
+import { EventLogPanel } from './EventLogPanel.js';
+import { NodeInspector } from './Inspector.js';
+import { InvariantsPanel } from './InvariantsPanel.js';
+import { LeasesPanel } from './Leases.js';
+import { MembershipPanel } from './Membership.js';
+import { useAvailablePanels } from './PanelButtons.js';
+import { SpaceTimePanel } from './SpaceTime.js';
+
+const contents: { readonly [P in Panel]: () => JSX.Element | null } = {
+  messages: SpaceTimePanel,
+  events: EventLogPanel,
+  rules: InvariantsPanel,
+  votes: MembershipPanel,
+  costs: CostsPanel,
+  leases: () => <LeasesPanel />,
+  node: NodeInspector,
+};
+
+/** Renders the open side panel. It slides in above the other content, so that the layout does not shift. */
+export function SidePanel() {
+  const screen = useScreen();
+  const panel = screen.panel.value;
+  const panels = useAvailablePanels();
+  if (panel === null || !(panel === 'node' || panels.includes(panel))) return null;
+  const Content = contents[panel];
+  return (
+    <Drawer key={panel} panel={panel}>
+      <Content />
+    </Drawer>
+  );
+}
+
+function Drawer(props: { readonly panel: Panel; readonly children: JSX.Element }) {
+  const screen = useScreen();
+  const ref = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const edge = ref.current;
+    const opener = document.activeElement;
+    // If the focus is inside the panel when it closes, return it to the element that opened the panel.
+    return () => {
+      if (edge?.contains(document.activeElement) === true && opener instanceof Element) focus(opener);
+    };
+  }, []);
+  return (
+    <div class={`edge ${props.panel}`} ref={ref}>
+      {props.children}
+      <button
+        type="button"
+        class="edge-close"
+        aria-label={strings.value.common.close}
+        title={strings.value.common.close}
+        onClick={() => screen.showPanel(null)}
+      >
+        ×
+      </button>
+    </div>
+  );
+}
+
+function focus(element: Element): void {
+  if (element instanceof HTMLElement || element instanceof SVGElement) element.focus();
+}

@@ -1,0 +1,46 @@
+import { broadcastHeadline } from '../../narration/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../redaction/redact.js';
+import type { Screen } from '../screen.js';
+
+/**
+ * Delay after the sender's crash before the headline explains what follows, in ms. A scenario pauses for its
+ * poll within this time.
+ */
+const explanationDelayMs = 3_000;
+
+/** Returns the current headline of a broadcast run and its explanation. */
+export function describeBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
+  const { store } = screen;
+  const { broadcastNarration: text, narration } = runStrings.value;
+  const { protocol } = screen.app.status.value;
+  const view = store.panels.value;
+  const context = { protocol, inFlight: view.flights };
+  const headline = broadcastHeadline(view.narration, context, store.localNowMs());
+  const name = (node: string): string => markName(screen.nameOf(node));
+  switch (headline.kind) {
+    case 'nothing':
+      return { text: text.nothing, why: text.nothingWhy };
+    case 'crashed':
+    case 'back':
+      return { text: narration[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
+  }
+  const { has, of } = headline;
+  const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
+  const crash = view.narration.events.findLast(({ kind }) => kind === 'crashed');
+  const mayExplain = store.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
+  const leftBehindWhy = mayExplain ? (text.senderCrashedWhy[protocol ?? ''] ?? '') : '';
+  switch (headline.kind) {
+    case 'spreads':
+      return headline.isSenderDown
+        ? { text: text.senderCrashed(by, message, has, of), why: leftBehindWhy }
+        : { text: text.spreads(message, has, of), why: text.spreadsWhy[protocol ?? '']?.(by) ?? '' };
+    case 'delivered-by-all':
+      return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
+    case 'half-way':
+      return {
+        text: text.crashedMidBroadcast(by, message, has, of - has),
+        why: mayExplain ? text.crashedMidBroadcastWhy : '',
+      };
+  }
+}

@@ -1,0 +1,52 @@
+import { type CutLinks, classifyPartition } from '../../narration/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quorumOf } from '../quorum.js';
+import type { Screen } from '../screen.js';
+
+/**
+ * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
+ * if no link is cut.
+ */
+export function describePartition(
+  screen: Screen,
+  links: CutLinks,
+): { readonly text: string; readonly why: string } | null {
+  const text = runStrings.value.narration.cut;
+  const { voters } = quorumOf(screen);
+  const name = (node: string): string => markName(screen.nameOf(node));
+  const shape = classifyPartition(links, voters);
+  switch (shape.kind) {
+    case 'none':
+      return null;
+    case 'away':
+      return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
+    case 'parts':
+      return { text: text.parts(shape.count), why: text.partsWhy };
+    case 'link': {
+      const ends = [name(shape.from), name(shape.to)] as const;
+      return shape.isBidirectional
+        ? { text: text.link(...ends), why: text.linkWhy }
+        : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
+    }
+    case 'links':
+      return { text: text.links, why: text.linksWhy };
+  }
+}
+
+/** Returns a label of two or three words for a set of cut links. */
+export function partitionLabel(screen: Screen, links: CutLinks): string {
+  const text = runStrings.value.narration.timeline;
+  const shape = classifyPartition(links, quorumOf(screen).voters);
+  switch (shape.kind) {
+    case 'none':
+      return text.connected;
+    case 'away':
+      return text.partitioned(shape.nodes.map((node) => screen.nameOf(node)));
+    case 'parts':
+      return text.parts(shape.count);
+    case 'link':
+      return text.link(screen.nameOf(shape.from), screen.nameOf(shape.to), shape.isBidirectional);
+    case 'links':
+      return text.links;
+  }
+}

@@ -1,0 +1,40 @@
+import type { TimelineEvent } from '../../narration/index.js';
+import { markName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../redaction/redact.js';
+import type { Screen } from '../screen.js';
+import { describeEquivocation } from './describe-equivocation.js';
+import { describePartition } from './describe-partition.js';
+
+/** Describes a timeline event in one sentence, in the same words as its headline. */
+export function describeTimelineEvent(screen: Screen, timelineEvent: TimelineEvent): string {
+  const { narration: text, paxosNarration, broadcastNarration } = runStrings.value;
+  const name = (node: string): string => markName(screen.nameOf(node));
+  switch (timelineEvent.kind) {
+    case 'leads':
+      return text.leads(name(timelineEvent.node));
+    case 'crashed':
+      return text.crashed(timelineEvent.nodes.map(name));
+    case 'back':
+      return text.back([name(timelineEvent.node)]);
+    case 'cut':
+      return describePartition(screen, timelineEvent.links)?.text ?? text.timeline.connected;
+    case 'decided':
+      return text.committed(name(timelineEvent.entry.author), quoteUserText(timelineEvent.entry.text));
+    case 'struck':
+      return text.overwritten(name(timelineEvent.node), quoteUserText(timelineEvent.entry.text));
+    case 'equivocation':
+      return describeEquivocation(screen, timelineEvent).text;
+    case 'asks':
+      return paxosNarration.prepares(name(timelineEvent.node));
+    case 'proposes':
+      return paxosNarration[timelineEvent.isBound ? 'bound' : 'proposes'](
+        name(timelineEvent.node),
+        quoteUserText(timelineEvent.value),
+      );
+    case 'chosen':
+      return paxosNarration.chosen(quoteUserText(timelineEvent.value));
+    case 'said':
+    case 'delivered-by-all':
+      return broadcastNarration.broadcast(name(timelineEvent.node), quoteUserText(timelineEvent.text));
+  }
+}

@@ -1,0 +1,51 @@
+import { leadersOf } from '../../narration/index.js';
+import { bidirectionalFaults } from '../model/node-faults.js';
+import { pollContextOf } from '../polls/poll-context.js';
+import { pauseForScenarioPolls, waitForCondition } from '../polls/scenario-pauses.js';
+import type { Screen } from '../screen.js';
+
+/**
+ * On a busy machine a node may become a candidate before the run pauses. The scenario then retries with the
+ * next leader, up to this many times.
+ */
+const maxAttempts = 5;
+
+/**
+ * Causes a split vote. It crashes the leader and advances the clock of the follower with the second-shortest
+ * election timeout, so that two followers time out together. It also delays the link between them, so that
+ * neither votes for the other.
+ */
+export async function startSplitVoteScenario(screen: Screen): Promise<void> {
+  const { quorate } = screen.app;
+  const { run } = screen;
+  for (let i = 0; i < maxAttempts; i++) {
+    await waitForCondition(screen, ({ narration }) => leadersOf(narration).length > 0);
+    const [leader] = leadersOf(pollContextOf(screen).narration);
+    if (leader === undefined) return;
+    await quorate.crash(leader);
+    // Wait for the leader's last heartbeats, which reset the followers' election timeouts.
+    await waitForCondition(screen, ({ narration, sendersInFlight }) => {
+      const [next] = leadersOf(narration);
+      return next === undefined ? !sendersInFlight.has(leader) : next !== leader;
+    });
+    await quorate.pause(run);
+    const { electionTimeouts, narration } = pollContextOf(screen);
+    const followers = [...electionTimeouts].filter(
+      ([node]) => narration.members.get(node)?.role === 'follower',
+    );
+    const isInTime = [...narration.members.values()].every(({ isUp, role }) => !isUp || role === 'follower');
+    const [first, second] = followers
+      .filter(([node]) => narration.members.get(node)?.isUp)
+      .sort(([, a], [, b]) => a - b);
+    if (isInTime && first !== undefined && second !== undefined) {
+      const faults = [
+        { kind: 'clock' as const, node: second[0], clockOffsetMs: second[1] - first[1] },
+        ...bidirectionalFaults('delay', first[0], second[0]),
+      ];
+      for (const fault of faults) await quorate.faults.add(fault, run);
+      pauseForScenarioPolls(screen, 'split');
+      return quorate.resume(run);
+    }
+    await quorate.clearFaults(run);
+  }
+}

@@ -1,0 +1,38 @@
+import { useRef } from 'preact/hooks';
+import { runStrings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { describeEquivocation } from './describe-equivocation.js';
+import { accusedAtDisplayedTime, describeAccusedNodes } from './Evidence.js';
+import { explainViolation } from './InvariantsPanel.js';
+
+/**
+ * How long an alarm takes priority in the headline, in ms. The invariants button keeps showing it afterwards.
+ */
+const alarmMs = 20_000;
+
+/**
+ * Returns a headline for a recently violated invariant or for new evidence against a node, or null if there
+ * is neither.
+ */
+export function useAlarmHeadline(): { readonly text: string; readonly why: string } | null {
+  const screen = useScreen();
+  const safety = screen.safety.value;
+  const last = useRef({ what: '', sinceMs: 0 });
+  const violated = safety?.rules.filter(({ verdict }) => verdict === 'broken') ?? [];
+  const accused = accusedAtDisplayedTime(screen).nodes;
+  const what = [...violated.map(({ rule }) => rule), ...accused].join();
+  if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
+  const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
+  if (!isRecent || screen.store.past.shown.value !== null) return null;
+  const text = runStrings.value.safety;
+  const [rule] = violated;
+  const { events: timelineEvents } = screen.store.panels.value.narration;
+  const equivocation = timelineEvents.findLast(
+    (timelineEvent) => timelineEvent.kind === 'equivocation' && accused.includes(timelineEvent.node),
+  );
+  if (rule === undefined && equivocation?.kind === 'equivocation')
+    return describeEquivocation(screen, equivocation);
+  if (rule === undefined || safety === null)
+    return { text: `${describeAccusedNodes(screen).description}.`, why: text.byzantineWhy };
+  return { text: text.isViolated(text.nameOf(rule.rule)), why: explainViolation(rule, safety, screen) };
+}

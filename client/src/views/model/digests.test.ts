@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import {
+  divergentNodesAt,
+  divergentStoresAt,
+  findFirstDivergence,
+  maxDigestsPerNode,
+  type NodeDigests,
+  withDigests,
+} from './digests.js';
+
+const nodes = ['a', 'b', 'c', 'd'];
+const held = (...digests: readonly string[]): NodeDigests =>
+  nodes.reduce<NodeDigests>((all, node, i) => {
+    const digest = digests[i];
+    return digest === undefined ? all : withDigests(all, node, [[7, digest]]);
+  }, new Map());
+
+test('reports the nodes whose digest differs from the majority and ignores nodes without a digest', () => {
+  expect([...divergentNodesAt(held('x', 'x', 'y', 'x'), nodes, 7)]).toEqual(['c']);
+  expect([...divergentNodesAt(held('y', 'x', 'x'), nodes, 7)]).toEqual(['a']);
+  expect(divergentNodesAt(held('x', 'x', 'x', 'x'), nodes, 7).size).toBe(0);
+  expect(divergentNodesAt(held('x', 'x', 'y', 'x'), nodes, 8).size).toBe(0);
+});
+
+test('breaks a tie between two equal groups in favour of the first node’s digest', () => {
+  expect([...divergentNodesAt(held('x', 'y', 'y', 'x'), nodes, 7)]).toEqual(['b', 'c']);
+});
+
+test('keeps reporting a divergent store at later indexes until the node reports a new digest', () => {
+  const all = held('x', 'x', 'y', 'x');
+  expect([...divergentStoresAt(all, nodes, 9)]).toEqual(['c']);
+  const others = ['a', 'b'].reduce((so, node) => withDigests(so, node, [[8, 'z']]), all);
+  expect([...divergentStoresAt(others, nodes, 8)]).toEqual(['c']);
+  const later = nodes.reduce((so, node) => withDigests(so, node, [[8, 'same']]), all);
+  expect(divergentStoresAt(later, nodes, 9).size).toBe(0);
+  expect(divergentStoresAt(all, nodes, 6).size).toBe(0);
+});
+
+test('finds the first divergent position regardless of the order of reports', () => {
+  const later = withDigests(held('x', 'x', 'y', 'x'), 'b', [[3, 'p']]);
+  expect(findFirstDivergence(later, nodes)).toEqual({ position: 7, nodes: ['c'] });
+  expect(findFirstDivergence(withDigests(later, 'a', [[3, 'q']]), nodes)).toEqual({
+    position: 3,
+    nodes: ['b'],
+  });
+  expect(findFirstDivergence(held('x', 'x'), nodes)).toBeNull();
+});
+
+test('returns the same object for a repeated digest and evicts the oldest positions', () => {
+  const all = held('x');
+  expect(withDigests(all, 'a', [[7, 'x']])).toBe(all);
+  const many = Array.from({ length: maxDigestsPerNode }, (_, i) => [100 + i, 'z'] as const);
+  const places = withDigests(all, 'a', many).get('a');
+  expect(places?.size).toBe(maxDigestsPerNode);
+  expect(places?.has(7)).toBe(false);
+});

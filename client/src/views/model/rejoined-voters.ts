@@ -1,0 +1,39 @@
+import { votersWithoutMajority } from '../../api/majorities.js';
+import type { QuorateApi, TabInfo } from '../../api/types.js';
+
+/**
+ * Finds non-voting tabs that have the name of an absent voter, keyed by that voter's id. A browser that has
+ * lost its storage, such as a private window, rejoins as a new node.
+ */
+export function findRejoinedVoters(
+  tabs: readonly TabInfo[],
+  voters: readonly string[],
+): ReadonlyMap<string, TabInfo> {
+  const free = tabs.filter(
+    ({ id, presence, watching }) => presence === 'here' && !watching && !voters.includes(id),
+  );
+  const rejoined = new Map<string, TabInfo>();
+  for (const gone of tabs) {
+    if (gone.presence === 'here' || !voters.includes(gone.id)) continue;
+    const at = free.findIndex((tab) => (tab.chosenName ?? tab.name) === (gone.chosenName ?? gone.name));
+    for (const tab of at < 0 ? [] : free.splice(at, 1)) rejoined.set(gone.id, tab);
+  }
+  return rejoined;
+}
+
+/**
+ * Replaces absent voters with the new nodes under which they rejoined. If no majority remains, it first
+ * performs an unsafe recovery.
+ */
+export async function restoreRejoinedVoters(quorate: QuorateApi, run: string | undefined): Promise<void> {
+  const { tabs } = quorate.room();
+  const status = quorate.status();
+  const rejoined = findRejoinedVoters(tabs, status.voters);
+  const isHere = (id: string): boolean => tabs.some((tab) => tab.id === id && tab.presence === 'here');
+  const next = status.voters.map((id) => rejoined.get(id)?.id ?? id);
+  if (votersWithoutMajority(status, isHere) === null) return quorate.reconfigure(next, run);
+  const { node } = await quorate.unsafeRecovery(run);
+  // Unsafe recovery starts a new run. With groups, find the one that replaced this group's run.
+  const recoveredGroup = quorate.groups.list().find(({ voters }) => voters.includes(node));
+  await quorate.reconfigure(next.filter(isHere), recoveredGroup?.run);
+}

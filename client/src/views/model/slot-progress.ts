@@ -1,0 +1,40 @@
+import type { Observation, ObservedSlot, SlotPhase } from '@quorate/shared/core';
+
+/**
+ * The PBFT phases that appear in the event log, in order. `committed` is omitted, because execution follows
+ * it directly.
+ */
+const loggedPhases: readonly SlotPhase[] = ['pre-prepared', 'prepared', 'executed'];
+
+export type SlotProgress = {
+  readonly phase: SlotPhase;
+  readonly slot: ObservedSlot;
+  readonly quorum: number;
+};
+
+/**
+ * Returns the sequence number that has advanced a phase between two observations of a node. Returns null if
+ * none or several have, because the log strips show bulk progress more legibly.
+ */
+export function detectSlotProgress(before: Observation | null, after: Observation): SlotProgress | null {
+  const { slots } = after;
+  // A node's first observation has nothing to compare with.
+  if (before?.slots === undefined || slots === undefined) return null;
+  const was = new Map(before.slots.shown.map((slot) => [slot.sequence, slot] as const));
+  const { executed } = before.slots;
+  const further = slots.shown.filter((slot) => {
+    const known = was.get(slot.sequence);
+    if (known === undefined) return slot.sequence > executed && rank(slot) >= 0;
+    return rank(slot) > (known.epoch === slot.epoch ? rank(known) : -1) && known.phase !== 'executed';
+  });
+  const [slot] = further;
+  if (slot === undefined || further.length > 1) return null;
+  const phase = loggedPhases[rank(slot)];
+  return phase === undefined ? null : { phase, slot, quorum: slots.quorum };
+}
+
+/** Returns the index of the last logged phase that a slot has reached, or -1 if there is none. */
+function rank({ phase }: ObservedSlot): number {
+  if (phase === 'committed' || phase === 'tentative') return loggedPhases.indexOf('prepared');
+  return loggedPhases.indexOf(phase);
+}

@@ -1,0 +1,31 @@
+/** The speeds that the slider offers, from real time to a thousand times slower. */
+export const speedSteps: readonly number[] = [1, 2, 5, 10, 20, 40, 80, 160, 320, 1000].map(
+  (times) => 1 / times,
+);
+
+/**
+ * Returns the slider position whose speed is nearest by ratio, because a script may set a speed between two
+ * steps.
+ */
+export function sliderPositionOfSpeed(pace: number): number {
+  let nearest = 0;
+  for (const [i, each] of speedSteps.entries()) {
+    if (Math.abs(Math.log(each / pace)) < Math.abs(Math.log((speedSteps[nearest] ?? 1) / pace))) nearest = i;
+  }
+  return nearest;
+}
+
+export function speedAtSliderPosition(position: number): number {
+  return speedSteps[Math.min(speedSteps.length - 1, Math.max(0, Math.round(position)))] ?? 1;
+}
+
+/**
+ * Returns how many times slower than real time a speed is, rounded for display to values such as 1, 2, 40 or
+ * 250.
+ */
+export function slowdownFactor(pace: number): number {
+  const times = 1 / pace;
+  if (times < 10) return Math.max(1, Math.round(times));
+  const digit = 10 ** (Math.floor(Math.log10(times)) - 1);
+  return Math.round(times / digit) * digit;
+}

@@ -1,0 +1,42 @@
+import { RingDiagram } from '../cluster/RingDiagram.js';
+import { paintRingAnimations } from '../draw/message-markers.js';
+import type { ClusterMember } from '../members.js';
+import { layOutRing } from '../model/geometry.js';
+import { Canvas } from '../parts/Canvas.js';
+import { reducedMotion } from '../parts/motion.js';
+import { useScreen } from '../screen.js';
+import { palette } from '../theme.js';
+
+const size = { width: 124, height: 140 };
+
+/** Draws the user's own node as it appears in the cluster view. */
+export function MyDisc(props: { readonly member: ClusterMember }) {
+  const screen = useScreen();
+  const { member } = props;
+  const place = { x: size.width / 2, y: 82 };
+  const ring = {
+    ...layOutRing(1, size.width, size.height, 14),
+    disc: 42,
+    places: [{ ...place, label: 'below' as const, labelWidth: size.width }],
+  };
+  return (
+    <div class="my-disc arena" inert>
+      <RingDiagram members={[{ ...member, name: '', isSelf: false }]} ring={ring} />
+      <Canvas
+        class="over"
+        size={size}
+        paint={(context, frame) =>
+          paintRingAnimations(context, frame, {
+            ring,
+            places: new Map([[member.id, place]]),
+            colours: palette(),
+            profile: screen.profile,
+            isReducedMotion: reducedMotion.value,
+            lostText: () => '',
+            fontPx: 14,
+          })
+        }
+      />
+    </div>
+  );
+}

@@ -1,0 +1,32 @@
+import type { Observation } from '@quorate/shared/core';
+import { runStrings } from '../../strings/index.js';
+import { CheckIcon } from '../parts/icons.js';
+import { UserText } from '../redaction/UserText.js';
+import { useScreen } from '../screen.js';
+
+/**
+ * A simplified log of the user's own node: its latest committed commands and the number of uncommitted
+ * entries.
+ */
+export function OwnCommands({
+  node,
+  observation,
+}: {
+  readonly node: string;
+  readonly observation: Observation;
+}) {
+  const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
+  const { narration } = runStrings.value;
+  const open = observation.lastIndex - observation.commitIndex;
+  if (decided.length === 0 && open <= 0) return <p class="empty">{narration.noCommands}</p>;
+  return (
+    <ol class="own-words">
+      {decided.map((command, i) => (
+        <li key={i}>
+          <UserText text={command} /> <CheckIcon />
+        </li>
+      ))}
+      {open > 0 && <li class="open">{narration.uncommittedCount(open)}</li>}
+    </ol>
+  );
+}

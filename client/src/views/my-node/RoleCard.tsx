@@ -1,0 +1,147 @@
+import { findLeader, majority, type Observation } from '@quorate/shared/core';
+import { markName, runStrings } from '../../strings/index.js';
+import type { ClusterMember } from '../members.js';
+import { primaryAbandonedBy } from '../model/lone-view-change.js';
+import { nextTimer } from '../model/node-appearance.js';
+import { findRejoinedVoters } from '../model/rejoined-voters.js';
+import { isTabRunning } from '../model/waiting.js';
+import { ownPartition } from '../parts/own-partition.js';
+import { protocolTermsOf } from '../parts/protocol-terms.js';
+import { Sentence } from '../parts/Sentence.js';
+import { useTick } from '../parts/useTick.js';
+import { type Screen, useScreen } from '../screen.js';
+import { MyDisc } from './MyDisc.js';
+
+/** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
+export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
+  const screen = useScreen();
+  useTick(200);
+  const { title, of, part, next } = roleTextOf(screen, props.member);
+  return (
+    <section class="panel role">
+      {props.member !== undefined && <MyDisc member={props.member} />}
+      <div>
+        <h2>{title}</h2>
+        {of !== '' && (
+          <p class="of">
+            <Sentence text={of} />
+          </p>
+        )}
+        {part !== '' && <p>{part}</p>}
+        {next !== '' && (
+          <p>
+            <Sentence text={next} />
+          </p>
+        )}
+      </div>
+    </section>
+  );
+}
+
+type RoleText = { readonly title: string; readonly of: string; readonly part: string; readonly next: string };
+
+function roleTextOf(screen: Screen, member: ClusterMember | undefined): RoleText {
+  const { myNode: text, groups } = runStrings.value;
+  const only = (title: string, part: string, of = ''): RoleText => ({ title, of, part, next: '' });
+  if (!screen.isRunActive) return only(text.nothing, '', text.nothingText(markName(screen.hostName)));
+  // A crashed node has no role, although the run continues without it.
+  if (screen.self?.nodeState === 'crashed') return only(text.crashed, text.crashedText);
+  if (screen.groups.length > 0 && screen.ownGroup === undefined)
+    return only(groups.outside, groups.outsideText);
+  const observation = member?.node?.observation ?? null;
+  if (member === undefined || observation === null) return nonVoterRoleText(screen);
+  // Broadcast protocols have no leader, and every node has the role `member`.
+  if (observation.role === 'member') return only(text.member, text.memberText);
+  return serverRoleText(screen, member, observation);
+}
+
+/** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
+function describeLeader(screen: Screen): string {
+  const { submit, narration } = runStrings.value;
+  const { leader, nodes, voters } = screen.app.status.value;
+  const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
+  const own = ownPartition(screen);
+  const name = (id: string): string => markName(screen.nameOf(id));
+  if (own === undefined) return leader === null ? submit.noLeader : narration.leads(name(leader));
+  const there = own.nodes.filter(isUp);
+  const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
+  return submit.partition(led === null ? null : name(led), own.up, voters.length, own.hasQuorum);
+}
+
+/** Returns the role text for a client or a non-voting server. */
+function nonVoterRoleText(screen: Screen): RoleText {
+  const text = runStrings.value.myNode;
+  const { nodes } = screen.app.status.value;
+  const { asks, roleDescriptions } = protocolTermsOf(screen.profile).myNode;
+  const role = nodes[screen.self?.id ?? '']?.observation.role ?? '';
+  return {
+    title: asks[role] ?? text.client,
+    of: describeLeader(screen),
+    // Omit the description of a client when its partition has no quorum, because it would not be true.
+    part: roleDescriptions[role] ?? (ownPartition(screen)?.hasQuorum === false ? '' : text.clientText),
+    next: lostVote(screen) ? runStrings.value.offline.youVoted : '',
+  };
+}
+
+/** Returns whether this tab appears to have been a voter before its browser lost the node's identity. */
+function lostVote(screen: Screen): boolean {
+  const back = findRejoinedVoters(screen.tabs, screen.app.status.value.voters);
+  return [...back.values()].some((tab) => tab.self);
+}
+
+function serverRoleText(screen: Screen, member: ClusterMember, observation: Observation): RoleText {
+  const { myNode: text, common } = runStrings.value;
+  const terms = protocolTermsOf(screen.profile).myNode;
+  const { role, epoch, leader, votes, votesNeeded } = observation;
+  const timer = nextTimer(member.node, screen.profile.arcTimer);
+  // Use a non-breaking space between the number and its unit.
+  const left = timer === null ? null : common.ms(realMs(screen, timer.dueMs)).replace(' ', '\u00a0');
+  const isLed = leader !== null && leader !== member.id;
+  const name = leader === null ? '' : markName(screen.nameOf(leader));
+  const of = isLed ? terms.ofEpoch(name, epoch) : terms.epoch(epoch);
+  const part = terms.roleDescriptions[role] ?? '';
+  if (member.membershipRole === 'learner')
+    return { title: text.learner, of: isLed ? of : '', part: text.learnerText, next: '' };
+  if (votes !== undefined) {
+    const { yes, needed } = voteTallyOf(observation, member.id, screen.app.status.value.voters.length);
+    const then = votesNeeded === undefined || left === null ? undefined : terms.ifNoLeader?.(left);
+    const { voters, nodes } = screen.app.status.value;
+    const primary = primaryAbandonedBy(voters, nodes, member.id);
+    const alone =
+      primary === null
+        ? null
+        : runStrings.value.divergence.ownLoneViewChange(markName(screen.nameOf(primary)));
+    const next = [terms.votesSoFar(yes, needed), alone ?? then ?? []].flat().join(' ');
+    return { title: terms.asks[role] ?? role, of: terms.epoch(epoch), part: '', next };
+  }
+  const title = leader === member.id ? terms.lead : isLed ? terms.follow : (terms.asks[role] ?? terms.follow);
+  if (left === null) return { title, of, part, next: '' };
+  const next =
+    leader === member.id
+      ? terms.leads?.(left)
+      : isLed
+        ? terms.ifSilent?.(name, left)
+        : terms.ifNoLeader?.(left);
+  return { title, of, part, next: next ?? '' };
+}
+
+/**
+ * Returns the votes that a node has and the number that it needs. A candidate's own vote is counted even if
+ * unreported. A protocol that reports its `quorum` lists every vote itself.
+ */
+function voteTallyOf(
+  { votes = {}, votesNeeded, detail }: Observation,
+  self: string,
+  voters: number,
+): { readonly yes: number; readonly needed: number } {
+  const yes = Object.entries(votes).flatMap(([id, vote]) => (vote === 'yes' ? [id] : []));
+  const quorum = detail['quorum'];
+  if (typeof quorum === 'number') return { yes: yes.length, needed: quorum };
+  return { yes: yes.filter((id) => id !== self).length + 1, needed: votesNeeded ?? majority(voters) };
+}
+
+/** Returns the real time in ms until the cluster time `dueMs`, at the current speed. */
+function realMs(screen: Screen, dueMs: number): number {
+  const { timeScale } = screen.store.panels.value.clock;
+  return Math.max(0, dueMs - screen.store.displayedClusterMs()) / timeScale;
+}

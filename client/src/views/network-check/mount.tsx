@@ -1,0 +1,65 @@
+import '../styles/index.css';
+import '../styles/check.css';
+import { render } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { HostNetworkCheck, PhoneNetworkCheck } from '../../network-check/index.js';
+import { language, networkCheckStrings, restoreLanguage } from '../../strings/index.js';
+import { LanguageAndTheme } from '../parts/TopBar.js';
+import { applyTheme, theme } from '../theme.js';
+import { CheckStartPage } from './CheckStartPage.js';
+import { CheckHostPage } from './HostPage.js';
+import { CheckPhonePage } from './PhonePage.js';
+
+export type NetworkCheckPage =
+  | { readonly page: 'doors' }
+  | { readonly page: 'host'; readonly check: HostNetworkCheck }
+  | { readonly page: 'phone'; readonly check: PhoneNetworkCheck };
+
+/** Renders the network check into an element. */
+export function mountNetworkCheck(shown: NetworkCheckPage, element: Element): void {
+  applyTheme(theme.peek());
+  import('../fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
+  const show = (): void => render(<Frame shown={shown} />, element);
+  restoreLanguage().then(show, (cause: unknown) => {
+    console.warn(cause);
+    show();
+  });
+}
+
+function Frame({ shown }: { readonly shown: NetworkCheckPage }) {
+  const { title } = networkCheckStrings.value;
+  const [error, setError] = useState<string | null>(null);
+  useEffect(() => {
+    document.documentElement.lang = language.value;
+    document.title = `Quorate: ${title}`;
+  }, [title]);
+  const act = async (action: () => unknown): Promise<void> => {
+    try {
+      await action();
+    } catch (cause) {
+      setError(cause instanceof Error ? cause.message : String(cause));
+    }
+  };
+  return (
+    <>
+      <header class="bar check-bar">
+        <a class="brand" href="../">
+          Quorate
+        </a>
+        <span class="soft">{title}</span>
+        <span class="space" />
+        <div class="preferences">
+          <LanguageAndTheme act={act} />
+        </div>
+      </header>
+      {error !== null && (
+        <p class="trouble notice" role="alert">
+          {error}
+        </p>
+      )}
+      {shown.page === 'doors' && <CheckStartPage />}
+      {shown.page === 'host' && <CheckHostPage check={shown.check} />}
+      {shown.page === 'phone' && <CheckPhonePage check={shown.check} />}
+    </>
+  );
+}

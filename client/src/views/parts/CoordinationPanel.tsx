@@ -1,0 +1,141 @@
+import { computed } from '@preact/signals';
+import { queuePaths } from '@quorate/shared/store';
+import { useEffect } from 'preact/hooks';
+import { runStrings } from '../../strings/index.js';
+import { DistributedQueue, type QueueEntry } from '../model/queue.js';
+import { type Screen, useScreen } from '../screen.js';
+import { Button } from './Button.js';
+
+type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
+
+const queues = new WeakMap<Screen, Queues>();
+
+/**
+ * Returns a screen's queues. They are cached per screen, so that its entries survive switching to another
+ * view.
+ */
+function queuesOf(screen: Screen): Queues {
+  const known = queues.get(screen);
+  if (known !== undefined) return known;
+  const { quorate, status } = screen.app;
+  const made = {
+    attendance: new DistributedQueue(quorate, queuePaths.attendance),
+    lock: new DistributedQueue(quorate, queuePaths.lock),
+  };
+  queues.set(screen, made);
+  computed(() => status.value.pace).subscribe(() => {
+    for (const queue of Object.values(made)) screen.actInBackground(() => queue.onSpeedChange());
+  });
+  return made;
+}
+
+/**
+ * Demonstrates two ZooKeeper recipes on the replicated store: an attendance list and a lock. A closed tab's
+ * entries expire automatically.
+ */
+export function CoordinationPanel() {
+  const screen = useScreen();
+  const text = runStrings.value.coordination;
+  const { attendance, lock } = queuesOf(screen);
+  useFollowed(attendance);
+  useFollowed(lock);
+  if (screen.kind !== 'log' || !screen.app.status.value.isMember) return null;
+  return (
+    <section class="panel together" aria-label={text.title}>
+      <header>
+        <h2>{text.title}</h2>
+        <p>{text.hint}</p>
+      </header>
+      <div class="together-parts">
+        <Attendance queue={attendance} />
+        <LockQueue queue={lock} />
+      </div>
+    </section>
+  );
+}
+
+/**
+ * Follows a queue while the cluster view is shown, even if this tab has no entry. Following from every
+ * student's screen would add too many log entries.
+ */
+function useFollowed(queue: DistributedQueue): void {
+  const screen = useScreen();
+  const isLoaded = queue.entries.value !== null;
+  const follows =
+    screen.view.value === 'stage' && screen.kind === 'log' && screen.sendDisabledReason() === null;
+  useEffect(() => {
+    if (follows && !isLoaded) screen.actInBackground(() => queue.follow());
+  }, [screen, queue, follows, isLoaded]);
+}
+
+/** Leaves out removed tabs at once: their entries stay in the store until the cluster has expired their sessions. */
+function visibleEntriesOf(screen: Screen, queue: DistributedQueue): readonly QueueEntry[] | null {
+  const removed = screen.app.room.value?.removed ?? [];
+  return queue.entries.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;
+}
+
+function Attendance({ queue }: { readonly queue: DistributedQueue }) {
+  const screen = useScreen();
+  const text = runStrings.value.coordination;
+  const entries = visibleEntriesOf(screen, queue);
+  return (
+    <div>
+      <Join queue={queue} join={text.checkIn} leave={text.checkOut} />
+      {entries !== null && (
+        <>
+          <p>{text.present(entries.length)}</p>
+          <ul class="names">
+            {entries.map(({ path, owner }) => (
+              <li key={path}>{screen.nameOf(owner)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+    </div>
+  );
+}
+
+function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
+  const screen = useScreen();
+  const text = runStrings.value.coordination;
+  const entries = visibleEntriesOf(screen, queue);
+  const own = queue.own.value;
+  const lost = queue.lost.value;
+  const holdsLock = own !== null && entries?.[0]?.path === own.path;
+  return (
+    <div>
+      <Join queue={queue} join={text.requestLock} leave={holdsLock ? text.releaseLock : text.unqueue} />
+      {holdsLock && (
+        <p class="holds" role="status">
+          {text.youHold(own.number)}
+        </p>
+      )}
+      {lost !== null && lost.run === screen.app.status.value.run && (
+        <p role="status">{text.youLost(lost.number)}</p>
+      )}
+      {entries !== null && (
+        <ol class="queue">
+          {entries.map(({ path, owner, number }, i) => (
+            <li key={path} class={i === 0 ? 'first' : ''}>
+              <span class="clip">{screen.nameOf(owner)}</span>
+              <small>{i === 0 ? text.holds(number) : text.waits(number)}</small>
+            </li>
+          ))}
+        </ol>
+      )}
+    </div>
+  );
+}
+
+function Join(props: { readonly queue: DistributedQueue; readonly join: string; readonly leave: string }) {
+  const screen = useScreen();
+  const { queue } = props;
+  const own = queue.own.value;
+  const act = (): Promise<void> =>
+    own === null ? queue.join(screen.self ?? { id: '', name: '' }) : queue.leave();
+  return (
+    <Button disabledReason={screen.sendDisabledReason()} onClick={() => screen.act(act)}>
+      {own === null ? props.join : props.leave}
+    </Button>
+  );
+}

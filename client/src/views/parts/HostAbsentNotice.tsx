@@ -1,0 +1,43 @@
+import { markName, runStrings, strings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { Button } from './Button.js';
+import { Sentence } from './Sentence.js';
+import { useSustained } from './useSustained.js';
+
+/** How long to wait before showing the notice, which is enough for the host's page to reload. */
+const reloadGraceMs = 10_000;
+
+/**
+ * A notice that the host is absent. If this tab appears to be the host with a lost identity, it names the
+ * co-hosts or offers to open a new room.
+ */
+export function HostAbsentNotice() {
+  const screen = useScreen();
+  const { tabs, self } = screen;
+  const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
+  const isLong = useSustained(host !== undefined, reloadGraceMs);
+  const text = runStrings.value.offline;
+  const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
+  const wasHost = host !== undefined && self?.chosenName === host.name;
+  if (
+    screen.isProjector ||
+    host === undefined ||
+    !isLong ||
+    screen.canControlCluster ||
+    (coHosts.length > 0 && !wasHost)
+  )
+    return null;
+  return (
+    <section class="question" role="status">
+      <p>
+        <Sentence text={wasHost ? text.youHosted : text.host(markName(host.name))} />{' '}
+        {coHosts.length > 0 && <Sentence text={text.coHosts(coHosts.map(({ name }) => markName(name)))} />}
+      </p>
+      {wasHost && coHosts.length === 0 && (
+        <Button kind="main" onClick={() => screen.act(() => screen.app.openNew())}>
+          {strings.value.control.openNew}
+        </Button>
+      )}
+    </section>
+  );
+}

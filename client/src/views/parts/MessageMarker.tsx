@@ -1,0 +1,48 @@
+import type { MessageInfo } from '@quorate/shared/core';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { paintMessageMarker } from '../draw/message-markers.js';
+import { messageColourIndex, messageShapeOf } from '../protocol-profiles.js';
+import { useScreen } from '../screen.js';
+import { epochColour, palette, theme } from '../theme.js';
+
+const box = { width: 30, height: 20 };
+
+/**
+ * Draws a message's marker from the ring diagram inline, for lists. Legend examples and messages without an
+ * epoch use the text colour.
+ */
+export function MessageMarker(props: { readonly info: MessageInfo; readonly isExample?: boolean }) {
+  const { profile } = useScreen();
+  const tint = props.isExample === true ? 0 : messageColourIndex(profile, props.info);
+  const ref = useRef<HTMLCanvasElement>(null);
+  const { kind, epoch, entries, answer } = props.info;
+  const shown = theme.value;
+  useLayoutEffect(() => {
+    const context = ref.current?.getContext('2d') ?? null;
+    if (context === null) return;
+    const colours = palette();
+    context.setTransform(2, 0, 0, 2, 0, 0);
+    context.clearRect(0, 0, box.width, box.height);
+    const ink = {
+      colour: tint === 0 ? colours.muted : epochColour(colours, tint),
+      back: colours.panel,
+      on: tint === 0 ? colours.panel : colours.onEpoch,
+    };
+    const info: MessageInfo = {
+      kind,
+      epoch,
+      entries,
+      summary: {},
+      ...(answer === undefined ? {} : { answer }),
+    };
+    const shape = messageShapeOf(profile, kind);
+    paintMessageMarker(
+      context,
+      info,
+      shape,
+      { at: { x: box.width / 2, y: box.height / 2 }, angle: 0, size: 7.5 },
+      ink,
+    );
+  }, [kind, epoch, tint, entries, answer, shown, profile]);
+  return <canvas ref={ref} class="mark" width={box.width * 2} height={box.height * 2} />;
+}

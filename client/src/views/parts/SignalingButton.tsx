@@ -1,0 +1,23 @@
+import { strings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { Button } from './Button.js';
+
+/**
+ * A button with which the host stops or resumes signaling. While signaling is stopped, the server only serves
+ * pages.
+ */
+export function SignalingButton() {
+  const screen = useScreen();
+  const text = strings.value.signaling;
+  const isStopped = screen.app.room.value?.signalingEnabled === false;
+  const { quorate } = screen.app;
+  return (
+    <Button
+      disabledReason={screen.hostOnlyReason()}
+      title={text.title}
+      onClick={() => screen.act(() => (isStopped ? quorate.resumeSignaling() : quorate.stopSignaling()))}
+    >
+      {isStopped ? text.resume : text.stop}
+    </Button>
+  );
+}

@@ -1,0 +1,23 @@
+import { runStrings } from '../../strings/index.js';
+import { Sentence } from '../parts/Sentence.js';
+import { useScreen } from '../screen.js';
+import { PollControls } from './PollControls.js';
+import { pollTextOf } from './poll-text.js';
+
+/** Shows this tab's own poll and its controls on screens other than the cluster view. */
+export function PollBar() {
+  const screen = useScreen();
+  const question = screen.poll.value;
+  if (question === null || !screen.isPollOwner) return null;
+  return (
+    <section class="asked-bar">
+      <div>
+        <h2>
+          <Sentence text={pollTextOf(screen, question).ask} />
+        </h2>
+        <p>{runStrings.value.polls.answered(question.answered, question.participants)}</p>
+      </div>
+      <PollControls question={question} />
+    </section>
+  );
+}

@@ -1,0 +1,59 @@
+import { suggestPolls } from '../../narration/index.js';
+import { runStrings, splitSentence } from '../../strings/index.js';
+import { Button } from '../parts/Button.js';
+import { useTick } from '../parts/useTick.js';
+import { useScreen } from '../screen.js';
+import { pollContextOf } from './poll-context.js';
+import { pollTextOf } from './poll-text.js';
+
+/** A button that starts the built-in poll that best fits the current state of the run. */
+export function SuggestedPollButton() {
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  useTick(500);
+  if (!screen.canManageRoom || screen.poll.value !== null) return null;
+  // The playground has no class to poll.
+  const [best] = screen.app.playground === null ? suggestPolls(pollContextOf(screen)) : [];
+  if (best === undefined) return <ResumeButton />;
+  const ask = splitSentence(pollTextOf(screen, best).ask)
+    .map((piece) => piece.text)
+    .join('');
+  return (
+    <Button
+      kind="main"
+      disabledReason={screen.historyDisabledReason()}
+      title={ask}
+      onClick={() => screen.act(() => screen.app.quorate.polls.open(best))}
+    >
+      {text.askClass(ask)}
+    </Button>
+  );
+}
+
+/** A Resume button, shown when the run is paused and no poll applies. */
+function ResumeButton() {
+  const screen = useScreen();
+  if (!screen.isRunActive || !screen.app.status.value.paused || screen.historyDisabledReason() !== null)
+    return null;
+  return (
+    <Button kind="main" onClick={() => screen.act(() => screen.app.quorate.resume(screen.run))}>
+      {runStrings.value.narration.resume}
+    </Button>
+  );
+}
+
+/** A button that opens the dialog for choosing or writing a poll. */
+export function NewPollButton() {
+  const screen = useScreen();
+  if (!screen.canManageRoom || screen.poll.value !== null || screen.app.playground !== null) return null;
+  return (
+    <Button
+      disabledReason={screen.historyDisabledReason()}
+      onClick={() => {
+        screen.overlay.value = 'ask';
+      }}
+    >
+      {runStrings.value.lobby.ask}
+    </Button>
+  );
+}

@@ -1,0 +1,84 @@
+import { useState } from 'preact/hooks';
+import type { PollInfo } from '../../api/types.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../parts/Button.js';
+import { useScreen } from '../screen.js';
+import { closePollAndResume } from './close-poll.js';
+import { pollTextOf } from './poll-text.js';
+import { unresponsiveNodesOf } from './poll-validity.js';
+
+/**
+ * The buttons with which a poll's owner advances it. Response counts are hidden by default, because this
+ * screen may be projected.
+ */
+export function PollControls(props: { readonly question: PollInfo }) {
+  const { question } = props;
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  const { polls } = screen.app.quorate;
+  const [isOpen, setIsOpen] = useState(false);
+  const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
+  /**
+   * Closes the poll. The run resolves a built-in poll, whereas a custom poll only publishes the response
+   * counts.
+   */
+  const close = async (): Promise<void> => {
+    if (question.topic === 'own') return polls.reveal(null);
+    if (question.topic === 'warm-up') return polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
+    return closePollAndResume(screen, question);
+  };
+  const isOver = question.phase === 'told';
+  const asleep = takesAnswers ? unresponsiveNodesOf(question, screen.tabs) : [];
+  return (
+    <div class="buttons headline-ways">
+      {asleep.length > 0 && (
+        <p class="asleep" role="status">
+          {text.asleep(asleep.map((node) => screen.nameOf(node)))}
+        </p>
+      )}
+      {question.counts !== null && (
+        <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
+          {isOpen ? text.hideAnswers : text.showAnswers}
+        </Button>
+      )}
+      {question.phase === 'open' && (
+        <Button title={text.discussTitle} onClick={() => screen.act(() => polls.discuss())}>
+          {text.discuss}
+        </Button>
+      )}
+      {takesAnswers && (
+        <Button kind="main" onClick={() => screen.act(close)}>
+          {question.topic === 'own' || question.topic === 'warm-up' ? text.close : text.resumeAndReveal}
+        </Button>
+      )}
+      {!takesAnswers && (
+        <Button kind={isOver ? 'main' : 'plain'} onClick={() => screen.act(() => polls.withdraw())}>
+          {isOver ? text.done : text.closePoll}
+        </Button>
+      )}
+      {isOpen && <Counts question={question} />}
+    </div>
+  );
+}
+
+/** Shows how many students picked each choice, before and after the discussion. */
+function Counts({ question }: { readonly question: PollInfo }) {
+  const screen = useScreen();
+  const { choices } = pollTextOf(screen, question);
+  const { first, last } = question.counts ?? { first: null, last: [] };
+  const most = Math.max(1, ...last, ...(first ?? []));
+  return (
+    <ul class="counts">
+      {choices.map(({ letter, text }, i) => (
+        <li key={letter} class={question.correctChoice === i ? 'right' : ''}>
+          <span>{text}</span>
+          <span class="count-bar" style={{ '--share': (last[i] ?? 0) / most }} />
+          <span>
+            {first !== null && `${first[i] ?? 0} → `}
+            <strong>{last[i] ?? 0}</strong>
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,41 @@
+import { signal } from '@preact/signals';
+import { expect, test } from 'vitest';
+import { emptyNarration } from '../../narration/index.js';
+import type { Screen } from '../screen.js';
+import { submitPresets } from './close-poll.js';
+
+/**
+ * Submits two presets from a host's screen on which Ada is Byzantine and Jun is down. Returns each message
+ * with the node that submitted it.
+ */
+function submittedPresets(own: { readonly running: boolean }): readonly string[] {
+  const submitted: string[] = [];
+  const voters = ['host', 'ada', 'jun', 'mia'];
+  const members = new Map(
+    voters.map((node) => [
+      node,
+      { incarnation: 1, isUp: node !== 'jun', role: '', epoch: 1, observation: null },
+    ]),
+  );
+  const submitAt = (node: string, { value }: { readonly value: string }): void => {
+    submitted.push(`${node}: ${value}`);
+  };
+  const screen: unknown = {
+    app: {
+      quorate: { status: () => ({ ...own, isMember: true, voters }), submitAt },
+      room: signal({ byzantineNodes: [{ node: 'ada' }] }),
+    },
+    self: { id: 'host' },
+    words: { values: ['kimbap', 'tea', 'pizza'] },
+    store: { now: signal({ narration: { ...emptyNarration, members } }) },
+    sendMessage: (message: string) => submitted.push(`host: ${message}`),
+    act: (action: () => unknown) => action(),
+  };
+  submitPresets(screen as Screen, 2);
+  return submitted;
+}
+
+test('submits presets from the host’s node, or from a running correct node if the host’s node is down', () => {
+  expect(submittedPresets({ running: true })).toEqual(['host: kimbap', 'host: tea']);
+  expect(submittedPresets({ running: false })).toEqual(['mia: kimbap', 'mia: tea']);
+});

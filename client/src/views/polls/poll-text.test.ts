@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import type { PollInfo } from '../../api/types.js';
+import { splitSentence } from '../../strings/index.js';
+import type { Screen } from '../screen.js';
+import { explainPollResult, pollTextOf } from './poll-text.js';
+
+test('shows a poll with an unknown topic verbatim, even if the topic is named like an Object property', () => {
+  const screen = {
+    profile: { words: 'raft' },
+    tab: () => undefined,
+    nameOf: (id: string) => id,
+  } as unknown as Screen;
+  for (const topic of ['own', 'constructor', 'toString']) {
+    const pollText = pollTextOf(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
+    expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
+  }
+  const ready = pollTextOf(screen, { topic: 'who-leads', about: ['a'], choices: ['constructor', 'b'] });
+  expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
+});
+
+test('explains the outcome of an election with a reason specific to each protocol', () => {
+  const tabs = ['lea', 'jun', 'ada'];
+  const why = (terminology: string, ownAnswer: number | null): string => {
+    const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
+    const fact = { isUp: true, missingCommand: null };
+    const question: Partial<PollInfo> = {
+      topic: 'who-leads',
+      about: ['ada', '1'],
+      choices: ['lea', 'jun', 'nobody'],
+      nodeStates: [
+        { ...fact, node: 'lea', timeoutRemaining: 0.2, missingCommand: 'tea' },
+        { ...fact, node: 'jun', timeoutRemaining: 0.6 },
+      ],
+      correctChoice: 1,
+      ownAnswer,
+    };
+    const description = explainPollResult(
+      { ...screen, profile: { words: terminology } } as unknown as Screen,
+      question as PollInfo,
+    );
+    return splitSentence(description)
+      .map(({ text }) => text)
+      .join('');
+  };
+  expect(why('raft', null)).toBe('lea lacked tea.');
+  expect(why('zab', 0)).toBe('lea lacked tea.');
+  expect(why('pbft', 0)).toBe('It was jun’s turn.');
+  expect(why('multi-paxos', 0)).toBe('A majority promised to follow jun.');
+});

@@ -1,0 +1,44 @@
+import type { PollInfo, TabInfo } from '../../api/types.js';
+import type { Narration, PollTopic } from '../../narration/index.js';
+
+/** The poll topics whose answer depends on which nodes are running. */
+const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([
+  'who-leads',
+  'who-wins',
+  'whose-word',
+  'which-value',
+  'is-next-decided',
+  'same-for-all',
+]);
+
+/**
+ * Returns the nodes that were running when the poll started but may be suspended now, because their link is
+ * silent or they are a hidden tab on a phone.
+ */
+export function unresponsiveNodesOf(
+  { nodeStates }: Pick<PollInfo, 'nodeStates'>,
+  tabs: readonly TabInfo[],
+): readonly string[] {
+  const wereUp = new Set(nodeStates.flatMap(({ node, isUp }) => (isUp ? node : [])));
+  return tabs.flatMap(({ id, presence, nodeState, link, hidden, browser }) => {
+    const isAsleep = link === 'silent' || (hidden && browser.endsWith('/phone'));
+    return wereUp.has(id) && presence === 'here' && nodeState === 'running' && isAsleep ? id : [];
+  });
+}
+
+/**
+ * Returns whether a poll should be voided as unfair: no student chose the actual outcome, and a node has
+ * crashed, restarted or been suspended since the poll started.
+ */
+export function isPollVoid(
+  question: Pick<PollInfo, 'topic' | 'nodeStates' | 'counts'>,
+  right: number,
+  { members }: Pick<Narration, 'members'>,
+  tabs: readonly TabInfo[],
+): boolean {
+  if (!livenessDependentTopics.has(question.topic) || question.counts?.last[right] !== 0) return false;
+  const asleep = unresponsiveNodesOf(question, tabs);
+  return question.nodeStates.some(
+    ({ node, isUp }) => asleep.includes(node) || isUp !== (members.get(node)?.isUp ?? false),
+  );
+}

@@ -1,0 +1,85 @@
+import { effect, untracked } from '@preact/signals';
+import { type PollContext, type PollTopic, suggestPolls } from '../../narration/index.js';
+import type { Screen } from '../screen.js';
+import { pollContextOf } from './poll-context.js';
+
+/** The poll topics for which each scenario pauses the run. */
+const topicsByScenario = {
+  crash: ['who-leads'],
+  split: ['who-wins'],
+  'half-way': ['will-hear'],
+  value: ['which-value'],
+  clock: ['what-is-read'],
+  minority: ['whose-word', 'is-struck', 'is-lost'],
+  liar: ['who-lies'],
+  silent: ['is-next-decided'],
+  conspiracy: ['same-for-all'],
+} as const satisfies { readonly [scenario: string]: readonly PollTopic[] };
+/** Maximum number of polls to remember, so that the run pauses only once for each. */
+const maxSeenPolls = 64;
+
+/**
+ * The poll topics about Byzantine nodes that only this tab knows of. Each is asked once, and its answer ends
+ * the scenario.
+ */
+export const secretPollTopics: ReadonlySet<string> = new Set(['is-next-decided', 'same-for-all']);
+
+/** Returns whether a run is still in progress, whether or not it is displayed. */
+function isRunActive(screen: Screen, run: string | undefined): boolean {
+  return screen.groups.some((group) => group.run === run) || (screen.isRunActive && screen.run === run);
+}
+
+/**
+ * Makes this the active scenario, and pauses the displayed run whenever one of the scenario's polls becomes
+ * applicable.
+ */
+export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof topicsByScenario): void {
+  const { run } = screen;
+  const topics: readonly PollTopic[] = topicsByScenario[scenario];
+  // Dismiss the previous poll's result, which would otherwise stay on screen until the host presses "Done".
+  if (screen.poll.peek()?.phase === 'told') screen.act(() => screen.app.quorate.polls.withdraw());
+  let seen: readonly string[] = [];
+  const end = effect(() => {
+    screen.store.now.value;
+    screen.scenarioName.value;
+    const { paused } = screen.app.status.value;
+    // End the scenario with its run, so that it cannot expose secret Byzantine nodes in the next run.
+    if (!isRunActive(screen, run)) {
+      queueMicrotask(() => {
+        if (screen.scenarioName.peek() === scenario) screen.setScenario(null);
+      });
+      return;
+    }
+    // A poll whose result is still displayed does not block the next one.
+    const isOpen = screen.poll.value !== null && screen.poll.value.phase !== 'told';
+    if (run !== screen.run || paused || isOpen) return;
+    const found = suggestPolls(untracked(() => pollContextOf(screen))).find(({ topic }) =>
+      topics.includes(topic),
+    );
+    // The playground has no class to poll.
+    if (found === undefined || screen.app.playground !== null) return;
+    // Key these polls by topic alone, because each new command would otherwise trigger them again.
+    const key = secretPollTopics.has(found.topic) ? found.topic : [found.topic, ...found.about].join(' ');
+    if (seen.includes(key)) return;
+    seen = [...seen, key].slice(-maxSeenPolls);
+    untracked(() => screen.act(() => screen.app.quorate.pause(run, 'question')));
+  });
+  screen.setScenario(end, scenario);
+}
+
+/**
+ * Resolves once the condition holds in the displayed run. Never resolves if another scenario starts first.
+ */
+export function waitForCondition(
+  screen: Screen,
+  condition: (context: PollContext) => boolean,
+): Promise<void> {
+  const { run } = screen;
+  return new Promise((resolve) => {
+    const end = effect(() => {
+      screen.store.now.value;
+      if (run === screen.run && condition(untracked(() => pollContextOf(screen)))) resolve();
+    });
+    screen.setScenario(end);
+  });
+}

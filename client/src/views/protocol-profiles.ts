@@ -1,0 +1,274 @@
+import type { MessageInfo, Observation } from '@quorate/shared/core';
+import { runnableProtocols } from '@quorate/shared/manifest';
+
+/**
+ * The shape with which a kind of message is drawn. In Raft, for example, shapes distinguish log entries, vote
+ * requests and snapshots.
+ */
+export type MessageShape =
+  | 'entries'
+  | 'ask'
+  | 'snapshot'
+  | 'request'
+  | 'proposal'
+  | 'square'
+  | 'circle'
+  | 'flag'
+  | 'triangle';
+
+/**
+ * The display settings for one protocol. `terminology` is the key of the protocol's terms in the UI strings.
+ */
+export type ProtocolProfile = {
+  readonly terminology: 'raft' | 'multi-paxos' | 'zab' | 'pbft' | 'paxos';
+  /**
+   * How results are displayed: as log entries, as PBFT sequence numbers with their votes, or as Paxos ballots
+   * for one value.
+   */
+  readonly recordKind: 'log' | 'slots' | 'ballots';
+  /** Returns a node's numeric columns in the cluster table, which appear between its role and its state. */
+  readonly tableColumnsOf: (of: Observation) => readonly number[];
+  /** The name of the timer drawn as an arc around each node, or null for whichever timer expires next. */
+  readonly arcTimer: string | null;
+  /**
+   * The message kinds that begin a protocol phase, and whether the phase belongs to a sequence number or an
+   * epoch. The space-time diagram labels these phases.
+   */
+  readonly phases: { readonly [kind: string]: 'sequence' | 'epoch' };
+  /** Whether an epoch begins with an election whose start time can be predicted from the timers. */
+  readonly hasElections: boolean;
+  /** The first epoch that can have a leader. It gets the first colour. */
+  readonly firstEpoch: 0 | 1;
+  /** The shape of each message kind, keyed by its name in the protocol's paper. The default is `entries`. */
+  readonly shapes: { readonly [kind: string]: MessageShape };
+  /** The message kinds that belong to no epoch. */
+  readonly epochlessKinds: ReadonlySet<string>;
+  /**
+   * The message kinds of leader election or of Paxos phase 1. Responses without a payload need not be listed.
+   */
+  readonly electionKinds: ReadonlySet<string>;
+  /** The legend's items, each with the key of its label and a sample message to draw. */
+  readonly legend: readonly { readonly text: string; readonly info: MessageInfo }[];
+};
+
+const example = { epoch: 0, entries: 0, summary: {} };
+
+const raft: ProtocolProfile = {
+  terminology: 'raft',
+  recordKind: 'log',
+  tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [
+    epoch,
+    lastIndex,
+    commitIndex,
+    appliedIndex,
+  ],
+  arcTimer: null,
+  phases: {},
+  hasElections: true,
+  firstEpoch: 1,
+  shapes: {
+    RequestPreVote: 'ask',
+    RequestPreVoteResponse: 'ask',
+    RequestVote: 'ask',
+    RequestVoteResponse: 'ask',
+    InstallSnapshot: 'snapshot',
+    InstallSnapshotResponse: 'snapshot',
+    ClientRequests: 'request',
+    ClientResponses: 'request',
+  },
+  epochlessKinds: new Set(),
+  electionKinds: new Set(['RequestPreVote', 'RequestVote', 'TimeoutNow']),
+  legend: [
+    { text: 'entries', info: { ...example, kind: 'entries', entries: 3 } },
+    { text: 'empty', info: { ...example, kind: 'entries' } },
+    { text: 'ask', info: { ...example, kind: 'RequestVote' } },
+    { text: 'yes', info: { ...example, kind: 'entries', answer: 'yes' } },
+    { text: 'no', info: { ...example, kind: 'entries', answer: 'no' } },
+  ],
+};
+
+const zab: ProtocolProfile = {
+  terminology: 'zab',
+  recordKind: 'log',
+  tableColumnsOf: raft.tableColumnsOf,
+  arcTimer: null,
+  phases: {},
+  hasElections: false,
+  firstEpoch: 1,
+  shapes: {
+    Notification: 'ask',
+    FollowerInfo: 'triangle',
+    LeaderInfo: 'triangle',
+    AckEpoch: 'triangle',
+    Diff: 'flag',
+    Trunc: 'flag',
+    Snap: 'snapshot',
+    NewLeader: 'flag',
+    Propose: 'proposal',
+    Ack: 'square',
+    Commit: 'circle',
+    ClientRequests: 'request',
+    ClientResponses: 'request',
+  },
+  epochlessKinds: new Set(['Notification']),
+  electionKinds: new Set([
+    'Notification',
+    'FollowerInfo',
+    'LeaderInfo',
+    'AckEpoch',
+    'Diff',
+    'Trunc',
+    'Snap',
+    'NewLeader',
+  ]),
+  legend: [
+    { text: 'Propose', info: { ...example, kind: 'Propose', entries: 1 } },
+    { text: 'Ack', info: { ...example, kind: 'Ack', answer: 'yes' } },
+    { text: 'Commit', info: { ...example, kind: 'Commit' } },
+    { text: 'Notification', info: { ...example, kind: 'Notification' } },
+    { text: 'LeaderInfo', info: { ...example, kind: 'LeaderInfo' } },
+    { text: 'Diff', info: { ...example, kind: 'Diff' } },
+    { text: 'Ping', info: { ...example, kind: 'Ping' } },
+  ],
+};
+
+const pbft: ProtocolProfile = {
+  terminology: 'pbft',
+  recordKind: 'slots',
+  tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
+  arcTimer: 'view',
+  phases: {
+    PrePrepare: 'sequence',
+    Prepare: 'sequence',
+    Commit: 'sequence',
+    ViewChange: 'epoch',
+    NewView: 'epoch',
+  },
+  hasElections: false,
+  firstEpoch: 0,
+  shapes: {
+    Request: 'request',
+    Read: 'request',
+    Reply: 'request',
+    ReadReply: 'request',
+    PrePrepare: 'proposal',
+    Batch: 'proposal',
+    Prepare: 'square',
+    Commit: 'circle',
+    Checkpoint: 'flag',
+    ViewChange: 'ask',
+    NewView: 'triangle',
+    State: 'snapshot',
+  },
+  epochlessKinds: new Set(['Request', 'Read', 'Checkpoint', 'Batch', 'Fetch', 'State']),
+  electionKinds: new Set(['ViewChange', 'NewView']),
+  legend: [
+    { text: 'PrePrepare', info: { ...example, kind: 'PrePrepare', entries: 1 } },
+    { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
+    { text: 'Commit', info: { ...example, kind: 'Commit' } },
+    { text: 'ViewChange', info: { ...example, kind: 'ViewChange' } },
+    { text: 'NewView', info: { ...example, kind: 'NewView' } },
+    { text: 'Checkpoint', info: { ...example, kind: 'Checkpoint' } },
+    { text: 'Request', info: { ...example, kind: 'Request' } },
+    { text: 'Reply', info: { ...example, kind: 'Reply', answer: 'yes' } },
+    { text: 'Status', info: { ...example, kind: 'Status' } },
+  ],
+};
+
+const paxos: ProtocolProfile = {
+  terminology: 'paxos',
+  recordKind: 'ballots',
+  tableColumnsOf: ({ epoch, detail }) => [
+    epoch,
+    Number(detail['promised'] ?? 0),
+    Number(detail['accepted'] ?? 0),
+  ],
+  arcTimer: 'ballot',
+  phases: { Prepare: 'epoch', Accept: 'epoch' },
+  hasElections: false,
+  firstEpoch: 1,
+  shapes: {
+    Prepare: 'ask',
+    Promise: 'ask',
+    Refused: 'ask',
+    Accept: 'proposal',
+    Accepted: 'circle',
+    Chosen: 'flag',
+    Ask: 'request',
+    Propose: 'request',
+  },
+  epochlessKinds: new Set(['Ask', 'Propose']),
+  electionKinds: new Set(['Prepare', 'Promise']),
+  legend: [
+    { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
+    { text: 'Promise', info: { ...example, kind: 'Promise', answer: 'yes' } },
+    { text: 'Refused', info: { ...example, kind: 'Refused', answer: 'no' } },
+    { text: 'Accept', info: { ...example, kind: 'Accept', entries: 1 } },
+    { text: 'Accepted', info: { ...example, kind: 'Accepted', entries: 1 } },
+    { text: 'Chosen', info: { ...example, kind: 'Chosen', entries: 1 } },
+    { text: 'Ask', info: { ...example, kind: 'Ask' } },
+  ],
+};
+
+const multiPaxos: ProtocolProfile = {
+  terminology: 'multi-paxos',
+  recordKind: 'log',
+  tableColumnsOf: raft.tableColumnsOf,
+  arcTimer: null,
+  phases: {},
+  hasElections: true,
+  firstEpoch: 1,
+  shapes: {
+    Prepare: 'ask',
+    Promise: 'ask',
+    Refused: 'ask',
+    Accept: 'proposal',
+    Accepted: 'circle',
+    Fetch: 'request',
+    Learn: 'flag',
+    Snapshot: 'snapshot',
+    ClientRequests: 'request',
+    ClientResponses: 'request',
+  },
+  epochlessKinds: new Set(['Fetch', 'Learn']),
+  electionKinds: new Set(['Prepare', 'Promise']),
+  legend: [
+    { text: 'Prepare', info: { ...example, kind: 'Prepare' } },
+    { text: 'Promise', info: { ...example, kind: 'Promise', answer: 'yes' } },
+    { text: 'Accept', info: { ...example, kind: 'Accept', entries: 1 } },
+    { text: 'Accepted', info: { ...example, kind: 'Accepted', answer: 'yes' } },
+    { text: 'Heartbeat', info: { ...example, kind: 'Heartbeat' } },
+    { text: 'Learn', info: { ...example, kind: 'Learn', entries: 1 } },
+  ],
+};
+
+/** The display profile of each protocol, keyed by protocol name. */
+const profiles: { readonly [protocol: string]: ProtocolProfile } = {
+  raft,
+  'multi-paxos': multiPaxos,
+  zab,
+  pbft,
+  paxos,
+};
+
+/** Returns a protocol's display profile. Falls back to Raft's if the protocol is null or has no profile. */
+export function profileOf(protocol: string | null): ProtocolProfile {
+  return profiles[protocol ?? ''] ?? raft;
+}
+
+export function messageShapeOf(profile: ProtocolProfile, kind: string): MessageShape {
+  return profile.shapes[kind] ?? 'entries';
+}
+
+/** Returns the 1-based colour index of an epoch. Index 0 means no epoch. */
+export function epochColourIndex({ firstEpoch }: ProtocolProfile, epoch: number): number {
+  return epoch + 1 - firstEpoch;
+}
+
+/** Returns the colour index of a message's epoch, or 0 if the message belongs to no epoch. */
+export function messageColourIndex(profile: ProtocolProfile, { kind, epoch }: MessageInfo): number {
+  return profile.epochlessKinds.has(kind) ? 0 : epochColourIndex(profile, epoch);
+}
+
+/** The protocols that the lobby offers. */
+export const offeredProtocols = runnableProtocols();

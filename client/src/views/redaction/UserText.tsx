@@ -1,0 +1,45 @@
+import { runStrings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+import { redact } from './redact.js';
+import { createRedactor } from './redactor.js';
+
+type Props = {
+  readonly text: string;
+  /** A shortened form of the text that fits the available space. */
+  readonly short?: string;
+  /** True if the same text appears earlier on the page, so that keyboard navigation skips this copy. */
+  readonly isRepeat?: boolean;
+};
+
+/**
+ * Displays text that a user wrote. A host or co-host can click it to redact it on every screen, and click
+ * again to restore it.
+ */
+export function UserText({ text, short = text, isRepeat = false }: Props) {
+  const screen = useScreen();
+  const redacted = redact(text);
+  const isHidden = redacted !== text;
+  const shown = isHidden ? redacted : short;
+  // The playground's only user wrote all the text, so there is nothing to moderate.
+  if (!screen.canManageRoom || screen.isProjector || screen.app.playground !== null) return <>{shown}</>;
+  const { hide, show } = runStrings.value.submit;
+  const { quorate, room } = screen.app;
+  const press = async (): Promise<void> => {
+    if (!isHidden) return quorate.hideWord(text);
+    for (const word of room.peek()?.hiddenWords ?? [])
+      if (createRedactor([word])(text) !== text) await quorate.showWord(word);
+  };
+  return (
+    <button
+      type="button"
+      class="written-word clip"
+      title={`${redacted} · ${isHidden ? show : hide}`}
+      tabIndex={isRepeat ? -1 : 0}
+      onClick={() => screen.act(press)}
+      // Keyboard focus can scroll a clipped item into view, so scroll back when the focus leaves.
+      onBlur={({ currentTarget }) => currentTarget.closest('ol, ul')?.scrollTo(0, 0)}
+    >
+      {shown}
+    </button>
+  );
+}

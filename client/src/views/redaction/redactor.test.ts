@@ -1,0 +1,64 @@
+import { maxCommandTextLength, maxPreviewLength } from '@quorate/shared/trace';
+import { truncateText } from '@quorate/shared/wire';
+import { expect, test } from 'vitest';
+import { createRedactor } from './redactor.js';
+
+test.each([
+  ['Ada’s Pizza is decided.', 'Ada’s *** is decided.'],
+  ['put /lunch ｐｉｚｚａ', 'put /lunch ***'],
+  ['pizza가 결정되었습니다', '***가 결정되었습니다'],
+  ['“PIZZA”, again', '“***”, again'],
+  ['piz…', '***'],
+  ['pizzas, p…', 'pizzas, p…'],
+  ['Pause…', 'Pause…'],
+])('with “pizza” hidden, redacts “%s” to “%s”', (text, shown) => {
+  expect(createRedactor(['pizza'])(text)).toBe(shown);
+});
+
+test('gives two hidden words different placeholders and redacts the longer one in full', () => {
+  const redact = createRedactor(['tea', 'green tea']);
+  expect(redact('tea, green tea')).toBe('***, ***²');
+});
+
+test.each([maxPreviewLength, maxCommandTextLength])(
+  'redacts the full text when the hidden word was truncated to %i characters',
+  (most) => {
+    const long = 'what a long story '.repeat(5);
+    const truncated = truncateText(long, most);
+    expect(createRedactor([truncated])(`Ada: ${long}`)).toBe('Ada: ***');
+  },
+);
+
+test('does not treat a word that the user ended with dots as a truncated prefix', () => {
+  for (const word of ['no...', 'no…'])
+    expect(['Nobody leads.', 'no', 'No... '].map(createRedactor([word]))).toEqual([
+      'Nobody leads.',
+      'no',
+      '*** ',
+    ]);
+});
+
+test('ignores invisible characters in both the hidden word and the displayed text', () => {
+  expect(createRedactor(['a\n\nthe'])('put /lunch a\n\nthe')).toBe('put /lunch ***');
+  expect(createRedactor(['a\n\nthe'])('Nobody leads the class')).toBe('Nobody leads the class');
+  expect(createRedactor(['pizza'])('Ada’s piz\u2069z\u200Ba')).toBe('Ada’s ***');
+  expect(createRedactor(['piz\u2069za'])('Ada’s pizza')).toBe('Ada’s ***');
+});
+
+test('redacts a numeric value both as `count = 18` and in its put command', () => {
+  const redact = createRedactor(['count = 18']);
+  expect(['count = 18', 'put /class/count 18', '18 are here'].map(redact)).toEqual([
+    '***',
+    'put /class/***',
+    '18 are here',
+  ]);
+});
+
+test.each(['.*x', '(x', '[a-', '\\w', 'a|b', 'x…', '😀', 'a'.repeat(64), '({x'.repeat(21)])(
+  'matches the hidden word “%s” literally instead of as a regular expression',
+  (word) => {
+    const redact = createRedactor([word]);
+    expect(redact('Nobody leads')).toBe('Nobody leads');
+    expect(redact(`put /lunch ${word}`)).toBe('put /lunch ***');
+  },
+);

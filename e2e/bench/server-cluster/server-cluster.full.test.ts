@@ -1,0 +1,259 @@
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import process from 'node:process';
+import { promisify } from 'node:util';
+import { afterEach, beforeAll, beforeEach, expect, it, onTestFinished } from 'vitest';
+import { repositoryRoot } from '../../support/root.js';
+import {
+  createServerProcess,
+  httpStatusOf,
+  type ManagedProcess,
+  startDeployment,
+  type TestDeployment,
+  waitUntil,
+} from './deployment.js';
+import { createRingCheck, hasConsistentMembers, SimulatedTab, type TabKeyPair } from './tab.js';
+
+let site: TestDeployment;
+let one: ManagedProcess;
+let two: ManagedProcess;
+
+beforeAll(async () => {
+  const tsc = path.join(repositoryRoot, 'node_modules/typescript/bin/tsc');
+  await promisify(execFile)(process.execPath, [tsc, '-b', path.join(repositoryRoot, 'signaling-server')]);
+}, 300_000);
+beforeEach(async () => {
+  site = await startDeployment('--log-level', 'debug');
+  [one, two] = site.servers;
+}, 120_000);
+afterEach(() => site.stop());
+
+function tabAt(
+  { url }: ManagedProcess,
+  transport?: 'websocket' | 'polling',
+  keys?: TabKeyPair,
+): SimulatedTab {
+  const tab = new SimulatedTab(url, transport, keys);
+  onTestFinished(() => void tab.socket.disconnect());
+  return tab;
+}
+
+/** Opens a room with the first tab and joins the others one at a time. Returns the room code. */
+async function fillRoom(first: SimulatedTab, ...others: SimulatedTab[]): Promise<string> {
+  const code = await first.open();
+  for (const tab of others) expect(await tab.join(code)).toBe('ok');
+  await expectRoomWorks([first, ...others]);
+  return code;
+}
+
+async function expectRoomWorks(room: readonly SimulatedTab[]): Promise<void> {
+  await waitUntil('the member lists are consistent', () => hasConsistentMembers(room));
+  await waitUntil('packets circulate', createRingCheck(room));
+  expect(room.filter(({ packets, isReplaced }) => packets.outOfOrder > 0 || isReplaced)).toHaveLength(0);
+}
+
+/**
+ * Opens a room with eight tabs through the load balancer, half of them by long polling, spread over both
+ * servers.
+ */
+async function openRoomViaBalancer(): Promise<{ room: SimulatedTab[]; code: string }> {
+  const first = tabAt(site.balancer);
+  const others = Array.from({ length: 7 }, (_, i) => tabAt(site.balancer, i < 4 ? 'polling' : 'websocket'));
+  const code = await fillRoom(first, ...others);
+  for (const server of site.servers) expect(await server.metric('quorate_members')).toBeGreaterThan(0);
+  return { room: [first, ...others], code };
+}
+
+async function admit(room: SimulatedTab[], code: string, at: ManagedProcess): Promise<void> {
+  const newcomer = tabAt(at);
+  expect(await newcomer.join(code)).toBe('ok');
+  room.push(newcomer);
+  await expectRoomWorks(room);
+}
+
+const waitForServerCount = (server: ManagedProcess, count: number) =>
+  waitUntil(
+    `the server sees ${count} servers`,
+    async () => (await server.metric('quorate_servers')) === count,
+  );
+
+it('tabs on two servers share one room, with signals, in-order packets and leave events', async () => {
+  const [ann, ben] = [tabAt(one), tabAt(two)];
+  await fillRoom(ann, ben);
+  const signals: unknown[] = [];
+  ben.socket.on('signal', (signal) => signals.push(signal));
+  const data = JSON.parse('{"sdp":"v=0 \\ud800","__proto__":{"a":1}}');
+  await ann.socket.emitWithAck('signal', { to: ben.nodeId, generation: 3, data });
+  await waitUntil('the signal has arrived', () => signals.length > 0);
+  expect(JSON.stringify(signals)).toBe(JSON.stringify([{ from: ann.nodeId, generation: 3, data }]));
+  const { got } = ben.packets;
+  for (let i = 0; i < 1000; i++) ann.send(ben, i % 100 === 0 ? 17 * 1024 : 100);
+  await ann.socket.emitWithAck('leave', {});
+  await waitUntil('ann has left', () => ben.members.size === 1);
+  expect(ben.packets).toEqual({ got: got + 1000, outOfOrder: 0 });
+  expect(await site.redisCommand('dbsize')).toBe('0');
+});
+
+it('a new room code works on the other server immediately, and a wrong code is rejected', async () => {
+  for (let i = 0; i < 20; i++) {
+    const guest = tabAt(two);
+    expect(await guest.join('wrong-guess-11')).toBe('unknown-room');
+    expect(await guest.join(await tabAt(one).open())).toBe('ok');
+  }
+});
+
+it('a membership can be taken over on the other server only with proof of identity', async () => {
+  const [ann, ben] = [tabAt(one), tabAt(two)];
+  const code = await fillRoom(ann, ben);
+  const answer = await tabAt(two).socket.emitWithAck('join', { code, name: 'eve', nodeId: ann.nodeId });
+  expect(answer).toMatchObject({ error: { code: 'not-your-seat' } });
+  const again = tabAt(two, 'websocket', ann.keys);
+  expect(await again.join(code)).toBe('ok');
+  await waitUntil('the older connection is replaced', () => ann.isReplaced && !ann.socket.connected);
+  await waitUntil('the member lists are consistent', () => hasConsistentMembers([again, ben]));
+  expect(await one.metric('quorate_members')).toBe(0);
+});
+
+it('long polling sticks to its server even when that is not ready, and the load balancer exposes no metrics or cookies', async () => {
+  const { room } = await openRoomViaBalancer();
+  expect(await httpStatusOf(`${site.balancer.url}/metrics`)).toBe(403);
+  const handshake = await fetch(`${site.balancer.url}/socket.io/?EIO=4&transport=polling`);
+  expect(handshake.headers.get('set-cookie')).toBeNull();
+  await site.redis.stop();
+  await waitUntil('the balancer has no ready server', () =>
+    site.balancer.output.includes("'ready' has no server"),
+  );
+  for (const { socket } of room) expect(await socket.emitWithAck('ping', {})).toEqual({ ok: true });
+  expect(room.map(({ connections }) => connections)).toEqual(room.map(() => 1));
+});
+
+it('when a server is killed, its tabs move, departed members are removed, and it learns the room again after a restart', async () => {
+  const { room, code } = await openRoomViaBalancer();
+  const gone = tabAt(one);
+  await gone.join(code);
+  await waitUntil('all tabs know the new member', () => hasConsistentMembers([...room, gone]));
+  await one.stop();
+  gone.socket.disconnect();
+  await expectRoomWorks(room);
+  await admit(room, code, site.balancer);
+  await one.start();
+  await admit(room, code, one);
+});
+
+it('stale memberships on a server that resumes after a freeze do not replace current ones', async () => {
+  const { room, code } = await openRoomViaBalancer();
+  one.signal('SIGSTOP');
+  await waitUntil('all tabs have moved', async () => (await two.metric('quorate_members')) === room.length);
+  one.signal('SIGCONT');
+  await waitForServerCount(two, 2);
+  await admit(room, code, one);
+});
+
+it('a rolling upgrade drains and restarts each server in turn, and the logs contain no personal data or secrets', async () => {
+  const { room, code } = await openRoomViaBalancer();
+  for (const server of site.servers) {
+    const stopped = server.stop('SIGTERM');
+    await waitUntil(
+      'the server is not ready',
+      async () => (await httpStatusOf(`${server.url}/readyz`)) !== 200,
+    );
+    await admit(room, code, site.balancer);
+    expect(await stopped).toBe(0);
+    await admit(room, code, site.balancer);
+    await server.start();
+  }
+  const logs = site.servers.flatMap(({ output }) =>
+    output.split('\n').filter((line) => line.startsWith('{')),
+  );
+  expect(logs.map((line) => JSON.parse(line).msg)).toContain('member joined');
+  for (const secret of ['Annabelle', code, '127.0.0.1', 'not-for-any-log'])
+    expect(logs.join()).not.toContain(secret);
+});
+
+it.each(['is killed and restarts empty', 'freezes'])(
+  'when Redis %s, rooms keep working and accept new tabs, and the servers converge afterwards',
+  async (how) => {
+    const [ann, ben, eve, leaver] = [tabAt(one), tabAt(two), tabAt(one), tabAt(two)];
+    const code = await fillRoom(ann, ben, eve, leaver);
+    if (how === 'freezes') site.redis.signal('SIGSTOP');
+    else await site.redis.stop();
+    await waitUntil('the server is not ready', async () => (await httpStatusOf(`${one.url}/readyz`)) === 503);
+    expect(await httpStatusOf(`${one.url}/healthz`)).toBe(200);
+    await waitUntil('the balancer has no ready server', () =>
+      site.balancer.output.includes("'ready' has no server"),
+    );
+    leaver.socket.disconnect();
+    const half = [ann, eve];
+    await admit(half, code, site.balancer);
+    const teacher = tabAt(two);
+    const newCode = await teacher.open();
+    // Without Redis the server cannot know whether the room exists, so it does not return unknown-room.
+    expect(await tabAt(one).join(newCode)).toBe('internal');
+
+    if (how === 'freezes') site.redis.signal('SIGCONT');
+    else await site.redis.start();
+    await expectRoomWorks([...half, ben]);
+    await admit([teacher], newCode, one);
+    expect([ann, ben, eve].map(({ connections }) => connections)).toEqual([1, 1, 1]);
+    expect(one.output).toMatch(/Redis connection failed[\s\S]*Redis connection restored/);
+    expect(one.output).not.toContain(`:${site.redis.port}`);
+  },
+);
+
+it('repeated Redis disconnections under load may lose packets but never duplicate or reorder them', async () => {
+  const [ann, ben] = [tabAt(one), tabAt(two)];
+  const room = [ann, ben];
+  const code = await fillRoom(ann, ben);
+  const load = setInterval(() => ann.send(ben), 1);
+  onTestFinished(() => clearInterval(load));
+  for (const type of ['normal', 'pubsub', 'normal', 'pubsub']) {
+    await site.redisCommand('client', 'kill', 'type', type);
+    await admit(room, code, two);
+  }
+});
+
+it('a server that cannot use Redis fails to start and prints the reason without the password', async () => {
+  for (const [url, hint] of [
+    [`redis://:wrong-secret@127.0.0.1:${site.redis.port}`, 'WRONGPASS'],
+    [`redis://127.0.0.1:${site.redis.port}`, 'NOAUTH'],
+    ['redis://:wrong-secret@127.0.0.1:1', 'ECONNREFUSED'],
+    ['wrong-secret@localhost', 'looks like redis://'],
+  ] as const) {
+    const server = await createServerProcess(url);
+    await expect(server.start()).rejects.toThrow(hint);
+    expect(server.output.trim().split('\n')).toHaveLength(1);
+    expect(server.output).not.toContain('wrong-secret');
+  }
+});
+
+it('a thousand tabs behind one address can join despite typos, a server restart and a client that guesses codes', async () => {
+  await two.stop();
+  const slowed = () => one.metric('quorate_attempts_slowed_total');
+  const lesson = async () => {
+    const room = [tabAt(one)];
+    const code = (await room[0]?.open()) ?? '';
+    for (let i = 1; i < 25; i++) {
+      const student = tabAt(one);
+      if (i % 2 === 0) expect(await student.join('wrong-guess-11')).toBe('unknown-room');
+      expect(await student.join(code)).toBe('ok');
+      room.push(student);
+    }
+    return { room, code };
+  };
+  const lessons = await Promise.all(Array.from({ length: 40 }, lesson));
+  expect(await slowed()).toBe(0);
+  await one.stop();
+  await one.start();
+  await waitUntil('all tabs have rejoined', async () => (await one.metric('quorate_members')) === 1000);
+  await waitUntil('all member lists are consistent', () =>
+    lessons.every(({ room }) => hasConsistentMembers(room)),
+  );
+  expect([await slowed(), await one.metric('quorate_refusals_total{reason="rate-limited"}')]).toEqual([0, 0]);
+
+  while ((await slowed()) === 0) {
+    const guesser = tabAt(one);
+    for (let i = 0; i < 20 && (await slowed()) === 0; i++) await guesser.join('wrong-guess-12');
+  }
+  await Promise.all(lessons.map(({ room, code }) => admit(room, code, one)));
+  await fillRoom(tabAt(one), tabAt(one));
+});

@@ -1,0 +1,388 @@
+import { type BrowserContext, expect } from '@playwright/test';
+import { type ByzantineStrategy, byzantineStrategies } from '../shared/src/faults/strategies.js';
+import { broadcast, deliveredMessages } from './support/broadcasts.js';
+import { openNodeInspector, openPanel } from './support/cluster-view.js';
+import { closeConnectionBetween, dtlsFingerprints, recordConnections } from './support/connections.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import {
+  hostTab,
+  nth,
+  openRoom,
+  openTab,
+  type Tab,
+  tabsExcept,
+  waitForAgreement,
+  waitForJoin,
+} from './support/tabs.js';
+
+/**
+ * The view timeout is longer than a request takes on a busy machine, so that a Byzantine primary is not
+ * replaced by accident.
+ */
+const options = { checkpointInterval: 4, window: 16, viewTimeoutMs: 4_000, statusMs: 300 };
+
+let context: BrowserContext;
+let tabs: Tab[];
+let voters: string[];
+
+async function open(given: BrowserContext, url: string, names: readonly string[]): Promise<void> {
+  context = given;
+  tabs = await openRoom(context, url, names);
+  voters = await Promise.all(tabs.map((tab) => tab.id()));
+}
+
+test.afterEach(() => context.close());
+
+/** Starts PBFT with all tabs as correct nodes. The first voter is the primary of view 0. */
+async function start(order: readonly string[]): Promise<void> {
+  const given = { protocol: 'pbft', voters: order, options };
+  await hostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
+}
+
+const stop = (): Promise<unknown> => hostTab(tabs).page.evaluate(() => window.quorate.stop());
+
+type Role = 'primary' | 'backup';
+
+/**
+ * Restarts the run until `node` has the given role after a first command. On a busy machine, views may change
+ * before any fault is injected.
+ */
+async function startAs(role: Role, node: string): Promise<void> {
+  const others = voters.filter((id) => id !== node);
+  const [first = '', ...rest] = others;
+  await expect(async () => {
+    if ((await hostTab(tabs).status()).running) await stop();
+    await start(role === 'primary' ? [node, ...others] : [first, node, ...rest]);
+    await commit(tabs, 'before');
+    expect((await tabOf(node).status()).role).toBe(role);
+  }).toPass();
+}
+
+/** Makes these nodes secretly Byzantine, through the host's API. */
+const makeByzantine = (
+  ...byzantineNodes: { readonly node: string; readonly strategy: ByzantineStrategy }[]
+) =>
+  hostTab(tabs).page.evaluate(
+    (given) =>
+      window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
+    byzantineNodes,
+  );
+
+const tabOf = (id: string): Tab => nth(tabs, voters.indexOf(id));
+
+/** Counts the distinct store states among these tabs. */
+async function countDistinctStates(among: readonly Tab[]): Promise<number> {
+  const statuses = await Promise.all(among.map((tab) => tab.status()));
+  return new Set(statuses.map(({ appliedIndex, digest }) => `${appliedIndex} ${digest}`)).size;
+}
+
+/**
+ * Commits a command from each of these tabs and waits until their stores agree. An equivocating primary can
+ * leave one replica behind until the next checkpoint, so more commands are submitted while waiting.
+ */
+async function commit(among: readonly Tab[], value: string): Promise<void> {
+  const put = async (tab: Tab): Promise<void> => {
+    expect(await tab.submit({ op: 'put', path: '/a', value }), value).toMatchObject({ ok: true });
+  };
+  for (const tab of among) await put(tab);
+  await expect(async () => {
+    if ((await countDistinctStates(among)) > 1) await put(nth(among, 0));
+    await expect.poll(() => countDistinctStates(among), { timeout: 1_500 }).toBe(1);
+  }).toPass({ timeout: 30_000 });
+}
+
+/**
+ * Submits commands until each of these tabs has verified conflicting signed messages from the Byzantine node.
+ */
+async function waitForProof(among: readonly Tab[], byzantineNode: string): Promise<void> {
+  const proved = (tab: Tab): Promise<readonly string[]> =>
+    tab.page.evaluate(() => window.quorate.safety()?.excluded ?? []);
+  await expect(async () => {
+    const known = await Promise.all(among.map(proved));
+    if (known.some((byzantineNodes) => !byzantineNodes.includes(byzantineNode)))
+      await commit(among, 'until it comes out');
+    for (const tab of among) expect(await proved(tab)).toEqual([byzantineNode]);
+  }).toPass();
+}
+
+/** Returns the Byzantine nodes that a tab's API reports. */
+const byzantineNodesKnownTo = async (tab: Tab): Promise<unknown> =>
+  (await tab.room()).byzantineNodes.map(({ node, strategy, revealed }) => [node, strategy, revealed]);
+
+test('with an equivocating primary, correct nodes agree and obtain evidence, and the strategy stays secret until revealed @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  const [, jun = ''] = voters;
+  await startAs('primary', jun);
+  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: jun, strategy: 'replay' });
+  await commit(tabsExcept(tabs, tabOf(jun)), 'under two lies');
+  await waitForProof(tabsExcept(tabs, tabOf(jun)), jun);
+  const secret = [
+    [jun, 'equivocating', false],
+    [jun, 'replay', false],
+  ];
+  expect(await Promise.all(tabs.map(byzantineNodesKnownTo))).toEqual([secret, secret, [], []]);
+  const visibleData = await nth(tabs, 2).page.evaluate(() =>
+    JSON.stringify([window.quorate.trace(), window.quorate.room(), document.body.innerText]),
+  );
+  expect(visibleData).not.toContain('equivocating');
+  for (const tab of tabs) {
+    await expect(tab.page.locator('.ring .disc')).not.toHaveCount(0);
+    await expect(tab.page.locator('.lying, .lie-ring')).toHaveCount(0);
+    expect(await tab.page.locator('body').innerText()).not.toContain('Two stories');
+  }
+
+  // The Byzantine tab and the host both remember the secret across a reload.
+  await tabOf(jun).page.reload();
+  await hostTab(tabs).page.reload();
+  for (const tab of [tabOf(jun), hostTab(tabs)]) {
+    await waitForJoin(tab.page);
+    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual(secret);
+  }
+
+  await hostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node, 'replay'), jun);
+  for (const tab of [tabOf(jun), hostTab(tabs)])
+    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', false]]);
+  await hostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), jun);
+  for (const tab of tabs)
+    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'equivocating', true]]);
+  for (const tab of tabs) await expect(tab.page.locator('.ring .disc.lying')).toHaveCount(1);
+  await hostTab(tabs).page.evaluate((node) => window.quorate.byzantine.remove(node), jun);
+  for (const tab of tabs) {
+    await expect
+      .poll(async () => (await tab.room()).byzantineNodes)
+      .toMatchObject([{ node: jun, ended: true }]);
+    await expect(tab.page.locator('.ring .disc.lying')).toHaveCount(0);
+  }
+  await commit(tabs, 'the truth');
+
+  // The host has selected no protocol since the reload, so the lobby preselects the one that ran last.
+  await hostTab(tabs).page.evaluate(() => window.quorate.stop());
+  await hostTab(tabs).page.getByRole('button', { name: 'Room', exact: true }).click();
+  await expect(hostTab(tabs).page.getByRole('button', { name: /^PBFT/, pressed: true })).toBeVisible();
+});
+
+test('reliable broadcast: an equivocating sender causes two payloads for one message ID, and every tab reports the violation @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  // A slow node must not be suspected, or others would relay their version before every node has received its
+  // own.
+  const detectorOptions = { detector: { acceptablePauseMs: 3_000 } };
+  await hostTab(tabs).page.evaluate(
+    (options) => window.quorate.start({ protocol: 'reliable', options }),
+    detectorOptions,
+  );
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
+  const [, jun = ''] = voters;
+  await makeByzantine({ node: jun, strategy: 'equivocating' });
+  await broadcast(tabOf(jun), 'meet at 5');
+  for (const tab of tabs) await expect.poll(() => deliveredMessages(tab)).toHaveLength(1);
+  const correct = await Promise.all(tabsExcept(tabs, tabOf(jun)).map(deliveredMessages));
+  expect(new Set(correct.flat())).toEqual(new Set(['meet at 4', 'meet at 5']));
+  for (const { page } of tabs) {
+    await page.waitForFunction(() =>
+      window.quorate
+        .safety()
+        ?.rules.some(({ rule, verdict }) => rule === 'integrity' && verdict === 'broken'),
+    );
+    await page.waitForFunction(
+      (byzantineNode) =>
+        window.quorate.evidence().some(({ kind, sender }) => kind === 'unsigned' && sender === byzantineNode),
+      jun,
+    );
+  }
+  const { page } = hostTab(tabs);
+  await openPanel(page, 'Safety');
+  await expect(page.getByRole('region', { name: 'Safety' })).toContainText('Integrity is broken');
+  await page.getByRole('region', { name: 'Evidence' }).getByRole('button', { name: 'Show who' }).click();
+  await expect(page.getByRole('dialog')).toContainText('the content of its broadcast 1');
+});
+
+test('a student can make their own node Byzantine while permitted, but no other node @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  await start(voters);
+  const [ada = '', jun = '', minji = ''] = voters;
+  const set = (node: string, strategy: string): string =>
+    `quorate.faults.set([{ kind: 'byzantine', node: '${node}', strategy: '${strategy}' }])`;
+  const student = tabOf(jun);
+  expect(await student.errorCodeOf(set(minji, 'silent'))).toBe('not-host');
+  expect(await student.errorCodeOf(set(jun, 'boasting'))).toBe('bad-fault');
+  expect(await student.errorCodeOf(set(jun, 'silent'))).toBe('ok');
+  expect(await Promise.all(tabs.map(byzantineNodesKnownTo))).toEqual([[], [[jun, 'silent', false]], [], []]);
+  expect(await student.errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
+  await expect.poll(() => byzantineNodesKnownTo(tabOf(minji))).toEqual([[jun, 'silent', true]]);
+  expect(await student.errorCodeOf(`quorate.lies.remove('${jun}')`)).toBe('ok');
+  expect(await hostTab(tabs).errorCodeOf(set('nobody', 'silent'))).toBe('unknown-node');
+  await tabOf(minji).close();
+  await expect.poll(async () => (await hostTab(tabs).tabInfo(minji))?.presence).toBe('crashed');
+  expect(await hostTab(tabs).errorCodeOf(set(minji, 'silent'))).toBe('unreachable');
+  expect(await hostTab(tabs).errorCodeOf(`quorate.permit('nothing')`)).toBe('ok');
+  await expect.poll(async () => (await student.room()).studentPermissions).toBe('nothing');
+  expect(await student.errorCodeOf(set(jun, 'silent'))).toBe('not-allowed');
+  expect(ada).not.toBe(jun);
+});
+
+test('a student selects Byzantine strategies, reveals them, stops them and can select again @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  await start(voters);
+  const { page } = nth(tabs, 1);
+  await page.getByRole('button', { name: 'My node' }).click();
+  await page.getByRole('button', { name: 'Lie…' }).click();
+  const way = page.getByRole('checkbox', { name: /^Two stories/ });
+  await way.check();
+  await page.getByRole('checkbox', { name: /^Silent/ }).check();
+  await expect(page.getByText('It lies now: Two stories, Silent. That is a secret.')).toBeVisible();
+  await page.getByRole('button', { name: 'Reveal' }).click();
+  await expect(page.getByText('Everybody sees it.')).toBeVisible();
+  await page.getByRole('button', { name: 'Tell the truth' }).click();
+  const disc = hostTab(tabs).page.getByRole('button', {
+    name: /^jun, lied before · .*lied: Two stories, Silent/,
+  });
+  await expect(disc).toBeVisible();
+  await expect(way).not.toBeChecked();
+  await way.check();
+  await expect(page.getByText('It lies now: Two stories. That is a secret.')).toBeVisible();
+  await expect(disc).toBeVisible();
+});
+
+test('isolating the primary from the UI leaves a secret Byzantine node active, so it can still be revealed @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  await start(voters);
+  const [, jun = ''] = voters;
+  await makeByzantine({ node: jun, strategy: 'replay' });
+  const { page } = hostTab(tabs);
+  await page.getByRole('button', { name: 'Stage', exact: true }).click();
+  await page.getByText('Try something else').click();
+  await page.getByRole('button', { name: 'Cut the primary off' }).click();
+  await openNodeInspector(page, 'ada');
+  await expect(page.locator('.active-faults li')).toHaveCount(1);
+  expect(await hostTab(tabs).errorCodeOf(`quorate.reveal('${jun}')`)).toBe('ok');
+  for (const tab of tabs)
+    await expect.poll(() => byzantineNodesKnownTo(tab)).toEqual([[jun, 'replay', true]]);
+});
+
+test('a silent Byzantine node stays silent after a restart, and a spectator tab cannot see that it is Byzantine @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+  await start(voters);
+  const [, jun = ''] = voters;
+  const byzantineNode = tabOf(jun);
+  await makeByzantine({ node: jun, strategy: 'silent' });
+  const watcher = await openTab(context, `${server.url}/?room=${await hostTab(tabs).code()}&watch=1`);
+  await watcher.page.waitForFunction(() => window.quorate.status().running);
+  const { traceCursor } = await byzantineNode.status();
+  expect(await hostTab(tabs).errorCodeOf(`quorate.crash('${jun}')`)).toBe('ok');
+  await expect.poll(async () => (await byzantineNode.status()).running).toBe(false);
+  expect(await hostTab(tabs).errorCodeOf(`quorate.restart('${jun}')`)).toBe('ok');
+  await expect.poll(async () => (await byzantineNode.status()).running).toBe(true);
+  await commit(tabsExcept(tabs, byzantineNode), 'without it');
+  /** Counts the events of this type at the Byzantine node's server since it crashed. */
+  const count = (type: 'delivered' | 'sent'): Promise<number> =>
+    byzantineNode.page.evaluate(
+      ([wanted, node, since]) =>
+        window.quorate
+          .trace(since)
+          .filter((event) => event.type === wanted && event.node === node && event.instance === 'server')
+          .length,
+      [type, jun, traceCursor] as const,
+    );
+  await expect.poll(() => count('delivered')).toBeGreaterThan(10);
+  expect(await count('sent')).toBe(0);
+  expect(await byzantineNodesKnownTo(watcher)).toEqual([]);
+  await expect(watcher.page.locator('.lying, .lie-ring, .lies')).toHaveCount(0);
+  expect(await hostTab(tabs).errorCodeOf(`quorate.calm()`)).toBe('ok');
+  await expect.poll(() => count('sent')).toBeGreaterThan(0);
+  await commit(tabs, 'with it');
+});
+
+/** Returns whether the strategy signs conflicting messages. The other strategies leave no evidence. */
+const isProvable = (strategy: ByzantineStrategy): boolean =>
+  ['equivocating', 'corrupt-digest', 'targeted', 'random'].includes(strategy);
+
+for (const role of ['primary', 'backup'] as const) {
+  test(`correct nodes agree under every strategy of a Byzantine ${role} @full`, async ({
+    browser,
+    server,
+  }) => {
+    test.setTimeout(420_000);
+    await open(await browser.newContext(reducedMotionOptions), server.url, ['ada', 'jun', 'minji', 'sora']);
+    const [, byzantineNode = ''] = voters;
+    const correct = tabsExcept(tabs, tabOf(byzantineNode));
+    for (const strategy of byzantineStrategies) {
+      await test.step(strategy, async () => {
+        await startAs(role, byzantineNode);
+        await makeByzantine({ node: byzantineNode, strategy });
+        for (let i = 0; i < 4; i += 1) await commit(correct, `${strategy} ${i}`);
+        if (isProvable(strategy)) await waitForProof(correct, byzantineNode);
+        // A lone colluder follows the protocol, so no node can have evidence against it.
+        if (strategy === 'colluding')
+          for (const tab of correct)
+            expect(await tab.page.evaluate(() => window.quorate.evidence())).toEqual([]);
+        await stop();
+      });
+    }
+  });
+}
+
+const seven = ['ada', 'jun', 'minji', 'sora', 'theo', 'uma', 'vera'];
+
+test('with the primary closed and another node Byzantine, the cluster commits and the reopened replica catches up @full', async ({
+  browser,
+  server,
+}) => {
+  await open(await browser.newContext(reducedMotionOptions), server.url, seven);
+  const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
+  await startAs('primary', jun);
+  await makeByzantine({ node: minji, strategy: 'lie-in-view-change' });
+  const url = tabOf(jun).page.url();
+  await tabOf(jun).close();
+  const correct = [ada, sora, theo, uma, vera].map(tabOf);
+  await commit(correct, 'in the next view');
+  expect((await hostTab(tabs).status()).epoch).toBeGreaterThan(0);
+  tabs[voters.indexOf(jun)] = await openTab(context, url);
+  await waitForAgreement([...correct, tabOf(jun)]);
+});
+
+/** Returns whether the two tabs share a connection whose fingerprint is not in `before`. */
+async function isRelinked(one: Tab, other: Tab, before: readonly string[]): Promise<boolean> {
+  const atOther = await dtlsFingerprints(other.page, 'other');
+  return (await dtlsFingerprints(one.page, 'own')).some(
+    (own) => !before.includes(own) && atOther.includes(own),
+  );
+}
+
+test('five correct nodes out of seven keep agreeing with two Byzantine nodes while a link is lost and restored @full', async ({
+  browser,
+  server,
+}) => {
+  const recorded = await browser.newContext(reducedMotionOptions);
+  await recordConnections(recorded);
+  await open(recorded, server.url, seven);
+  const [ada = '', jun = '', minji = '', sora = '', theo = '', uma = '', vera = ''] = voters;
+  await startAs('primary', jun);
+  await makeByzantine({ node: jun, strategy: 'equivocating' }, { node: minji, strategy: 'lie-to-clients' });
+  const correct = [ada, sora, theo, uma, vera].map(tabOf);
+  await waitForProof(correct, jun);
+  const [one, other] = [tabOf(theo), tabOf(uma)];
+  const before = await dtlsFingerprints(one.page, 'own');
+  await closeConnectionBetween(one.page, other.page);
+  for (let i = 0; i < 3; i += 1) await commit(correct, `a link is lost ${i}`);
+  await expect.poll(() => isRelinked(one, other, before)).toBe(true);
+  await commit(correct, 'it is there again');
+});

@@ -1,0 +1,104 @@
+import { expect, test } from '@playwright/test';
+import { useSimulatedRoom } from './support/simulated-room.js';
+
+const open = useSimulatedRoom();
+
+test('the headline names the leader and crashed nodes, and the timeline can go back to each event @full', async ({
+  page,
+}) => {
+  await open(page, 'slow=10&commands=0');
+  const narration = page.getByRole('region', { name: 'The story' });
+  const headline = narration.getByRole('heading');
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
+  await page.getByRole('button', { name: /^Resume/ }).click();
+  await expect(headline).toHaveText(/^(?!Ada).* leads\.$/);
+  const leads = await headline.innerText();
+  await page.keyboard.press('b');
+  await expect(headline).toHaveText(leads);
+  await page.keyboard.press('b');
+  await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
+  // The past is shown without a leader and is read-only. The run is paused in the meantime.
+  await expect(page.locator('.disc.leader')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /^Crash the leader/ })).toHaveAttribute(
+    'aria-disabled',
+    'true',
+  );
+  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
+  await narration.getByRole('button', { name: 'Back to now' }).click();
+  await expect(headline).toHaveText(leads);
+  await expect(page.locator('.disc.leader')).toHaveCount(1);
+  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
+  await narration.getByRole('button', { name: 'Replay slowly' }).click();
+  await expect(headline).toHaveText('Ada has crashed, and nobody leads.');
+  await expect(headline).toHaveText(leads);
+});
+
+test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes', async ({
+  page,
+}) => {
+  await open(page, 'slow=5&commands=0&tabs=9&voters=5');
+  await page.getByText('Try something else').click();
+  await page.getByRole('button', { name: 'Leave the leader in a minority' }).click();
+  const partitions = page.locator('.island');
+  await expect(partitions).toHaveCount(2);
+  await expect(partitions.filter({ hasText: '2 of 5: can’t decide' })).toContainText('+ 1 client');
+  await expect(partitions.filter({ hasText: '3 of 5: can decide' })).toContainText('+ 3 clients');
+  const submitValue = (tab: number, value: string) =>
+    page.evaluate(
+      ([at, word]) => {
+        const { quorate } = window.solo.sim.tab(at);
+        quorate.submit({ op: 'put', path: '/lunch', value: word }).catch(() => undefined);
+      },
+      [tab, value] as const,
+    );
+  // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
+  const resume = page.getByRole('button', { name: /^Resume/ });
+  await submitValue(0, 'pizza');
+  await resume.click();
+  const branches = page.locator('.branches > li');
+  await expect(branches.filter({ hasText: 'pizza' })).toContainText('waits at Ada');
+  await submitValue(4, 'bulgogi');
+  await expect(async () => {
+    if (await resume.isVisible()) await resume.click();
+    await expect(branches.filter({ hasText: 'bulgogi' })).toContainText('decided', { timeout: 1_000 });
+  }).toPass();
+  await expect(branches).toHaveCount(2);
+  await page.getByRole('button', { name: 'Repair all' }).click();
+  await expect(partitions).toHaveCount(0);
+  await expect(branches).toHaveCount(0);
+});
+
+test('one button causes a split vote and offers a poll on the winner @full', async ({ page }) => {
+  await open(page, 'tabs=5&slow=20&commands=0');
+  await page.getByText('Try something else').click();
+  await page.getByRole('button', { name: 'Split the vote' }).click();
+  await expect(page.getByRole('button', { name: 'Ask the class: Who wins?' })).toBeVisible({
+    timeout: 60_000,
+  });
+  await expect(page.getByRole('button', { name: /^Resume/ })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ and .* ask for votes\.$/);
+});
+
+test("the projector view shows the headline without controls, and a key toggles it in the host's tab", async ({
+  page,
+}) => {
+  await open(page, 'watch=1');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/leads\.$/);
+  await expect(page.getByText('maple otter 42')).toBeVisible();
+  const focused = () => page.evaluate(() => document.activeElement?.tagName);
+  await page.keyboard.press('Tab');
+  expect(await focused()).toBe('BODY');
+  await open(page, 'slow=5');
+  await page.keyboard.press('w');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeHidden();
+  await page.keyboard.press('w');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible();
+});
+
+test('the projector view shows the speed and whether the run is paused', async ({ page }) => {
+  await open(page, 'slow=20&watch=1');
+  await expect(page.getByText('20× slower')).toBeVisible();
+  await page.evaluate(() => window.solo.sim.host.quorate.pause());
+  await expect(page.getByRole('status').filter({ hasText: 'paused' })).toBeVisible();
+});

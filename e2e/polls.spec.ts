@@ -1,0 +1,126 @@
+import { expect, type Page } from '@playwright/test';
+import { test } from './support/live.js';
+import { nth, openRoom, openTab } from './support/tabs.js';
+
+/** The host and two students, or ten tabs in the full suite. */
+const names =
+  process.env['QUORATE_FULL'] === '1'
+    ? ['kim', 'ada', 'jun', 'minji', 'tomas', 'lea', 'oto', 'sofia', 'hajun', 'nele']
+    : ['kim', 'ada', 'jun'];
+const phone = { width: 390, height: 844 };
+
+/**
+ * Waits until the headline names a leader. An overloaded machine may cause another election, which is slow
+ * with two nodes in slow motion.
+ */
+const expectLeaderHeadline = async (page: Page): Promise<void> =>
+  expect(headingOf(page)).toHaveText(/^(?!Nobody).* leads\.$/, { timeout: 60_000 });
+const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
+
+/**
+ * Brings the page to the front and clicks a button. A covered page renders once a second, and a click waits
+ * for two frames.
+ */
+async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
+  await page.bringToFront();
+  await page.getByRole('button', { name, exact }).click();
+}
+
+/** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
+const crashed = / and nobody leads\.$| for votes\.$/;
+
+test('after the leader crashes, the run pauses for a poll on the next leader, and the election reveals the answer', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, names);
+  const [host, ...students] = tabs;
+  if (host === undefined) throw new Error('Expected a host tab.');
+  const { code } = await host.room();
+  for (const { page } of students.slice(-5)) await page.setViewportSize(phone);
+  const projector = await openTab(context, `${server.url}/?room=${code}&watch=1`);
+
+  // A warm-up poll tests every phone and whether the last row can read the projector.
+  await press(host.page, 'Ask something…');
+  await press(host.page, 'Which word is on the wall?');
+  const word = await projector.page.locator('.on-the-wall').innerText();
+  for (const each of students) await press(each.page, word);
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
+  await press(host.page, 'Close', true);
+  await press(host.page, 'Done');
+
+  const { page } = host;
+  await press(page, 'Start Raft');
+  await expectLeaderHeadline(page);
+  const oldLeader = (await headingOf(page).innerText()).replace(/ leads\.$/, '');
+
+  await press(page, 'Crash the leader');
+  await expect(headingOf(page)).toHaveText(`${oldLeader} has crashed, and nobody leads.`);
+  await press(page, 'Ask the class: Who leads next?');
+
+  await expect(headingOf(projector.page)).toHaveText('Who leads next?');
+  for (const each of students) {
+    await expect(headingOf(each.page)).toHaveText('Who leads next?');
+    await press(each.page, /^A/);
+  }
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
+  await press(page, 'Let them talk');
+  const { page: first } = nth(students, 0);
+  await press(first, /^B/);
+  await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
+  await press(page, 'Go on, and see');
+
+  // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.
+  await expect(headingOf(projector.page)).toHaveText(
+    new RegExp(`^Who leads next\\? (?!${oldLeader}).+\\.$`),
+    {
+      timeout: 60_000,
+    },
+  );
+  const next = ((await headingOf(projector.page).innerText()).match(/\? (.*)\.$/) ?? [])[1] ?? '';
+  for (const each of students) await expect(each.page.getByRole('definition').first()).toHaveText(next);
+
+  // The projector view follows the host's replay.
+  await press(page, 'Done');
+  await press(page, 'Replay slowly');
+  // The replay of a long election shows only its end.
+  await expect(headingOf(projector.page)).toHaveText(crashed);
+  for (const each of students)
+    await expect(each.page.getByText('The wall shows what was before.')).toBeVisible();
+  await press(page, 'Back to now', true);
+  await expectLeaderHeadline(projector.page);
+
+  // It also follows a co-host's phone that acts as a remote control.
+  const remote = first;
+  await press(page, 'Room', true);
+  await press(page, `More for ${names[1]}`);
+  await press(page, 'Make co-host');
+  await press(page, 'Stage', true);
+  await press(remote, 'Stage', true);
+  // Retry, because the phone learns of its new permission a moment later.
+  await expect(async () => {
+    await press(remote, `${oldLeader} crashed`, true);
+    await expect(headingOf(projector.page)).toHaveText(crashed, { timeout: 1_000 });
+  }).toPass();
+  // A projector view that is opened during the replay shows the same moment.
+  await projector.page.reload();
+  await expect(headingOf(projector.page)).toHaveText(crashed);
+  await press(remote, 'Back to now', true);
+  await expectLeaderHeadline(projector.page);
+
+  // The host can show the room code in large type for latecomers.
+  await page.keyboard.press('q');
+  await expect(projector.page.getByRole('dialog')).toContainText(code.replaceAll('-', ' '));
+  await page.keyboard.press('q');
+  await expect(projector.page.getByRole('dialog')).toBeHidden();
+
+  // A tab that joins now can still go back to the crash.
+  const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
+  await press(late.page, 'Stage', true);
+  await expectLeaderHeadline(late.page);
+  // Retry, because the new tab fetches the earlier trace one node at a time.
+  await expect(async () => {
+    await press(late.page, `${oldLeader} crashed`, true);
+    await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
+  }).toPass();
+});

@@ -1,0 +1,148 @@
+import { expect, type JSHandle, type Page, test } from '@playwright/test';
+import { openCase, type ViewerRole } from './support/cases.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
+
+const open = useSimulatedRoom();
+
+/** All user-supplied texts that occur in the demo cases. */
+const userTexts = [
+  'kimbap',
+  'tea',
+  'pizza',
+  'bulgogi',
+  'soup',
+  'rice',
+  'red',
+  'hello',
+  'good morning',
+  'spaghetti with tomatoes and basil',
+  'spaghetti with tomatoes and onion',
+];
+
+/** Matches the app's own input hint, which contains one of those texts but is not user content. */
+const helpText = /say hello(?=: to all|$)/;
+
+/** Hides all user-supplied texts and waits until this page has received the change. */
+async function hideAll(page: Page): Promise<void> {
+  await page.evaluate(async (words) => {
+    const { sim } = window.solo;
+    for (const word of words) await sim.waitFor(sim.host.quorate.hideWord(word));
+  }, userTexts);
+  await page.waitForFunction(
+    (count) => window.solo.room.value?.hiddenWords.length === count,
+    userTexts.length,
+  );
+}
+
+/** Waits for two animation frames, so that the last input has been rendered. */
+function waitForRender(page: Page): Promise<unknown> {
+  return page.evaluate(
+    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(null)))),
+  );
+}
+
+/** Starts collecting every element that shows one of `words` in its text or an attribute, however briefly. */
+function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<string>>> {
+  return page.evaluateHandle(
+    ({ all, own }) => {
+      const word = new RegExp(`\\b(?:${all.join('|')})(?![a-z])`, 'i');
+      const found = new Set<string>();
+      const look = (): void => {
+        for (const element of document.body.querySelectorAll('*')) {
+          const texts = [...element.childNodes].filter((node) => node instanceof Text);
+          // Placeholders are the app's own text too.
+          const attributes = [...element.attributes].filter(({ name }) => name !== 'placeholder');
+          const shown = [...texts, ...attributes].map(({ nodeValue }) => nodeValue?.replace(own, '') ?? '');
+          if (shown.some((each) => word.test(each))) found.add(element.outerHTML.slice(0, 300));
+        }
+      };
+      look();
+      const changes = { subtree: true, childList: true, characterData: true, attributes: true };
+      new MutationObserver(look).observe(document.body, changes);
+      return found;
+    },
+    { all: words, own: helpText },
+  );
+}
+
+/** Visits every screen and panel, the past of the timeline, the projector view and the poll. */
+async function visitAllScreens(page: Page): Promise<void> {
+  for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
+    await page.keyboard.press(key);
+    await waitForRender(page);
+  }
+  const ways = page.locator('.record .views button, .panel-buttons button');
+  for (const way of await ways.all()) {
+    await way.click();
+    await waitForRender(page);
+  }
+  await page.keyboard.press('Escape');
+  const ask = page.getByRole('button', { name: /^Ask the class/ });
+  if ((await ask.count()) === 0) return;
+  await ask.click();
+  await page.keyboard.press('w');
+  await waitForRender(page);
+}
+
+/** Returns the elements that still show a hidden word in the given case, for each of the given roles. */
+async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {
+  const leaks: string[] = [];
+  for (const role of roles) {
+    await openCase(open, page, name, role);
+    if (role === 'host') await page.setViewportSize({ width: 1440, height: 900 });
+    await hideAll(page);
+    await waitForRender(page);
+    const found = await watchFor(page, userTexts);
+    await visitAllScreens(page);
+    for (const html of await found.evaluate((all) => [...all])) leaks.push(`${name}, ${role}: ${html}`);
+  }
+  return leaks;
+}
+
+test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
+  await openCase(open, page, 'two-lead', 'host');
+  const history = page.getByRole('region', { name: 'History' });
+  const word = history.getByRole('button', { name: 'bulgogi' });
+  await word.click();
+  await expect(page.getByText('bulgogi')).toHaveCount(0);
+  await expect(page.getByTitle(/bulgogi/)).toHaveCount(0);
+  const covered = history.getByRole('button', { name: '***' });
+  await expect(covered).toHaveAttribute('title', /Show it again/);
+  await covered.press('Enter');
+  await expect(word).toBeVisible();
+  // A hidden word that is no longer on screen must still be restorable.
+  await word.click();
+  await page.keyboard.press('1');
+  await page.getByRole('button', { name: 'Words to say…' }).click();
+  await page.getByRole('button', { name: 'Show it again: bulgogi' }).click();
+  await expect(page.getByRole('button', { name: /^Show it again/ })).toHaveCount(0);
+  await page.keyboard.press('2');
+  await expect(word).toBeVisible();
+});
+
+test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({ page }) => {
+  await openCase(open, page, 'question', 'host');
+  await page.evaluate(async () => {
+    const { sim } = window.solo;
+    const { quorate } = sim.host;
+    await sim.waitFor(quorate.hideWord('nobody'));
+    await sim.waitFor(quorate.polls.close());
+    await sim.waitFor(quorate.polls.reveal(4));
+  });
+  const heading = page.locator('.headline h1');
+  await expect(heading).toContainText(/nobody\.$/i);
+  await expect(heading.getByRole('button')).toHaveCount(0);
+});
+
+test("hidden words appear on none of the host's screens in the case with two leaders", async ({ page }) => {
+  expect(await findLeaks(page, 'two-lead', ['host'])).toEqual([]);
+});
+
+test('hidden words appear on no screen in any demo case @full', async ({ page }) => {
+  test.setTimeout(0);
+  await open(page, 'page=front');
+  const leaks: string[] = [];
+  for (const name of await page.evaluate(() => window.soloCases))
+    leaks.push(...(await findLeaks(page, name, ['host', 'voter', 'client'])));
+  expect(leaks).toEqual([]);
+});

@@ -1,0 +1,342 @@
+import {
+  type AnyProtocol,
+  isDelivery,
+  type NodeId,
+  nextFloat,
+  pick,
+  type RandomState,
+  seedRandom,
+} from '../src/core/index.js';
+import { fuzzBytes, isValidationError, mutateValue } from '../src/fuzz/index.js';
+import { findProtocol } from '../src/registry.js';
+import { realTimeTraceOptions } from '../src/runtime/index.js';
+import { MessageSigner } from '../src/runtime/messages/signing.js';
+import { idealCrypto } from '../src/sim/oracle.js';
+import { type HarnessNode, harnessRun, RuntimeHarness } from '../src/sim/testing/index.js';
+import { encodeOperation } from '../src/store/index.js';
+import { parseTraceEvent, type TraceEvent } from '../src/trace/index.js';
+import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
+import { HeapGrowthMeter } from './heap.js';
+import { FuzzFailures, type FuzzResult } from './outcome.js';
+import { countRetained } from './retained.js';
+
+/** Number of frames per batch. `batchMs` of virtual time pass after each batch. */
+const batchFrames = 50;
+const batchMs = 20;
+/** Number of batches between two commands from the correct nodes. */
+const commandEvery = 4;
+/** Maximum number of recent valid frames kept as input for mutation. */
+const maxCorpusFrames = 400;
+/**
+ * Maximum number of values that one runtime component, such as a process state, an inbox or a statement
+ * cache, may retain under any input.
+ */
+const maxRetained = 60_000;
+/**
+ * Smaller limits than a live node's, so that all bounded structures fill early. Any growth after that is
+ * unbounded.
+ */
+const smallOptions: { readonly [protocol: string]: object } = {
+  raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
+  'multi-paxos': { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
+  zab: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
+  pbft: { checkpointInterval: 16, window: 32 },
+  reliable: { storeMax: 256 },
+  gossip: { storedMessagesMax: 256 },
+};
+const recordInputs = { maxEvents: 512, maxBytes: 512 * 1024 };
+/** Virtual time within which the correct nodes must respond after the flood. */
+const responseTimeoutMs = 60_000;
+const hostileId: NodeId = 'n4';
+
+/**
+ * What the hostile voter sends.
+ * - `bytes`: malformed frames and replays of its own messages, which every protocol must tolerate.
+ * - `lies`: also well-formed forged messages, to a protocol that does not tolerate them. Its nodes may halt
+ *   on an assertion and restart.
+ * - `lies-borne`: also forged messages, to a protocol that tolerates Byzantine nodes, so all checks must
+ *   pass.
+ */
+export type FloodKind = 'bytes' | 'lies' | 'lies-borne';
+
+/**
+ * A cluster of four voters in which `n4` first behaves correctly, to collect valid frames, and then floods
+ * the others.
+ */
+export class FloodedCluster {
+  readonly #harness: RuntimeHarness;
+  readonly #protocol: AnyProtocol;
+  readonly #random: RandomState;
+  readonly #signing: MessageSigner;
+  readonly #flood: FloodKind;
+  readonly #corpus: Uint8Array[] = [];
+  /** The frames that the hostile node sent while it was correct, with their recipients. */
+  readonly #hostileSent: { readonly to: NodeId; readonly frame: Uint8Array }[] = [];
+  readonly #faults = new FuzzFailures();
+  readonly #heap = new HeapGrowthMeter();
+  #indicated = 0;
+  #refused = 0;
+  #commands = 0;
+  #haltCount = 0;
+  #peakRetained = 0;
+
+  constructor(protocolName: string, kind: FloodKind, seed: number) {
+    this.#flood = kind;
+    const protocol = findProtocol(protocolName);
+    if (protocol === null) throw new RangeError(`Unknown protocol ${protocolName}.`);
+    this.#protocol = protocol;
+    this.#random = seedRandom(seed, `fuzz ${protocolName}`);
+    this.#signing = new MessageSigner({
+      crypto: idealCrypto(hostileId),
+      self: hostileId,
+      room: '',
+      run: harnessRun,
+      protocol,
+      // This instance only signs and never verifies.
+      maxParts: 0,
+    });
+    this.#harness = new RuntimeHarness({
+      nodes: 4,
+      crypto: (id) => idealCrypto(id),
+      passes: (from, to, frame) => this.#recordFrame(from, to, frame),
+      runtime: {
+        ...realTimeTraceOptions,
+        recordInputs,
+        onTrace: (events) => this.#checkTrace(events),
+        onIndicate: (_run, _instance, output) => {
+          if (isDelivery(output)) this.#indicated += 1;
+        },
+        onViolation: (from, error) => this.#violation(from, error),
+        onFailure: (why, cause) => this.#onHalt(why, cause),
+        onStep: () => undefined,
+      },
+    });
+  }
+
+  /** Sends `count` hostile frames to the correct nodes, then checks that they still respond and agree. */
+  flood(count: number): FuzzResult {
+    this.#begin();
+    const half = Math.floor(count / 2);
+    for (let sent = 0; sent < count; sent += batchFrames) {
+      if (half >= sent && half < sent + batchFrames) this.#heap.markHalfway();
+      const batch = Math.min(batchFrames, count - sent);
+      for (let i = 0; i < batch; i++) this.#attack();
+      this.#harness.run(batchMs);
+      this.#restartHalted();
+      const batches = sent / batchFrames;
+      if (batches % commandEvery === 0) this.#command();
+      if (batches % 100 === 0) this.#measure();
+    }
+    this.#measure();
+    const heapGrownBytes = this.#heap.measure(this.#faults);
+    this.#checkRecovery();
+    const { name } = this.#protocol;
+    const refused = this.#refused;
+    const faults = this.#faults.found;
+    return {
+      target: this.#flood === 'lies' ? `${name}-lies` : name,
+      inputs: count,
+      accepted: count - refused,
+      refused,
+      faults,
+      maxRetained: this.#peakRetained,
+      heapGrownBytes,
+      haltedNodes: this.#haltCount,
+    };
+  }
+
+  get #correctNodes(): readonly HarnessNode[] {
+    return this.#harness.nodes.filter(({ id }) => id !== hostileId);
+  }
+
+  #begin(): void {
+    for (const node of this.#harness.nodes) this.#start(node);
+    for (let i = 0; i < 10; i++) {
+      this.#harness.run(1_000);
+      this.#command();
+    }
+    this.#harness.run(2_000);
+    this.#harness.node(4).crash();
+  }
+
+  #start(node: HarnessNode): void {
+    const protocol = this.#protocol;
+    const instances = Object.keys(protocol.instances);
+    node.boot();
+    this.#harness.startRun(node, {
+      protocol,
+      options: protocol.parseOptions(smallOptions[protocol.name] ?? {}),
+      instances,
+    });
+  }
+
+  #recordFrame(from: NodeId, to: NodeId, frame: Uint8Array): boolean {
+    if (this.#corpus.length < maxCorpusFrames) this.#corpus.push(frame.slice());
+    else if (nextFloat(this.#random) < 0.05)
+      this.#corpus[Math.floor(nextFloat(this.#random) * maxCorpusFrames)] = frame.slice();
+    if (from === hostileId && this.#hostileSent.length < maxCorpusFrames)
+      this.#hostileSent.push({ to, frame: frame.slice() });
+    return true;
+  }
+
+  #onHalt(why: string, cause: Error): void {
+    this.#haltCount += 1;
+    const isAssertion = cause.name === 'AssertionFailed';
+    if (this.#flood !== 'lies' || !isAssertion) this.#faults.add(`a node halted: ${why}: ${cause.stack}`);
+  }
+
+  /** Restarts the nodes whose runtime has halted and closed itself. */
+  #restartHalted(): void {
+    for (const node of this.#correctNodes) {
+      if (node.runtime.run(harnessRun) !== undefined) continue;
+      node.crash();
+      this.#start(node);
+    }
+  }
+
+  #violation(from: NodeId, error: Error): void {
+    if (from === hostileId) this.#refused += 1;
+    if (from !== hostileId) this.#faults.add(`the correct node ${from} was reported: ${error.message}`);
+    if (!isValidationError(error))
+      this.#faults.add(`unexpected error while handling a frame: ${error.stack}`);
+  }
+
+  #attack(): void {
+    const random = this.#random;
+    if (this.#flood !== 'bytes') return this.#deliver(pick(random, this.#correctNodes), this.#hostileFrame());
+    const bytes = fuzzBytes(random, this.#corpus, 1);
+    if (this.#classify(bytes) !== 'message') return this.#deliver(pick(random, this.#correctNodes), bytes);
+    const { to, frame } = pick(random, this.#hostileSent);
+    const node = this.#correctNodes.find(({ id }) => id === to);
+    if (node !== undefined) this.#deliver(node, frame);
+  }
+
+  /**
+   * Delivers a frame from the hostile node, and checks that it is reported as a violation exactly if it is
+   * unreadable.
+   */
+  #deliver(node: HarnessNode, frame: Uint8Array): void {
+    const run = node.runtime.run(harnessRun);
+    const isRunning = run !== undefined && [...run.instances().values()].every(({ running }) => running);
+    const before = this.#refused;
+    node.receive(hostileId, frame);
+    const read = this.#classify(frame);
+    if (!isRunning || read === 'other') return;
+    const isReported = this.#refused > before;
+    if (isReported !== (read === 'unreadable'))
+      this.#faults.add(
+        `${read} was ${isReported ? '' : 'not '}reported: ${Buffer.from(frame).toString('hex')}`,
+      );
+  }
+
+  /** Classifies a frame. `other` means that it is not addressed to a running process. */
+  #classify(bytes: Uint8Array): 'message' | 'unreadable' | 'other' {
+    try {
+      const frame = decodeFrame(bytes);
+      if (frame.kind !== 'message') return 'other';
+      if (this.#isMessage(frame.body, frame.to)) return 'message';
+      return frame.run === harnessRun && Object.hasOwn(this.#protocol.instances, frame.to)
+        ? 'unreadable'
+        : 'other';
+    } catch (error) {
+      if (!isValidationError(error)) this.#faults.add(`unexpected error while decoding a frame: ${error}`);
+      return 'unreadable';
+    }
+  }
+
+  /**
+   * Returns a hostile frame. Half are malformed bytes. The rest are forged or replayed messages, validly
+   * signed with the hostile node's key.
+   */
+  #hostileFrame(): Uint8Array {
+    const random = this.#random;
+    if (nextFloat(random) < 0.5) return fuzzBytes(random, this.#corpus, 1);
+    const frame = decodeFrame(pick(random, this.#corpus));
+    const other = decodeFrame(pick(random, this.#corpus));
+    if (frame.kind !== 'message' || other.kind !== 'message') return encodeFrame(frame);
+    let { body } = frame;
+    // If a forged message has raised Raft's term to the largest safe integer, even correct nodes' messages no
+    // longer parse.
+    if (!this.#isMessage(body, frame.to)) return encodeFrame(frame);
+    for (let attempt = 0; attempt < 5; attempt++) {
+      const changed = mutateValue(random, frame.body, other.body);
+      if (!this.#isMessage(changed, frame.to)) continue;
+      body = changed;
+      break;
+    }
+    return encodeFrame({ ...frame, body: this.#signed(body, frame.to) });
+  }
+
+  #isMessage(body: unknown, to: string): boolean {
+    try {
+      this.#protocol.parseMessage(body, to);
+      return true;
+    } catch (error) {
+      if (!isValidationError(error)) this.#faults.add(`unexpected error while parsing a message: ${error}`);
+      return false;
+    }
+  }
+
+  /**
+   * Signs the hostile node's own statements again after mutation. Other nodes' signatures can only be
+   * replayed.
+   */
+  #signed(body: unknown, to: string): unknown {
+    const message = structuredClone(this.#protocol.parseMessage(body, to));
+    for (const part of this.#protocol.signed?.statementsIn(message) ?? [])
+      if (part.signer === hostileId) Object.assign(part, { signature: null });
+    let signed: unknown = message;
+    // The signature oracle calls back synchronously.
+    this.#signing.sign(message, (done) => {
+      signed = done;
+    });
+    return signed;
+  }
+
+  #payload(): Uint8Array {
+    this.#commands += 1;
+    return encodeOperation({ op: 'put', path: `/k${this.#commands % 8}`, value: this.#commands });
+  }
+
+  #command(): void {
+    pick(this.#random, this.#correctNodes).request('propose', this.#payload());
+  }
+
+  /** Checks that every trace event of a node can be parsed by other nodes. */
+  #checkTrace(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      const read = parseTraceEvent(decodeValue(encodeValue(event)));
+      if (read.kind !== 'event')
+        this.#faults.add(`${event.node} emitted an unreadable trace event: ${JSON.stringify(event)}`);
+    }
+  }
+
+  #measure(): void {
+    for (const { runtime, disk } of this.#correctNodes) {
+      for (const [part, size] of countRetained(runtime, [disk])) {
+        this.#peakRetained = Math.max(this.#peakRetained, size);
+        if (size > maxRetained) this.#faults.add(`a runtime's ${part} retains ${size} values`);
+      }
+    }
+  }
+
+  #checkRecovery(): void {
+    if (this.#flood === 'lies' || this.#faults.found.length > 0) return;
+    this.#harness.run(10_000);
+    const before = this.#indicated;
+    const answers = this.#harness.node(1).request('propose', this.#payload());
+    for (let ms = 0; ms < responseTimeoutMs && answers.length === 0; ms += 100) this.#harness.run(100);
+    this.#harness.run(5_000);
+    if (answers[0]?.ok !== true)
+      this.#faults.add(`a command got no response after the flood: ${JSON.stringify(answers)}`);
+    if (this.#protocol.kind === 'broadcast') {
+      if (this.#indicated - before < this.#correctNodes.length)
+        this.#faults.add('a broadcast did not reach all nodes after the flood');
+      return;
+    }
+    const digests = new Set(
+      this.#correctNodes.map(({ runtime }) => runtime.run(harnessRun)?.instance('server')?.digest ?? ''),
+    );
+    if (digests.size !== 1) this.#faults.add(`the stores differ: ${[...digests].join(' ')}`);
+  }
+}

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { countRetained } from './retained.js';
+
+class Queue {
+  readonly #waiting: string[] = [];
+  readonly #byName = new Map<string, Queue>();
+
+  add(text: string): this {
+    this.#waiting.push(text);
+    return this;
+  }
+
+  hold(name: string, queue: Queue): this {
+    this.#byName.set(name, queue);
+    return this;
+  }
+}
+
+class Heap {
+  readonly #queue: Queue;
+
+  constructor(queue: Queue) {
+    this.#queue = queue;
+  }
+
+  get queue(): Queue {
+    return this.#queue;
+  }
+}
+
+test('counts values in private fields under the name of their class', () => {
+  const queue = new Queue();
+  const before = countRetained(new Heap(queue), []);
+  queue.add('one').add('x'.repeat(640));
+  expect(countRetained(new Heap(queue), [])).toEqual(
+    new Map([...before, ['Queue', (before.get('Queue') ?? 0) + 12]]),
+  );
+});
+
+test('counts each object once and skips excluded objects', () => {
+  const [outer, inner] = [new Queue(), new Queue().add('one')];
+  outer.hold('a', inner);
+  const once = countRetained(outer, []).get('Queue') ?? 0;
+  // Only the new map key is added to the count.
+  expect(countRetained(outer.hold('b', inner), []).get('Queue')).toBe(once + 1);
+  expect(countRetained(outer, [inner]).get('Queue')).toBeLessThan(once);
+});

@@ -1,0 +1,103 @@
+import { Session } from 'node:inspector';
+import * as v from 'valibot';
+
+/** The number of values reachable from an object, grouped by the class that retains them. */
+export type RetainedCounts = ReadonlyMap<string, number>;
+
+/**
+ * Counts the values reachable from `root`, each once. Strings and binary data count once more per 64 units.
+ * Private fields are included, so classes do not have to report their own size. Values captured only by
+ * closures, and those reachable only through `except`, are not counted.
+ */
+export function countRetained(root: object, except: readonly object[]): RetainedCounts {
+  const fields = new PrivateFields();
+  const counts = new Map<string, number>();
+  const seen = new Set<unknown>(except);
+  const todo: [value: unknown, owner: string][] = [[root, root.constructor.name]];
+  for (let next = todo.pop(); next !== undefined; next = todo.pop()) {
+    const [value, owner] = next;
+    if (isObject(value) && seen.has(value)) continue;
+    counts.set(owner, (counts.get(owner) ?? 0) + weightOf(value));
+    if (!isObject(value) || ArrayBuffer.isView(value)) continue;
+    seen.add(value);
+    if (value instanceof Map) for (const [key, item] of value) todo.push([key, owner], [item, owner]);
+    else if (value instanceof Set || Array.isArray(value)) for (const item of value) todo.push([item, owner]);
+    else {
+      const isPlain = [Object.prototype, null].includes(Object.getPrototypeOf(value));
+      for (const item of Object.values(value)) todo.push([item, isPlain ? owner : value.constructor.name]);
+      if (!isPlain) for (const item of fields.of(value)) todo.push([item, value.constructor.name]);
+    }
+  }
+  fields.close();
+  return counts;
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+function weightOf(value: unknown): number {
+  return typeof value === 'string' || value instanceof Uint8Array ? 1 + Math.floor(value.length / 64) : 1;
+}
+
+const FoundSchema = v.object({ result: v.object({ objectId: v.string() }) });
+const PropertiesSchema = v.object({
+  privateProperties: v.optional(
+    v.array(
+      v.object({
+        value: v.optional(v.object({ objectId: v.optional(v.string()), value: v.optional(v.unknown()) })),
+      }),
+    ),
+    [],
+  ),
+});
+/** Name of the global through which an object is passed to the inspector and its fields are returned. */
+const globalKey = 'quorateUnderInspection';
+
+/**
+ * Reads private fields through an inspector session on the current thread, because the language hides them
+ * from other classes.
+ */
+class PrivateFields {
+  readonly #session = new Session();
+
+  constructor() {
+    this.#session.connect();
+  }
+
+  of(instance: object): readonly unknown[] {
+    const passed: { readonly instance: object; fields: readonly unknown[] } = { instance, fields: [] };
+    Reflect.set(globalThis, globalKey, passed);
+    const { result } = this.#post(FoundSchema, 'Runtime.evaluate', { expression: `${globalKey}.instance` });
+    const { objectId } = result;
+    const asked = { objectId, ownProperties: true };
+    const { privateProperties } = this.#post(PropertiesSchema, 'Runtime.getProperties', asked);
+    this.#post(v.unknown(), 'Runtime.callFunctionOn', {
+      objectId,
+      functionDeclaration: `function (...fields) { ${globalKey}.fields = fields; }`,
+      arguments: privateProperties.map(({ value }) =>
+        value?.objectId === undefined ? { value: value?.value } : { objectId: value.objectId },
+      ),
+    });
+    Reflect.deleteProperty(globalThis, globalKey);
+    return passed.fields;
+  }
+
+  close(): void {
+    this.#session.disconnect();
+  }
+
+  /** Sends an inspector command. On the same thread, the response arrives before `post` returns. */
+  #post<Schema extends v.GenericSchema>(
+    schema: Schema,
+    method: string,
+    params: object,
+  ): v.InferOutput<Schema> {
+    let answer: unknown;
+    this.#session.post(method, params, (error, answered) => {
+      if (error !== null) throw error;
+      answer = answered;
+    });
+    return v.parse(schema, answer);
+  }
+}

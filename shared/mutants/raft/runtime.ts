@@ -1,0 +1,150 @@
+import type { Mutant } from '../mutant.js';
+
+const instance = 'runtime/instance';
+const authorisation = 'runtime/messages/authorisation';
+const heldSends = 'runtime/messages/held-sends';
+
+/**
+ * Mutants of the runtime, each of which breaks its contract with protocols in `shared/src/core/process.ts`.
+ */
+export const runtimeMutants: readonly Mutant[] = [
+  {
+    name: 'runtime-sends-without-waiting',
+    breaks: 'A message that waits for a write is sent only once the write is durable (`send.after`).',
+    edits: [
+      {
+        file: heldSends,
+        find: 'if (after === undefined || after <= this.#lastDurable)',
+        replace: '',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum', 'election-needs-quorum'],
+  },
+  {
+    name: 'runtime-releases-all-at-any-write',
+    breaks:
+      'A completed write releases only the messages that waited for it or for earlier writes (`send.after`).',
+    edits: [
+      {
+        file: heldSends,
+        find: 'const held = this.#held.get(write) ?? [];',
+        replace: 'const held = [...this.#held.values()].flat(); this.#held.clear();',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum', 'election-needs-quorum'],
+  },
+  {
+    name: 'runtime-reports-persisted-too-early',
+    breaks: 'The `persisted` event is delivered only once the write is durable.',
+    edits: [
+      {
+        file: instance,
+        find: "this.#context.disk.write(this.#area, ops, (error) => { if (this.#phase === 'closed') return; if (error !== null) return this.#context.fail('its disk could not write', error);",
+        replace:
+          "const early = (done) => { this.#context.disk.write(this.#area, ops, () => undefined); done(null); }; early((error) => { if (this.#phase === 'closed') return;",
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
+  },
+  {
+    name: 'runtime-skips-snapshot-restore',
+    breaks: 'After a restart, the store is restored from the snapshot on disk.',
+    edits: [{ file: instance, find: 'this.#stores.committed.restore(contents.snapshot.data);', replace: '' }],
+    nodes: 3,
+    maxSeeds: 30,
+    foundBy: ['node-assertion'],
+  },
+  {
+    name: 'disk-hides-a-failed-write',
+    breaks: 'A failed write is reported as failed, and so are all later writes (`Disk.write`).',
+    edits: [
+      {
+        file: 'runtime/disk/group-disk',
+        find: "this.#failure = error instanceof DiskError ? error : new DiskError('io', error.message, error);",
+        replace: '',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 60,
+    foundBy: ['durability'],
+  },
+  {
+    name: 'runtime-ignores-wall-clock',
+    breaks:
+      'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
+    edits: [
+      {
+        file: 'runtime/runtime',
+        find: 'const unseenMs = Math.max(0, dateMs - this.#lastDateMs - passedMs);',
+        replace: 'const unseenMs = 0;',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 300,
+    foundBy: ['fresh-reads', 'linearizability'],
+  },
+  {
+    name: 'read-what-the-store-refused',
+    breaks:
+      'Applying an entry never crashes a node, whatever a client has put into it and whether or not tracing is on.',
+    edits: [
+      {
+        file: 'store/chat',
+        find: "if (!result?.ok || result.op !== 'put' || result.index !== index) return null;",
+        replace: '',
+      },
+    ],
+    nodes: 5,
+    maxSeeds: 200,
+    foundBy: ['node-assertion'],
+  },
+  {
+    name: 'never-release-received-snapshots',
+    breaks:
+      'A received snapshot is released after the step that handles it, which frees its slot for the next.',
+    edits: [
+      {
+        file: 'runtime/snapshots/snapshot-transfer',
+        find: 'if (receiving !== undefined) receiving.isWaiting = false;',
+        replace: '',
+      },
+    ],
+    nodes: 5,
+    maxSeeds: 200,
+    foundBy: ['progress'],
+  },
+  {
+    name: 'runtime-skips-administrator-check',
+    breaks: 'Only an administrator may change the voters or the leader.',
+    edits: [
+      {
+        file: authorisation,
+        find: 'requester === null || this.#runtime.isAdministrator(requester)',
+        replace: 'true',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 100,
+    foundBy: ['administrators'],
+  },
+  {
+    name: 'accept-server-messages-from-anyone',
+    breaks: 'Server-to-server messages count only from the servers of the run.',
+    edits: [
+      {
+        file: authorisation,
+        find: 'return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));',
+        replace: 'return true;',
+      },
+    ],
+    nodes: 3,
+    maxSeeds: 60,
+    foundBy: ['commit-needs-quorum', 'log-matching', 'state-machine-safety', 'node-assertion'],
+  },
+];

@@ -1,0 +1,71 @@
+import type { ByzantineStrategy } from '../src/faults/index.js';
+import type { SeedOptions } from '../src/sim/index.js';
+import { createEditedCopy } from './copy.js';
+import type { Mutant } from './mutant.js';
+
+/** The result of running the simulator against one mutant. */
+export type MutantResult = {
+  readonly name: string;
+  /**
+   * Whether the mutant was detected. `wrong-invariant` means that the first violated invariant is not one
+   * that the mutant lists.
+   */
+  readonly verdict: 'found' | 'wrong-invariant' | 'not-found';
+  /** The name of the violated invariant, or null if there was no violation. `why` describes the violation. */
+  readonly rule: string | null;
+  readonly why: string;
+  /** The first seed with a violation, which is also the number of seeds needed, or null if there was none. */
+  readonly seed: number | null;
+  readonly seconds: number;
+};
+
+type ByzantineNodes = Exclude<SeedOptions['byzantineNodes'], 'beyond' | undefined>;
+type Sim = typeof import('../src/sim/index.js');
+
+/** Number of simulation steps before a seed's faults end. It matches the default of `npm run sim`. */
+export const stepsPerSeed = 4_000;
+
+/**
+ * Simulates a mutant with seeds from 1 upwards, until an invariant is violated or the mutant's seed limit is
+ * reached. Throws an `EditError` if an edit does not apply.
+ */
+export async function runMutant(protocolName: string, mutant: Mutant): Promise<MutantResult> {
+  const { name, edits, nodes, maxSeeds, foundBy, byzantineStrategy } = mutant;
+  const startedMs = performance.now();
+  const copy = createEditedCopy(name, edits);
+  try {
+    const { runSeed, findSimulatedProtocol, faultKinds }: Sim = await import(copy.moduleUrl('sim/index'));
+    const protocol = findSimulatedProtocol(protocolName);
+    if (protocol === null) throw new RangeError(`unknown protocol ${protocolName}`);
+    const faults = new Set(faultKinds);
+    const seconds = (): number => (performance.now() - startedMs) / 1000;
+    for (let seed = 1; seed <= maxSeeds; seed++) {
+      const byzantineNodes =
+        byzantineStrategy === undefined ? undefined : pickByzantineNode(byzantineStrategy, nodes, seed);
+      const { verdict, rule, why } = runSeed({
+        protocol,
+        nodes,
+        seed,
+        steps: stepsPerSeed,
+        faults,
+        byzantineNodes,
+      });
+      if (verdict !== 'violated' || rule === null) continue;
+      const isExpected = foundBy.includes(rule);
+      return { name, verdict: isExpected ? 'found' : 'wrong-invariant', rule, why, seed, seconds: seconds() };
+    }
+    return { name, verdict: 'not-found', rule: null, why: '', seed: null, seconds: seconds() };
+  } finally {
+    copy.remove();
+  }
+}
+
+/** Makes one node Byzantine, rotating through the nodes by seed. */
+function pickByzantineNode(
+  byzantineStrategy: ByzantineStrategy,
+  nodes: number,
+  seed: number,
+): ByzantineNodes {
+  const node = `node${(seed % nodes) + 1}`;
+  return new Map([[node, { strategies: [byzantineStrategy], plan: seed, colluders: [node] }]]);
+}

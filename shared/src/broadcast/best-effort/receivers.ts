@@ -1,0 +1,125 @@
+import type { NodeId } from '../../core/index.js';
+import { maxNodes } from './messages.js';
+import { createPeer, type PendingMessage } from './state.js';
+import type { Step } from './step.js';
+
+/**
+ * Tracks the receivers of a broadcast. In a large room, nodes are not all linked to each other, but every
+ * node is linked to the voters. Voters list their peers for a sender, which then requests the links that it
+ * lacks.
+ */
+
+export const releaseLinksTimer = 'let-go';
+/** How long links to non-voters stay open after the last broadcast, in milliseconds of cluster time. */
+const linkIdleTimeoutMs = 60_000;
+
+/**
+ * Maximum number of links requested at a time. Each costs the tab a connection, and the node may already have
+ * left.
+ */
+const maxRequestedLinks = 64;
+
+/**
+ * Returns the `reaches` field of a voter's acknowledgement to a non-voter: the voter's other connected peers.
+ * The field is omitted if there are none.
+ */
+export function reachablePeersFor({ state }: Step, sender: NodeId): { readonly reaches?: readonly NodeId[] } {
+  const { self, voters, peers } = state;
+  if (!voters.includes(self) || voters.includes(sender)) return {};
+  const reaches = Object.keys(peers).filter((node) => node !== sender && peers[node]?.isUp === true);
+  return reaches.length === 0 ? {} : { reaches };
+}
+
+/**
+ * Adds the nodes that a voter has listed. Each new node is queued the message that was just acknowledged and
+ * all later ones.
+ */
+export function addDiscoveredPeers(
+  step: Step,
+  nodes: readonly NodeId[],
+  owed: readonly PendingMessage[],
+): void {
+  const { self, peers } = step.state;
+  for (const node of nodes) {
+    const known = Object.hasOwn(peers, node) ? peers[node] : undefined;
+    // A voter reaches it, so it is worth requesting the link again.
+    if (known?.isLinkRequested === false) known.isUnreachable = false;
+    if (node === self || known !== undefined) continue;
+    if (Object.keys(peers).length >= maxNodes) {
+      const unreachable = Object.keys(peers).find((other) => peers[other]?.isUnreachable);
+      if (unreachable === undefined) continue;
+      forgetPeer(step, unreachable);
+    }
+    peers[node] = createPeer(owed.map((message) => ({ ...message, sentAtMs: null })));
+  }
+}
+
+/**
+ * Requests links to the nodes that have pending messages, `maxRequestedLinks` at a time. A waiting node takes
+ * the slot of an unreachable node, or else of one that has acknowledged everything. Links to voters are
+ * requested at start-up.
+ */
+export function requestLinks(step: Step): void {
+  const { state, effects } = step;
+  const holders = Object.entries(state.peers).filter(([, { isLinkRequested }]) => isLinkRequested);
+  const done = holders.filter(([, { pending }]) => pending.length === 0);
+  const unreachable = holders.filter(([, { pending, isUnreachable }]) => pending.length > 0 && isUnreachable);
+  let requested = holders.length;
+  for (const [node, peer] of Object.entries(state.peers)) {
+    if (peer.isUp || peer.isLinkRequested || peer.pending.length === 0 || state.voters.includes(node))
+      continue;
+    if (requested >= maxRequestedLinks) {
+      // Unreachable nodes must not evict each other: every failed attempt would start another.
+      const evicted = (peer.isUnreachable ? undefined : unreachable.shift()) ?? done.shift();
+      if (evicted === undefined) continue;
+      const [other, holder] = evicted;
+      holder.isLinkRequested = false;
+      effects.push({ type: 'disconnect', peer: other });
+      requested -= 1;
+    }
+    requested += 1;
+    peer.isLinkRequested = true;
+    effects.push({ type: 'connect', peer: node });
+  }
+  restartIdleTimer(step);
+}
+
+/** Marks a node as unreachable if the link that was requested for it has failed or ended. */
+export function onLinkFailed(step: Step, node: NodeId): void {
+  const peer = step.state.peers[node];
+  if (peer?.isLinkRequested === true && !peer.isUp) peer.isUnreachable = true;
+  requestLinks(step);
+}
+
+/** Closes the requested links that have no pending messages. */
+export function releaseIdleLinks(step: Step): void {
+  const { state, effects } = step;
+  for (const [node, peer] of Object.entries(state.peers)) {
+    if (!peer.isLinkRequested || peer.pending.length > 0) continue;
+    peer.isLinkRequested = false;
+    effects.push({ type: 'disconnect', peer: node });
+  }
+  requestLinks(step);
+}
+
+/** Evicts one peer if the peer table is full, preferring disconnected peers and then non-voters. */
+export function evictPeerIfFull(step: Step): void {
+  const { peers, voters } = step.state;
+  const nodes = Object.keys(peers);
+  if (nodes.length < maxNodes) return;
+  const isDown = (node: NodeId): boolean => peers[node]?.isUp !== true;
+  const isGuest = (node: NodeId): boolean => !voters.includes(node);
+  const oldest =
+    nodes.find((node) => isDown(node) && isGuest(node)) ?? nodes.find(isDown) ?? nodes.find(isGuest);
+  if (oldest !== undefined) forgetPeer(step, oldest);
+}
+
+function forgetPeer({ state: { peers }, effects }: Step, node: NodeId): void {
+  if (peers[node]?.isLinkRequested === true) effects.push({ type: 'disconnect', peer: node });
+  delete peers[node];
+}
+
+function restartIdleTimer({ state, effects }: Step): void {
+  if (Object.values(state.peers).some(({ isLinkRequested }) => isLinkRequested))
+    effects.push({ type: 'setTimer', timer: releaseLinksTimer, afterMs: linkIdleTimeoutMs });
+}

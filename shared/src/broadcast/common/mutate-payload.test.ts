@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { type AnyProtocol, type MutationContext, type MutationKind, seedRandom } from '../../core/index.js';
+import { decodeValue, encodeValue } from '../../wire/index.js';
+import { bestEffort, gossip, reliable } from '../index.js';
+import { mutateBroadcast } from './mutate-payload.js';
+
+const context = (seed = 1): MutationContext => ({
+  self: 'a',
+  voters: ['a', 'b', 'c'],
+  random: seedRandom(seed),
+  reorderedDigests: new Map(),
+  savedMessages: new Map<string, never>(),
+});
+const named = { incarnation: 1, sequence: 5, payload: encodeValue('meet at 5') };
+const message = { origin: 'a', ...named };
+const holdings = [{ origin: 'b', upTo: 4, ahead: [7] }];
+const id = { origin: 'b', incarnation: 1, sequence: 5 };
+
+const changed: readonly MutationKind[] = ['other-order', 'other-digest', 'other-sequence'];
+type OriginalMessage = { readonly type: string; readonly [field: string]: unknown };
+const cases: readonly (readonly [AnyProtocol, OriginalMessage, readonly MutationKind[]])[] = [
+  [bestEffort, { type: 'broadcast', base: 1, ...named }, changed],
+  [bestEffort, { type: 'acknowledge', incarnation: 1, sequence: 5 }, []],
+  [reliable, { type: 'broadcast', messages: [message] }, changed],
+  [reliable, { type: 'relay', messages: [{ ...message, origin: 'b' }] }, changed],
+  [reliable, { type: 'acknowledge', holdings }, ['other-state']],
+  [reliable, { type: 'digest', holdings, asks: true }, ['other-state']],
+  [reliable, { type: 'dropped', holdings }, ['other-state']],
+  [gossip, { type: 'gossip', message, round: 0, isRepair: false }, changed],
+  [gossip, { type: 'repair', messages: [{ message, round: 2 }], more: false }, changed],
+  [gossip, { type: 'ihave', announcements: [{ ...id, round: 2 }] }, ['other-sequence']],
+  [
+    gossip,
+    {
+      type: 'digest',
+      after: null,
+      upTo: null,
+      streams: [{ origin: 'b', incarnation: 1, ranges: [[2, 3]] }],
+      isReply: false,
+    },
+    ['other-state'],
+  ],
+  [gossip, { type: 'keepalive' }, []],
+];
+const mutations: readonly MutationKind[] = [...changed, 'left-out', 'other-state', 'other-result'];
+
+describe('broadcast message mutators', () => {
+  it.each(
+    cases.map(
+      ([protocol, original, applicable]) =>
+        [protocol.name, original.type, { protocol, original, applicable }] as const,
+    ),
+  )(
+    '%s: turns a %s into a different valid message and leaves the original unchanged',
+    (_name, _type, { protocol, original, applicable }) => {
+      const before = structuredClone(original);
+      for (const mutation of mutations) {
+        for (let seed = 1; seed <= 10; seed++) {
+          const mutated = protocol.mutator?.mutate(original, mutation, context(seed)) ?? null;
+          expect(mutated !== null, mutation).toBe(applicable.includes(mutation));
+          expect(original).toEqual(before);
+          if (mutated === null) continue;
+          expect(mutated).not.toEqual(original);
+          expect(protocol.parseMessage(structuredClone(mutated), 'server')).toEqual(mutated);
+        }
+      }
+    },
+  );
+
+  it('produces the same conflicting payload regardless of the random seed', () => {
+    const applicable = [1, 2, 3].map((seed) => mutateBroadcast(message, 'other-order', seedRandom(seed)));
+    expect(applicable.map((mutated) => decodeValue(mutated?.payload ?? new Uint8Array()))).toEqual(
+      Array(3).fill('meet at 4'),
+    );
+    const nothing = mutateBroadcast({ ...message, payload: new Uint8Array() }, 'other-order', seedRandom(1));
+    expect(nothing?.payload).toHaveLength(1);
+  });
+});

@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { parseOptions } from '../options.js';
+import {
+  benchNetworkConditions,
+  measureOverlayShape,
+  runFanOutExperiment,
+  runOverlayExperiment,
+} from './experiment.js';
+import { GossipNetwork, type GossipNetworkNode } from './gossip-network.js';
+import { runBenchmarkCell, toBenchmarkRows } from './table.js';
+
+/** Creates a settled overlay with the default options, which include anti-entropy. */
+function overlay(nodes: number, seed: number, options = {}): GossipNetwork {
+  const network = new GossipNetwork({
+    nodes,
+    seed,
+    options: parseOptions(options),
+    ...benchNetworkConditions,
+    joinEveryMs: 20,
+    isOpen: false,
+  });
+  network.runFor(nodes * 20 + 20_000);
+  return network;
+}
+
+function neighboursOf({ state }: GossipNetworkNode): readonly string[] {
+  return state.kind === 'overlay' ? state.membership.active.map(({ node }) => node) : [];
+}
+
+describe('a stable overlay', () => {
+  it.each([10, 100])(
+    'with %i nodes is connected and symmetric, and delivers every broadcast to all nodes over a tree',
+    (nodes) => {
+      const { shape, stable, stableFlooding } = runOverlayExperiment({ nodes, seed: 1, failing: 0.3 });
+      expect(shape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
+      // A spanning tree has one link fewer than it has nodes. Allow a few extra links.
+      expect(shape.treeLinks).toBeGreaterThanOrEqual(1);
+      expect(shape.treeLinks).toBeLessThan(1.05);
+      expect(stable.reliabilityMin).toBe(1);
+      expect(stable.redundancy).toBeLessThan(0.1);
+      expect(stableFlooding.reliabilityMin).toBe(1);
+      expect(stableFlooding.redundancy).toBeGreaterThan(1);
+    },
+  );
+
+  it('gives identical results for the same seed and different results for another', () => {
+    const run = (seed: number): string =>
+      JSON.stringify(runOverlayExperiment({ nodes: 10, seed, failing: 0.5 }));
+    expect(run(1)).toBe(run(1));
+    expect(run(1)).not.toBe(run(2));
+  });
+});
+
+describe('mass failure', () => {
+  it.each([0.3, 0.5, 0.8])(
+    'repairs the views and the tree after a fraction of %f of the nodes fails',
+    (failing) => {
+      const { healed, healedShape } = runOverlayExperiment({ nodes: 100, seed: 1, failing });
+      expect(healedShape).toMatchObject({ connected: 1, spanned: 1, asymmetric: 0 });
+      expect(healed.reliabilityMin).toBe(1);
+      expect(healed.redundancy).toBeLessThan(0.1);
+    },
+  );
+
+  it('eventually delivers broadcasts sent during the failure of half the nodes, through anti-entropy', () => {
+    const network = overlay(60, 3);
+    network.failFraction(0.5);
+    const spreads = Array.from({ length: 5 }, () => {
+      const spread = network.broadcast();
+      network.runFor(100);
+      return spread;
+    });
+    expect(Math.min(...spreads.map(({ delivered }) => delivered))).toBeLessThan(30);
+    network.runFor(30_000);
+    expect(spreads.map(({ delivered }) => delivered)).toEqual([30, 30, 30, 30, 30]);
+  });
+});
+
+describe('a one-way link failure', () => {
+  it('is detected by the end that receives nothing, after which both ends drop the link', () => {
+    const network = overlay(20, 4);
+    const [a] = network.nodes;
+    const b = a === undefined ? undefined : neighboursOf(a)[0];
+    const other = network.nodes.find(({ id }) => id === b);
+    if (a === undefined || other === undefined) throw new Error('the first node has no neighbour');
+    network.cuts.add(`${a.id} ${other.id}`);
+    const isOver = (): boolean => !neighboursOf(a).includes(other.id) && !neighboursOf(other).includes(a.id);
+    for (let ms = 0; ms < 6_000 && !isOver(); ms += 100) network.runFor(100);
+    expect(isOver()).toBe(true);
+    expect(measureOverlayShape(network)).toMatchObject({ connected: 1 });
+    const spread = network.broadcast();
+    network.runFor(5_000);
+    expect(spread.delivered).toBe(20);
+  });
+});
+
+describe('a network partition', () => {
+  it('merges the two sides after healing even though their views are full, and delivers missed broadcasts', () => {
+    const network = overlay(24, 5);
+    const side = ({ id }: GossipNetworkNode): boolean => Number(id.slice(1)) % 2 === 0;
+    for (const from of network.nodes) {
+      for (const to of network.nodes) if (side(from) !== side(to)) network.cuts.add(`${from.id} ${to.id}`);
+    }
+    network.runFor(60_000);
+    const isWithin = network.nodes.every((node) =>
+      neighboursOf(node).every((id) => Number(id.slice(1)) % 2 === (side(node) ? 0 : 1)),
+    );
+    expect(isWithin).toBe(true);
+    const spreads = Array.from({ length: 8 }, () => {
+      const spread = network.broadcast();
+      network.runFor(1_000);
+      return spread;
+    });
+    expect(spreads.every(({ delivered }) => delivered <= 12)).toBe(true);
+    network.cuts.clear();
+    network.runFor(60_000);
+    expect(measureOverlayShape(network)).toMatchObject({ connected: 1, asymmetric: 0 });
+    expect(spreads.map(({ delivered }) => delivered)).toEqual(spreads.map(() => 24));
+  });
+});
+
+describe('the benchmark table', () => {
+  it('has one row for each algorithm and phase, including fan-out gossip', () => {
+    const rows = toBenchmarkRows([runBenchmarkCell(10, 0.3, [1], () => undefined)]);
+    expect(rows.map(({ when, how }) => `${when}: ${how}`)).toEqual([
+      'stable: plumtree',
+      'stable: flooding',
+      'stable: fan-out',
+      '30 % fail, at once: plumtree',
+      '30 % fail, at once: fan-out',
+      '30 % fail, healed: plumtree',
+      '30 % fail, healed: flooding',
+      '30 % fail, healed: fan-out',
+    ]);
+  });
+
+  it('shows that fan-out gossip sends several payloads per node', () => {
+    const { stable } = runFanOutExperiment({ nodes: 100, seed: 1, failing: 0.3 });
+    expect(stable.reliability).toBeGreaterThan(0.95);
+    expect(stable.redundancy).toBeGreaterThan(5);
+  });
+});

@@ -1,0 +1,318 @@
+import {
+  type DiskContents,
+  type Effect,
+  emptyDisk,
+  isDelivery,
+  type NodeId,
+  nextInt,
+  type ProcessEvent,
+  type RandomState,
+  seedRandom,
+} from '../../../core/index.js';
+import { gossipServer } from '../gossip.js';
+import { type GossipMessage, messageKey } from '../messages.js';
+import type { GossipOptions } from '../options.js';
+import type { GossipState } from '../state.js';
+import { CalendarQueue } from './calendar-queue.js';
+
+type GossipEvent = ProcessEvent<GossipMessage>;
+/** A process event without its timestamp, which the network adds. */
+type EventBody = GossipEvent extends infer E ? (E extends GossipEvent ? Omit<E, 'now'> : never) : never;
+
+export type GossipNetworkOptions = {
+  readonly nodes: number;
+  readonly seed: number;
+  readonly options: GossipOptions;
+  /**
+   * Range of the one-way latency. Each pair of nodes gets a fixed random latency from it, so that messages
+   * are never reordered.
+   */
+  readonly latencyMinMs: number;
+  readonly latencyMaxMs: number;
+  /** Time until a neighbour's crash is detected, and until a connection attempt to a crashed node fails. */
+  readonly detectionMs: number;
+  /** Interval between the starts of consecutive nodes. */
+  readonly joinEveryMs: number;
+  /** If true, every node knows all others and can send to them without a link, as fan-out gossip assumes. */
+  readonly isOpen: boolean;
+  /**
+   * If true, each node starts with all nodes as contacts, like the voters of a run. Otherwise it knows one
+   * node that joined earlier.
+   */
+  readonly knowsAll?: boolean;
+};
+
+export type GossipNetworkNode = {
+  readonly id: NodeId;
+  readonly index: number;
+  state: GossipState;
+  isUp: boolean;
+  /** The peers that this node is connected to. `wants` holds those to which it has requested a link. */
+  readonly links: Set<NodeId>;
+  readonly wants: Set<NodeId>;
+  /** The latest version of each timer. Callbacks from earlier versions are ignored. */
+  readonly timerVersions: Map<string, number>;
+};
+
+/** Statistics for one broadcast: the nodes that delivered it, the payloads sent and the largest hop count. */
+export type BroadcastStats = { delivered: number; payloads: number; lastHop: number };
+
+/** The number of messages sent, by kind. */
+export type MessageCounts = {
+  payload: number;
+  ihave: number;
+  graft: number;
+  prune: number;
+  membership: number;
+};
+
+/**
+ * A lightweight, deterministic simulator that runs thousands of gossip processes in virtual time without
+ * runtimes. Links have latency, open on request and lose no messages. Many nodes can be failed at once.
+ */
+export class GossipNetwork {
+  readonly nodes: readonly GossipNetworkNode[];
+  readonly counts: MessageCounts = { payload: 0, ihave: 0, graft: 0, prune: 0, membership: 0 };
+  readonly #options: GossipNetworkOptions;
+  readonly #byId: ReadonlyMap<NodeId, GossipNetworkNode>;
+  readonly #ids: readonly NodeId[];
+  readonly #calendar = new CalendarQueue();
+  readonly #random: RandomState;
+  /** The directions, as `from to`, in which messages are dropped although the link stays up. */
+  readonly cuts = new Set<string>();
+  readonly #broadcastStats = new Map<string, BroadcastStats>();
+  #lastTimerVersion = 0;
+  #request = 0;
+
+  constructor(options: GossipNetworkOptions) {
+    this.#options = options;
+    this.#random = seedRandom(options.seed, 'lab');
+    this.#ids = Array.from({ length: options.nodes }, (_, i) => `n${i}`);
+    this.nodes = this.#ids.map((id, index) => ({
+      id,
+      index,
+      state: this.#create(id, index),
+      isUp: false,
+      links: new Set(),
+      wants: new Set(),
+      timerVersions: new Map(),
+    }));
+    this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
+    this.nodes.forEach((node, i) => {
+      this.#later(i * options.joinEveryMs, () => this.#start(node));
+    });
+  }
+
+  get nowMs(): number {
+    return this.#calendar.nowMs;
+  }
+
+  get up(): readonly GossipNetworkNode[] {
+    return this.nodes.filter(({ isUp }) => isUp);
+  }
+
+  runFor(forMs: number): void {
+    this.#calendar.runFor(forMs);
+  }
+
+  /**
+   * Broadcasts from the given node, or from a random running one. Returns statistics that keep updating as
+   * time advances.
+   */
+  broadcast(from?: GossipNetworkNode): BroadcastStats {
+    const { up } = this;
+    const node = from ?? up[nextInt(this.#random, 0, up.length - 1)];
+    if (node === undefined) throw new RangeError('no node is running');
+    const stats: BroadcastStats = { delivered: 0, payloads: 0, lastHop: 0 };
+    const { origin } = node.state;
+    const { incarnation: originIncarnation, nextSequence: sequence } = origin;
+    this.#broadcastStats.set(messageKey({ origin: node.id, originIncarnation, sequence }), stats);
+    this.#request += 1;
+    this.#handle(node, {
+      type: 'propose',
+      request: this.#request,
+      operation: new Uint8Array([this.#request]),
+    });
+    return stats;
+  }
+
+  /** Crashes the given fraction (0 to 1) of the running nodes at once. */
+  failFraction(fraction: number): void {
+    const left = [...this.up];
+    const count = Math.round(left.length * fraction);
+    for (let i = 0; i < count; i++) {
+      const [node] = left.splice(nextInt(this.#random, 0, left.length - 1), 1);
+      if (node !== undefined) this.crash(node);
+    }
+  }
+
+  /** Crashes a node. Its neighbours detect the crash after `detectionMs`. */
+  crash(node: GossipNetworkNode): void {
+    node.isUp = false;
+    node.timerVersions.clear();
+    node.wants.clear();
+    for (const id of [...node.links]) {
+      const peer = this.#node(id);
+      this.#cut(node, peer);
+      this.#later(this.#options.detectionMs, () => this.#handle(peer, { type: 'peerDown', peer: node.id }));
+    }
+  }
+
+  /** Restarts a crashed node with its persisted incarnation number. */
+  restart(node: GossipNetworkNode): void {
+    const { incarnation } = node.state.origin;
+    node.state = this.#create(node.id, node.index);
+    this.#start(node, { ...emptyDisk, values: { incarnation } });
+  }
+
+  /** Switches all overlay nodes between flooding and Plumtree without changing their trees. */
+  setFlooding(floods: boolean): void {
+    for (const { state } of this.nodes) if (state.kind === 'overlay') state.tree.floods = floods;
+  }
+
+  #create(id: NodeId, index: number): GossipState {
+    const { options, seed, isOpen, knowsAll } = this.#options;
+    const ids = this.#ids;
+    const contact = index === 0 ? 0 : nextInt(this.#random, 0, index - 1);
+    return gossipServer.create({
+      self: id,
+      run: 'bench',
+      voters: isOpen || knowsAll === true ? ids : ids.slice(contact, contact + 1),
+      options,
+      seed: seed * 100_003 + index,
+    });
+  }
+
+  #start(node: GossipNetworkNode, disk: DiskContents = emptyDisk): void {
+    node.isUp = true;
+    this.#handle(node, { type: 'start', disk });
+  }
+
+  #node(id: NodeId): GossipNetworkNode {
+    const node = this.#byId.get(id);
+    if (node === undefined) throw new RangeError(`unknown node ${id}`);
+    return node;
+  }
+
+  #later(afterMs: number, callback: () => void): void {
+    this.#calendar.add(afterMs, callback);
+  }
+
+  #handle(node: GossipNetworkNode, body: EventBody): void {
+    if (!node.isUp) return;
+    // Mutate the event instead of copying it, because there are millions.
+    const event = Object.assign(body, { now: this.#calendar.nowMs }) as GossipEvent;
+    const effects = gossipServer.step(node.state, event);
+    for (const effect of effects) this.#performEffect(node, effect, event);
+  }
+
+  #performEffect(node: GossipNetworkNode, effect: Effect<GossipMessage>, event: GossipEvent): void {
+    switch (effect.type) {
+      case 'send':
+        return this.#send(node, effect.to, effect.message);
+      case 'setTimer':
+        return this.#setTimer(node, effect.timer, effect.afterMs);
+      case 'persist':
+        return this.#later(0, () => this.#handle(node, { type: 'persisted', write: effect.write }));
+      case 'indicate':
+        if (isDelivery(effect.output)) {
+          const stats = this.#broadcastStats.get(messageKey(effect.output));
+          if (stats === undefined) return;
+          stats.delivered += 1;
+          const hop =
+            event.type === 'deliver' && event.message.type === 'gossip' ? event.message.round + 1 : 0;
+          stats.lastHop = Math.max(stats.lastHop, hop);
+        }
+        return;
+      case 'connect':
+        return this.#connect(node, this.#node(effect.peer));
+      case 'disconnect':
+        return this.#disconnect(node, this.#node(effect.peer));
+      default:
+        return;
+    }
+  }
+
+  #setTimer(node: GossipNetworkNode, timer: string, afterMs: number): void {
+    this.#lastTimerVersion += 1;
+    const version = this.#lastTimerVersion;
+    node.timerVersions.set(timer, version);
+    this.#later(afterMs, () => {
+      if (node.timerVersions.get(timer) === version) this.#handle(node, { type: 'timeout', timer });
+    });
+  }
+
+  #send(from: GossipNetworkNode, to: NodeId, message: GossipMessage): void {
+    this.#count(message);
+    if (this.cuts.has(`${from.id} ${to}`) || (!this.#options.isOpen && !from.links.has(to))) return;
+    const node = this.#node(to);
+    this.#later(this.#latencyMs(from, node), () => {
+      if (this.#options.isOpen || node.links.has(from.id))
+        this.#handle(node, { type: 'deliver', from: from.id, message });
+    });
+  }
+
+  #count(message: GossipMessage): void {
+    switch (message.type) {
+      case 'gossip': {
+        this.counts.payload += 1;
+        const stats = this.#broadcastStats.get(messageKey(message.message));
+        if (stats !== undefined) stats.payloads += 1;
+        return;
+      }
+      case 'ihave':
+      case 'graft':
+      case 'prune':
+        this.counts[message.type] += 1;
+        return;
+      default:
+        this.counts.membership += 1;
+    }
+  }
+
+  /**
+   * Returns the latency between two nodes, derived from a hash of the pair and the seed. It is the same in
+   * both directions.
+   */
+  #latencyMs(a: GossipNetworkNode, b: GossipNetworkNode): number {
+    const { latencyMinMs, latencyMaxMs, seed } = this.#options;
+    let hash = Math.imul(Math.min(a.index, b.index) + 1, 0x9e3779b1) ^ Math.imul(seed, 0x27d4eb2f);
+    hash =
+      Math.imul(hash ^ (hash >>> 15), 0x85ebca6b) ^ Math.imul(Math.max(a.index, b.index) + 1, 0xc2b2ae35);
+    hash = Math.imul(hash ^ (hash >>> 13), 0x2c1b3c6d);
+    const fraction = ((hash ^ (hash >>> 16)) >>> 0) / 0x100000000;
+    return latencyMinMs + fraction * (latencyMaxMs - latencyMinMs);
+  }
+
+  #connect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
+    node.wants.add(peer.id);
+    if (node.links.has(peer.id)) return;
+    const { detectionMs } = this.#options;
+    // Opening a link takes one round trip.
+    const afterMs = peer.isUp ? 2 * this.#latencyMs(node, peer) : detectionMs;
+    this.#later(afterMs, () => {
+      if (!node.isUp || !node.wants.has(peer.id) || node.links.has(peer.id)) return;
+      if (!peer.isUp) return this.#handle(node, { type: 'connectFailed', peer: peer.id });
+      node.links.add(peer.id);
+      peer.links.add(node.id);
+      this.#handle(node, { type: 'peerUp', peer: peer.id });
+      this.#handle(peer, { type: 'peerUp', peer: node.id });
+    });
+  }
+
+  /** Closes a link that neither end wants, after the messages in flight have arrived. */
+  #disconnect(node: GossipNetworkNode, peer: GossipNetworkNode): void {
+    node.wants.delete(peer.id);
+    this.#later(this.#latencyMs(node, peer), () => {
+      if (!node.links.has(peer.id) || node.wants.has(peer.id) || peer.wants.has(node.id)) return;
+      this.#cut(node, peer);
+      this.#handle(node, { type: 'peerDown', peer: peer.id });
+      this.#handle(peer, { type: 'peerDown', peer: node.id });
+    });
+  }
+
+  #cut(a: GossipNetworkNode, b: GossipNetworkNode): void {
+    a.links.delete(b.id);
+    b.links.delete(a.id);
+  }
+}

@@ -1,0 +1,31 @@
+import type { ProtocolManifest } from '../../core/index.js';
+import { deliveryInvariants } from '../common/trace-invariants.js';
+import { claimsOf } from './claims.js';
+import type { GossipMessage } from './messages.js';
+import { type GossipOptions, parseOptions } from './options.js';
+
+/** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
+export const manifest = {
+  name: 'gossip',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    max: 256,
+    canChange: false,
+  },
+  parseOptions,
+  mutator: {
+    strategies: [
+      'equivocating',
+      'corrupt-digest',
+      'vote-for-all',
+      'forge-votes',
+      'lie-in-checkpoint',
+      'colluding',
+    ],
+  },
+  // Any number of remaining nodes can continue.
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: { traceInvariants: ({ fifo }) => deliveryInvariants(fifo ? 'fifo' : null), claims: claimsOf },
+} satisfies ProtocolManifest<GossipMessage, GossipOptions>;

@@ -1,0 +1,89 @@
+import type {
+  MessageClass,
+  MessageMutator,
+  MutationContext,
+  MutationKind,
+  NodeId,
+} from '../../core/index.js';
+import { inflateSequence, mutateBroadcast } from '../common/mutate-payload.js';
+import type { GossipMessage, StreamDigest } from './messages.js';
+
+/**
+ * The message mutator for gossip broadcast. It alters only Plumtree messages, so a Byzantine relay corrupts a
+ * broadcast for its whole subtree. Membership messages are unchanged.
+ */
+export const gossipMutator: MessageMutator<GossipMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
+  impersonate,
+};
+
+function classify({ type }: GossipMessage): MessageClass {
+  switch (type) {
+    case 'gossip':
+    case 'repair':
+      return { kind: 'proposal', leader: null };
+    case 'ihave':
+      return { kind: 'vote', leader: null };
+    case 'digest':
+      return { kind: 'checkpoint', leader: null };
+    default:
+      return { kind: 'other', leader: null };
+  }
+}
+
+function mutate(
+  message: GossipMessage,
+  mutation: MutationKind,
+  { random }: MutationContext,
+): GossipMessage | null {
+  switch (message.type) {
+    case 'gossip': {
+      const mutated = mutateBroadcast(message.message, mutation, random);
+      return mutated === null ? null : { ...message, message: mutated };
+    }
+    case 'repair': {
+      const messages = message.messages.flatMap((missed) => {
+        const mutated = mutateBroadcast(missed.message, mutation, random);
+        return mutated === null ? [] : [{ ...missed, message: mutated }];
+      });
+      return messages.length === 0 ? null : { ...message, messages };
+    }
+    case 'ihave': {
+      if (mutation !== 'other-sequence') return null;
+      const announcements = message.announcements.map((each) => ({
+        ...each,
+        sequence: inflateSequence(each.sequence, random),
+      }));
+      return { ...message, announcements };
+    }
+    case 'digest': {
+      if (mutation !== 'other-state' || message.streams.length === 0) return null;
+      const streams = message.streams.map(
+        (stream): StreamDigest => ({
+          ...stream,
+          ranges: [[1, inflateSequence(stream.ranges.at(-1)?.[1] ?? 0, random)]],
+        }),
+      );
+      return { ...message, streams };
+    }
+    default:
+      return null;
+  }
+}
+
+/**
+ * Repeats another node's IHAVE to all nodes without having the message, so that their GRAFT requests go
+ * unanswered.
+ */
+function voteFor(message: GossipMessage): readonly GossipMessage[] {
+  return message.type === 'ihave' ? [message] : [];
+}
+
+/** Disguises the node's own broadcast as a relayed one from another origin. */
+function impersonate(message: GossipMessage, as: NodeId, { self }: MutationContext): GossipMessage | null {
+  if (message.type !== 'gossip' || message.message.origin !== self) return null;
+  return { ...message, round: message.round + 1, message: { ...message.message, origin: as } };
+}

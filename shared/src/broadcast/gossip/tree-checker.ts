@@ -1,0 +1,105 @@
+import { type Effect, isDelivery, type NodeId, type ProcessEvent, type Violation } from '../../core/index.js';
+import { type GossipMessage, messageKey } from './messages.js';
+import type { OverlayState } from './state.js';
+
+/**
+ * Checks that the eager links of all nodes form a spanning tree. Plumtree guarantees this only after an
+ * undisturbed broadcast, so the check is skipped after any of these, which the next broadcast repairs:
+ * - concurrent broadcasts, which may each prune a link that the other needs
+ * - a new neighbour, which stays eager until a duplicate arrives
+ * - an anti-entropy repair, which creates no link
+ * - a GRAFT for an earlier message, which creates a redundant link
+ * - an optimisation, whose GRAFT may cross a PRUNE
+ */
+export class TreeChecker {
+  readonly #eager = new Map<NodeId, readonly NodeId[]>();
+  readonly #neighbours = new Map<NodeId, string>();
+  /** True if there has been no broadcast since the last quiescence. */
+  #isQuiet = false;
+  /** True if the last broadcast started at quiescence and nothing has disturbed it. */
+  #isUndisturbed = false;
+  #last = '';
+
+  afterStep(
+    node: NodeId,
+    { membership, tree }: OverlayState,
+    event: ProcessEvent<GossipMessage>,
+    effects: readonly Effect<GossipMessage>[],
+  ): void {
+    const taken = effects.filter(({ type }) => type === 'reply').length;
+    if (taken > 0) {
+      this.#isUndisturbed = this.#isQuiet && taken === 1;
+      this.#isQuiet = false;
+      this.#last = ownBroadcastKey(node, effects);
+    }
+    const neighbours = membership.active.map((neighbour) => neighbour.node).join(' ');
+    if (
+      neighbours !== this.#neighbours.get(node) ||
+      isRepair(event) ||
+      effects.some((effect) => isUnrelatedTreeChange(effect, this.#last))
+    )
+      this.#isUndisturbed = false;
+    this.#neighbours.set(node, neighbours);
+    this.#eager.set(node, [...tree.eager]);
+  }
+
+  afterCrash(node: NodeId): void {
+    this.#eager.delete(node);
+    this.#neighbours.delete(node);
+    this.#isUndisturbed = false;
+  }
+
+  /** Records that all broadcasts so far have finished spreading. */
+  markQuiescent(): void {
+    this.#isQuiet = true;
+  }
+
+  checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
+    const [first] = remaining;
+    if (!this.#isUndisturbed || first === undefined) return null;
+    const reached = new Set([first]);
+    let ends = 0;
+    for (const node of reached) {
+      for (const other of this.#eager.get(node) ?? []) {
+        if (this.#eager.get(other)?.includes(node) !== true)
+          return { rule: 'spanning-tree', node, why: `its link to ${other} is eager only at this end` };
+        reached.add(other);
+        ends += 1;
+      }
+    }
+    const lone = remaining.find((node) => !reached.has(node));
+    if (lone !== undefined)
+      return {
+        rule: 'spanning-tree',
+        node: lone,
+        why: `it is not reachable from ${first} through eager links`,
+      };
+    const links = ends / 2;
+    if (links === remaining.length - 1) return null;
+    return { rule: 'spanning-tree', node: first, why: `${links} eager links join ${remaining.length} nodes` };
+  }
+}
+
+function isRepair(event: ProcessEvent<GossipMessage>): boolean {
+  if (event.type !== 'deliver') return false;
+  const { message } = event;
+  return message.type === 'repair' || (message.type === 'gossip' && message.isRepair);
+}
+
+/** Returns the key of the node's own broadcast that these effects deliver, or an empty string. */
+function ownBroadcastKey(node: NodeId, effects: readonly Effect<GossipMessage>[]): string {
+  for (const effect of effects)
+    if (effect.type === 'indicate' && isDelivery(effect.output) && effect.output.origin === node)
+      return messageKey(effect.output);
+  return '';
+}
+
+/**
+ * Returns whether the effect changes the tree for a reason other than the last broadcast: an optimisation, or
+ * a GRAFT for an earlier message.
+ */
+function isUnrelatedTreeChange(effect: Effect<GossipMessage>, last: string): boolean {
+  if (effect.type === 'note') return effect.code === 'tree-optimized';
+  if (effect.type !== 'send' || effect.message.type !== 'graft') return false;
+  return effect.message.message !== null && messageKey(effect.message.message) !== last;
+}

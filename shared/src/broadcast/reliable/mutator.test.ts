@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { type MutationContext, seedRandom } from '../../core/index.js';
+import { bytes, deliveredBroadcasts, ProcessHarness, sentMessages } from '../../testing/index.js';
+import type { ReliableMessage } from './messages.js';
+import { reliableMutator } from './mutator.js';
+import { parseOptions } from './options.js';
+import { reliableServer } from './reliable.js';
+import type { ReliableState } from './state.js';
+
+const context: MutationContext = {
+  self: 'liar',
+  voters: ['a', 'b', 'liar'],
+  random: seedRandom(1),
+  reorderedDigests: new Map(),
+  savedMessages: new Map<string, never>(),
+};
+const broadcast = (origin: string, text: string): ReliableMessage => ({
+  type: 'broadcast',
+  messages: [{ origin, originIncarnation: 1, sequence: 1, payload: bytes(text) }],
+});
+
+function solo(options: object): ProcessHarness<ReliableState, ReliableMessage> {
+  const a = new ProcessHarness<ReliableState, ReliableMessage>(reliableServer, {
+    options: parseOptions(options),
+    voters: context.voters,
+  });
+  a.start('b', 'liar');
+  return a;
+}
+
+describe('a Byzantine node with the vote-for-all strategy', () => {
+  it('causes a uniform delivery without a real majority by acknowledging falsely', () => {
+    const a = solo({ uniform: true });
+    a.propose(1, 'x');
+    const onDisk = a.flush();
+    expect(deliveredBroadcasts(onDisk)).toEqual([]);
+    const [vote] = reliableMutator.voteFor(broadcast('a', 'x'), context);
+    if (vote === undefined) throw new Error('it votes');
+    a.deliver('liar', vote);
+    expect(deliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
+  });
+
+  it('echoes the holdings in acknowledgements and digests, but not empty or dropped ones', () => {
+    const holdings = [{ origin: 'a', upTo: 3, ahead: [] }];
+    const claimed = [{ type: 'acknowledge', holdings }];
+    expect(reliableMutator.voteFor({ type: 'acknowledge', holdings }, context)).toEqual(claimed);
+    expect(reliableMutator.voteFor({ type: 'digest', holdings, asks: false }, context)).toEqual(claimed);
+    expect(reliableMutator.voteFor({ type: 'digest', holdings: [], asks: true }, context)).toEqual([]);
+    expect(reliableMutator.voteFor({ type: 'dropped', holdings }, context)).toEqual([]);
+  });
+});
+
+describe('a Byzantine node that impersonates others', () => {
+  it('gets a forged relay delivered in place of the origin’s real message', () => {
+    const a = solo({});
+    const forged = reliableMutator.impersonate(broadcast('liar', 'a lie'), 'b', context);
+    if (forged === null) throw new Error('impersonation failed');
+    a.deliver('liar', forged);
+    expect(deliveredBroadcasts(a.flush())).toEqual(['b/1 a lie']);
+    a.deliver('b', broadcast('b', 'the truth'));
+    expect(deliveredBroadcasts(a.flush())).toEqual([]);
+  });
+
+  it('cannot forge another node’s acknowledgement', () => {
+    const vote: ReliableMessage = { type: 'acknowledge', holdings: [{ origin: 'a', upTo: 1, ahead: [] }] };
+    expect(reliableMutator.impersonate(vote, 'b', context)).toBeNull();
+  });
+});
+
+it('does not send messages to a peer whose digest falsely claims to have them', () => {
+  const a = solo({});
+  const digest: ReliableMessage = {
+    type: 'digest',
+    holdings: [{ origin: 'a', upTo: 0, ahead: [] }],
+    asks: false,
+  };
+  const mutated = reliableMutator.mutate(digest, 'other-state', context);
+  if (mutated === null) throw new Error('the mutation failed');
+  a.deliver('b', digest);
+  a.deliver('liar', mutated);
+  a.propose(1, 'x');
+  const given = sentMessages(a.flush()).filter(([, { type }]) => type === 'broadcast');
+  expect(given.map(([to]) => to)).toEqual(['b']);
+});

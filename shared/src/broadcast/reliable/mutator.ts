@@ -1,0 +1,81 @@
+import type {
+  MessageClass,
+  MessageMutator,
+  MutationContext,
+  MutationKind,
+  NodeId,
+} from '../../core/index.js';
+import { inflateSequence, mutateBroadcast } from '../common/mutate-payload.js';
+import type { OriginHolding, ReliableMessage } from './messages.js';
+
+/**
+ * The message mutator for reliable broadcast. The protocol tolerates only crashes: a node keeps the first
+ * payload that it receives for an id, and trusts every acknowledgement.
+ */
+export const reliableMutator: MessageMutator<ReliableMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
+  impersonate,
+};
+
+function classify({ type }: ReliableMessage): MessageClass {
+  switch (type) {
+    case 'broadcast':
+    case 'relay':
+      return { kind: 'proposal', leader: null };
+    case 'acknowledge':
+      return { kind: 'vote', leader: null };
+    default:
+      return { kind: 'checkpoint', leader: null };
+  }
+}
+
+function mutate(
+  message: ReliableMessage,
+  mutation: MutationKind,
+  { random }: MutationContext,
+): ReliableMessage | null {
+  if (message.type === 'broadcast' || message.type === 'relay') {
+    const messages = message.messages.flatMap((each) => mutateBroadcast(each, mutation, random) ?? []);
+    return messages.length === 0 ? null : { ...message, messages };
+  }
+  if (mutation !== 'other-state' || message.holdings.length === 0) return null;
+  const holdings = message.holdings.map((holding) => ({
+    ...holding,
+    upTo: inflateSequence(holding.upTo, random),
+  }));
+  return { ...message, holdings };
+}
+
+/**
+ * Falsely acknowledges every message that the node receives or sees acknowledged. With uniform delivery, an
+ * acknowledgement acts as a vote.
+ */
+function voteFor(message: ReliableMessage): readonly ReliableMessage[] {
+  const holdings = claimed(message);
+  return holdings.length === 0 ? [] : [{ type: 'acknowledge', holdings }];
+}
+
+function claimed(message: ReliableMessage): readonly OriginHolding[] {
+  switch (message.type) {
+    case 'broadcast':
+    case 'relay':
+      return message.messages.map(({ origin, sequence }) => ({ origin, upTo: 0, ahead: [sequence] }));
+    case 'acknowledge':
+    case 'digest':
+      return message.holdings;
+    case 'dropped':
+      return [];
+  }
+}
+
+/**
+ * Disguises the node's own broadcasts as relayed ones from another origin. An acknowledgement cannot be
+ * forged, because it has no sender field.
+ */
+function impersonate(message: ReliableMessage, as: NodeId): ReliableMessage | null {
+  if (message.type !== 'broadcast') return null;
+  return { type: 'relay', messages: message.messages.map((each) => ({ ...each, origin: as })) };
+}

@@ -1,0 +1,295 @@
+import { formatBroadcastId, type NodeId, serverInstance, type TraceInvariant } from '../../core/index.js';
+import type { TraceEvent } from '../../trace/index.js';
+import { type ClaimGroup, ClaimStore, type TraceEventRef } from './claims.js';
+import { StaleReadDetector } from './fresh-reads.js';
+import {
+  type IncarnationProgress,
+  IncarnationTracker,
+  rememberDelivered,
+  resetProgress,
+} from './incarnation-progress.js';
+
+/**
+ * A set of reports that cannot all be true. `subject` is the epoch, index, incarnation or broadcast that they
+ * concern.
+ */
+export type TraceViolation = {
+  readonly subject: string;
+  /**
+   * The conflicting values and the nodes that reported each. Depending on the invariant, a value is a node, a
+   * digest or a number.
+   */
+  readonly sides: readonly {
+    readonly value: string;
+    readonly nodes: readonly NodeId[];
+    readonly event: TraceEventRef;
+  }[];
+  /** The nodes whose exclusion alone would resolve the conflict: "violated, unless X's reports are false". */
+  readonly unless: readonly NodeId[];
+};
+
+export type InvariantVerdict = {
+  readonly rule: string;
+  readonly sentence: string;
+  readonly kind: TraceInvariant['kind'];
+  /**
+   * `holds`: no received report contradicts another. `unchecked`: no relevant report has arrived, or too few
+   * nodes remain to compare after excluding the Byzantine ones.
+   */
+  readonly verdict: 'holds' | 'broken' | 'unchecked';
+  /** Number of reports checked. `forgotten` is the number of subjects evicted for lack of capacity. */
+  readonly checked: number;
+  readonly forgotten: number;
+  /** Number of subjects with conflicting reports. `breaks` lists the first few. */
+  readonly count: number;
+  readonly breaks: readonly TraceViolation[];
+  /** The nodes whose exclusion alone would make the invariant hold. */
+  readonly unless: readonly NodeId[];
+};
+
+export type SafetyReport = {
+  readonly rules: readonly InvariantVerdict[];
+  /** Number of missing reports. If it is above 0, a `holds` verdict is incomplete. */
+  readonly missing: number;
+  /** Number of nodes whose reports are taken into account. */
+  readonly reporters: number;
+};
+
+/** Maximum number of violations included in a verdict. */
+const maxViolationsShown = 4;
+/** An invariant with the claims collected for it. */
+type TrackedInvariant = { readonly rule: TraceInvariant; readonly claims: ClaimStore };
+
+/**
+ * Checks a run's invariants by comparing the trace reports of all nodes as they arrive. Reports of one
+ * incarnation must arrive in order; otherwise any order works. At most `maxClaims` claims are stored per
+ * invariant.
+ *
+ * A verdict trusts every node that the caller does not name as Byzantine, so revealing a Byzantine node later
+ * can change it.
+ */
+export class TraceChecker {
+  readonly #invariants: readonly TrackedInvariant[];
+  readonly #tracks = new IncarnationTracker();
+  readonly #reads = new StaleReadDetector();
+  readonly #recoveredNode: NodeId | null;
+
+  /**
+   * `recoveredNode` is the node whose log from an earlier run seeded this one through unsafe recovery, if
+   * any.
+   */
+  constructor(rules: readonly TraceInvariant[], recoveredNode: NodeId | null = null) {
+    this.#recoveredNode = recoveredNode;
+    this.#invariants = rules.map((rule) => ({ rule, claims: new ClaimStore() }));
+  }
+
+  /**
+   * Processes a trace event. `receivedMs` is its arrival time on this page's wall clock. Without it,
+   * invariants that compare times across machines are not checked.
+   */
+  add(event: TraceEvent, receivedMs: number | null = null): void {
+    const track = this.#tracks.of(event);
+    // A node without a server can still report that a message to its server was lost.
+    if (event.instance === serverInstance && event.type !== 'lost') {
+      if (!track.hasServer && event.node !== this.#recoveredNode)
+        track.startedFromDisk = event.type === 'started' && event.recovered;
+      track.hasServer = true;
+    }
+    if (event.type === 'gap') track.lost += event.reports;
+    if (event.type === 'state' && event.instance === serverInstance) this.#checkState(event);
+    if (event.report === undefined) return;
+    track.receivedCount += 1;
+    track.highest = Math.max(track.highest, event.report);
+    // Skip duplicates. After a gap, the last applied index is unknown.
+    if (event.report <= track.report) return;
+    if (event.report !== track.report + 1) track.applied = null;
+    track.report = event.report;
+    if (event.instance !== serverInstance) return;
+    for (const tracked of this.#invariants) {
+      if (tracked.rule.kind !== 'fresh-reads') checkEvent(tracked, event, track);
+      else if (receivedMs !== null) this.#reads.add(tracked.rule, event, receivedMs);
+    }
+    updateProgress(track, event);
+  }
+
+  /**
+   * Collects claims from a state event. These are not numbered reports and may be dropped under load, so they
+   * never count as missing.
+   */
+  #checkState(event: TraceEvent & { readonly type: 'state' }): void {
+    const { slots } = event.observation;
+    if (slots === undefined) return;
+    const claim = { nodes: [event.node], event: refOf(event) };
+    for (const { rule, claims } of this.#invariants)
+      for (const { epoch, sequence, digest, prepares, commits } of slots.shown) {
+        if (rule.kind === 'prepared' && prepares >= slots.quorum)
+          claims.add(`${epoch} ${sequence}`, digest, claim);
+        // Stores report a digest only after a whole batch, so conflicting batches of different lengths leave no index to compare.
+        if (rule.kind === 'applied' && commits >= slots.quorum)
+          claims.add(`sequence ${sequence}`, digest, claim);
+      }
+  }
+
+  /** Returns the verdict for each invariant, ignoring the reports of `byzantineNodes`. */
+  verdict(byzantineNodes: ReadonlySet<NodeId>): SafetyReport {
+    const reporters = this.#tracks.reporters(byzantineNodes).size;
+    const isAlone = byzantineNodes.size > 0 && reporters < 2;
+    const rules = this.#invariants
+      .map((tracked) =>
+        tracked.rule.kind === 'fresh-reads'
+          ? this.#reads.verdict(tracked.rule, byzantineNodes)
+          : verdictOf(tracked, byzantineNodes),
+      )
+      .map((rule) =>
+        isAlone && rule.verdict === 'holds' ? { ...rule, verdict: 'unchecked' as const } : rule,
+      );
+    return { rules, missing: this.#tracks.missing(byzantineNodes), reporters };
+  }
+}
+
+function checkEvent({ rule, claims }: TrackedInvariant, event: TraceEvent, track: IncarnationProgress): void {
+  const at = refOf(event);
+  const addClaim = (subject: string, value: string, nodes: readonly NodeId[] = [event.node]): void =>
+    claims.add(subject, value, { nodes, event: at });
+  const incarnationKey = `${event.node} ${event.incarnation}`;
+  /** Records two contradictory reports of one incarnation. Excluding that one node resolves the conflict. */
+  const contradict = (
+    before: { readonly value: number; readonly event: TraceEventRef },
+    now: number,
+  ): void => {
+    const subject = `${incarnationKey} ${event.seq}`;
+    claims.add(subject, `${before.value}`, { nodes: [event.node], event: before.event });
+    claims.add(subject, `${now} `, { nodes: [event.node], event: at });
+  };
+  switch (rule.kind) {
+    case 'leads':
+      if (event.type === 'role' && event.role === rule.role) addClaim(`${event.epoch}`, event.node);
+      if (event.type !== 'note' || event.code !== rule.rivalNote) return;
+      addClaim(`${event.data['term']}`, event.node);
+      addClaim(`${event.data['term']}`, `${event.data['from']}`, [event.node, `${event.data['from']}`]);
+      return;
+    case 'votes':
+      if (event.type !== 'note' || event.code !== rule.note) return;
+      return addClaim(`${incarnationKey} ${event.data['term']}`, `${event.data['to']}`);
+    case 'one-value':
+      if (event.type !== 'note' || event.code !== rule.note) return;
+      return addClaim(
+        rule.subject === null ? '' : `${event.data[rule.subject]}`,
+        `${event.data['by']} ${event.data['digest']}`,
+      );
+    case 'applied':
+      if (event.type !== 'applied') return;
+      for (const [index, digest] of event.earlier ?? []) addClaim(`${index}`, digest);
+      return addClaim(`${event.last}`, event.digest);
+    case 'in-order':
+      if (event.type !== 'applied') return;
+      claims.count();
+      if (track.applied !== null && event.first !== track.applied.value + 1)
+        contradict(track.applied, event.first);
+      return;
+    case 'epoch-monotonic':
+      if (event.type !== 'role') return;
+      claims.count();
+      if (track.epoch !== null && event.epoch < track.epoch.value) contradict(track.epoch, event.epoch);
+      return;
+    default:
+      if (event.type === 'delivery') checkDelivery({ rule, claims }, event, track, { addClaim, contradict });
+  }
+}
+
+type ClaimSink = {
+  readonly addClaim: (subject: string, value: string) => void;
+  readonly contradict: (
+    before: { readonly value: number; readonly event: TraceEventRef },
+    now: number,
+  ) => void;
+};
+
+function checkDelivery(
+  { rule, claims }: TrackedInvariant,
+  event: TraceEvent & { readonly type: 'delivery' },
+  track: IncarnationProgress,
+  { addClaim, contradict }: ClaimSink,
+): void {
+  const name = formatBroadcastId(event);
+  if (rule.kind === 'same-content') return addClaim(name, event.digest);
+  // A restarted node reports its earlier deliveries again, which does not count as delivering them twice.
+  if (event.isRecovered) return;
+  // Use the event's sequence number as the value, so that a second delivery of the same broadcast conflicts
+  // with the first.
+  if (rule.kind === 'delivered-once')
+    return addClaim(`${event.node} ${event.incarnation} ${name}`, `${event.seq}`);
+  claims.count();
+  const before = track.delivered.get(originOf(event));
+  if (before !== undefined && event.sequence < before.value) contradict(before, event.sequence);
+}
+
+/** Updates an incarnation's progress after an event was checked, for comparison with its later events. */
+function updateProgress(track: IncarnationProgress, event: TraceEvent): void {
+  const at = refOf(event);
+  if (event.type === 'started') resetProgress(track);
+  else if (event.type === 'applied') track.applied = { value: event.last, event: at };
+  // A snapshot skips the entries before its index, and that index is applied next.
+  else if (event.type === 'snapshot')
+    track.applied =
+      track.applied !== null && event.index <= track.applied.value
+        ? track.applied
+        : { value: event.index - 1, event: at };
+  else if (event.type === 'role' && event.epoch > (track.epoch?.value ?? -1))
+    track.epoch = { value: event.epoch, event: at };
+  else if (event.type === 'delivery') rememberDelivered(track, originOf(event), event.sequence, at);
+}
+
+function originOf({ origin, originIncarnation }: TraceEvent & { readonly type: 'delivery' }): string {
+  return `${origin} ${originIncarnation}`;
+}
+
+function refOf({ node, incarnation, seq, wallMs }: TraceEvent): TraceEventRef {
+  return { node, incarnation, seq, wallMs };
+}
+
+function verdictOf(
+  { rule, claims }: TrackedInvariant,
+  byzantineNodes: ReadonlySet<NodeId>,
+): InvariantVerdict {
+  const broken = claims
+    .contested()
+    .map(({ subject, sides }) => ({ subject, sides: excludingNodes(sides, byzantineNodes) }))
+    .filter(({ sides }) => sides.length > 1)
+    .map(({ subject, sides }): TraceViolation & { readonly unless: readonly NodeId[] } => ({
+      subject,
+      sides: sides.map(({ value, claims: same }) => ({
+        value: value.trim(),
+        nodes: [...new Set(same.map(({ event }) => event.node))],
+        event: (same[0] as ClaimGroup['claims'][number]).event,
+      })),
+      unless: suspects(sides),
+    }));
+  const [first, ...others] = broken;
+  return {
+    rule: rule.name,
+    sentence: rule.sentence,
+    kind: rule.kind,
+    verdict: broken.length > 0 ? 'broken' : claims.checked === 0 ? 'unchecked' : 'holds',
+    checked: claims.checked,
+    forgotten: claims.forgotten,
+    count: broken.length,
+    breaks: broken.slice(0, maxViolationsShown),
+    unless: (first?.unless ?? []).filter((node) => others.every(({ unless }) => unless.includes(node))),
+  };
+}
+
+/** Removes the claims that depend on any of `nodes`, and any groups that become empty. */
+function excludingNodes(sides: readonly ClaimGroup[], nodes: ReadonlySet<NodeId>): readonly ClaimGroup[] {
+  return sides
+    .map(({ value, claims }) => ({
+      value,
+      claims: claims.filter((claim) => !claim.nodes.some((node) => nodes.has(node))),
+    }))
+    .filter(({ claims }) => claims.length > 0);
+}
+
+function suspects(sides: readonly ClaimGroup[]): readonly NodeId[] {
+  const nodes = new Set(sides.flatMap(({ claims }) => claims.flatMap((claim) => claim.nodes)));
+  return [...nodes].filter((node) => excludingNodes(sides, new Set([node])).length <= 1).sort();
+}

@@ -1,0 +1,172 @@
+import { type ApplyResult, clientInstance, type Effect, type Index, type NodeId } from '../../core/index.js';
+import {
+  type ClientRequest,
+  type ClientResponse,
+  type ClientResponses,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
+} from './messages.js';
+
+/** A client's write that is in the leader's log and has not been answered yet. */
+export type PendingWrite = {
+  readonly index: Index;
+  readonly client: NodeId;
+  readonly request: number;
+  readonly bytes: number;
+};
+export type PendingRead = {
+  readonly client: NodeId;
+  readonly request: number;
+  readonly operation: Uint8Array;
+};
+/** A client's read that is waiting for the store's result. */
+export type PendingQuery = { readonly query: number; readonly client: NodeId; readonly request: number };
+
+/** The client requests that a leader has not answered yet. */
+export type OpenRequests = {
+  /** The pending writes, in index order. */
+  readonly writes: PendingWrite[];
+  /**
+   * Reads that are waiting for the next confirmation round. `confirming` contains those of the current round.
+   */
+  readonly waiting: readonly PendingRead[];
+  readonly confirming: readonly PendingRead[];
+  readonly queries: PendingQuery[];
+};
+
+/** The part of a server's step context that is needed to respond to clients. */
+export type ResponseContext = {
+  readonly state: { readonly leader: NodeId | null; readonly appliedIndex: Index };
+  readonly effects: { push(effect: Effect<ClientResponses>): unknown };
+};
+
+export type AddressedResponse = { readonly client: NodeId; readonly response: ClientResponse };
+
+/** Sends responses to a client, split across messages so that each fits in a frame. */
+export function respond(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
+  let part: ClientResponse[] = [];
+  let bytes = 0;
+  for (const response of responses) {
+    const more = response.status === 'ok' ? response.result.length : 0;
+    const isFull = part.length === maxRequestsPerMessage || bytes + more > maxRequestBytesPerMessage;
+    if (isFull && part.length > 0) {
+      sendResponses(step, client, part);
+      part = [];
+      bytes = 0;
+    }
+    part.push(response);
+    bytes += more;
+  }
+  if (part.length > 0) sendResponses(step, client, part);
+}
+
+function sendResponses(step: ResponseContext, client: NodeId, responses: readonly ClientResponse[]): void {
+  const { leader, appliedIndex: applied } = step.state;
+  const message: ClientResponses = { type: 'clientResponses', leader, applied, responses };
+  step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
+}
+
+/**
+ * Notifies the client on this node of the new leader, so that it need not wait for a timeout. The empty
+ * response also prompts a client with watches to poll for events.
+ */
+export function notifyLocalClientOfLeader(
+  step: ResponseContext & { readonly state: { readonly self: NodeId } },
+): void {
+  sendResponses(step, step.state.self, []);
+}
+
+/** Sends responses to many requests, grouped into messages by client. */
+export function respondAll(step: ResponseContext, answers: readonly AddressedResponse[]): void {
+  const byClient = new Map<NodeId, ClientResponse[]>();
+  for (const { client, response } of answers) {
+    const responses = byClient.get(client);
+    if (responses === undefined) byClient.set(client, [response]);
+    else responses.push(response);
+  }
+  for (const [client, responses] of byClient) respond(step, client, responses);
+}
+
+/** Responds with `retry` to requests that this server has not accepted. */
+export function respondRetry(
+  step: ResponseContext,
+  client: NodeId,
+  requests: readonly ClientRequest[],
+): void {
+  respond(
+    step,
+    client,
+    requests.map(({ request }) => ({ request, status: 'retry' })),
+  );
+}
+
+/**
+ * Responds to the writes whose entries have just been applied (Raft dissertation, section 6.3), and notifies
+ * clients whose watches fired.
+ */
+export function respondToApplied(
+  step: ResponseContext,
+  open: OpenRequests,
+  outcomes: readonly ApplyResult[],
+): void {
+  const { writes } = open;
+  const answers: AddressedResponse[] = [];
+  let done = 0;
+  for (const { clientsToNotify = [] } of outcomes)
+    for (const client of clientsToNotify) sendResponses(step, client, []);
+  for (const { index, result } of outcomes) {
+    const write = writes[done];
+    if (write?.index !== index) continue;
+    done += 1;
+    answers.push({ client: write.client, response: { request: write.request, status: 'ok', result } });
+  }
+  writes.splice(0, done);
+  respondAll(step, answers);
+}
+
+/** Sends the store's result for a read to the client that requested it. */
+export function respondToQuery(
+  step: ResponseContext,
+  { queries }: Pick<OpenRequests, 'queries'>,
+  query: number,
+  result: Uint8Array,
+): void {
+  const at = queries.findIndex((pending) => pending.query === query);
+  const pending = queries[at];
+  if (pending === undefined) return;
+  queries.splice(at, 1);
+  respond(step, pending.client, [{ request: pending.request, status: 'ok', result }]);
+}
+
+/**
+ * Responds with `retry` to all pending requests when a leader steps down, since it can no longer know their
+ * outcome.
+ */
+export function respondRetryToAll(
+  step: ResponseContext,
+  { writes, confirming, waiting, queries }: OpenRequests,
+  others: readonly { readonly client: NodeId; readonly request: number }[] = [],
+): void {
+  const open = [...writes, ...confirming, ...waiting, ...queries, ...others];
+  respondAll(
+    step,
+    open.map(({ client, request }) => ({ client, response: { request, status: 'retry' } })),
+  );
+}
+
+/** Returns the total number of pending writes and reads. */
+export function countOpenRequests({ writes, confirming, waiting, queries }: OpenRequests): number {
+  return writes.length + confirming.length + waiting.length + queries.length;
+}
+
+/** Records a client's writes as pending at consecutive log indexes, starting at `firstIndex`. */
+export function trackWrites(
+  { writes }: OpenRequests,
+  client: NodeId,
+  requests: readonly ClientRequest[],
+  firstIndex: Index,
+): void {
+  requests.forEach(({ request, body }, i) => {
+    writes.push({ index: firstIndex + i, client, request, bytes: body.length });
+  });
+}

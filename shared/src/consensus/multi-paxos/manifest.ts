@@ -1,0 +1,20 @@
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../client/index.js';
+import { leaseInvariants } from '../log/index.js';
+import { claims } from './claims.js';
+import type { MultiPaxosMessage } from './messages.js';
+import { type MultiPaxosOptions, parseOptions } from './options.js';
+import { traceInvariants } from './trace-invariants.js';
+
+/** The manifest of Multi-Paxos: the metadata that pages need without loading the implementation. */
+export const manifest = {
+  name: 'multi-paxos',
+  kind: 'log',
+  instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
+  voters: { min: 3, max: maxVoters, canChange: false },
+  parseOptions,
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
+  // Multi-Paxos trusts its nodes, so no message is signed.
+  invariants: { traceInvariants: (options) => [...traceInvariants, ...leaseInvariants(options)], claims },
+} satisfies ProtocolManifest<MultiPaxosMessage, MultiPaxosOptions>;

@@ -1,0 +1,11 @@
+import { getInvariant, type TraceInvariant } from '../../core/index.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
+
+const invariant = (name: InvariantName) => getInvariant(invariants, name);
+
+/** The Multi-Paxos invariants that can be checked from the roles and digests in traces. */
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...invariant('agreement'), kind: 'applied' },
+  { ...invariant('commit-monotonic'), kind: 'in-order' },
+  { ...invariant('promise-kept'), kind: 'epoch-monotonic' },
+];

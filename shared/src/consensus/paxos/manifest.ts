@@ -1,0 +1,31 @@
+import { majority, type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { claims } from './claims.js';
+import type { PaxosMessage } from './messages.js';
+import { type PaxosOptions, parseOptions } from './options.js';
+import { assignRoles } from './roles.js';
+import { traceInvariants } from './trace-invariants.js';
+
+/** The manifest of single-decree Paxos: the metadata that pages need without loading the implementation. */
+export const manifest = {
+  name: 'paxos',
+  kind: 'decision',
+  // A non-voter acts as a learner and forwards its user's value to a proposer.
+  instances: { server: { runsAt: 'all' } },
+  voters: {
+    min: 3,
+    max: 9,
+    canChange: false,
+  },
+  parseOptions,
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: { maxCrashes: crashesTolerated },
+  // Paxos trusts its nodes, so no message is signed.
+  invariants: { traceInvariants: () => traceInvariants, claims },
+} satisfies ProtocolManifest<PaxosMessage, PaxosOptions>;
+
+/** Returns how many arbitrary crashes still leave one proposer and a majority of the acceptors. */
+function crashesTolerated(voters: number, options: PaxosOptions): number {
+  const names = Array.from({ length: voters }, (_, i) => `${i}`);
+  const { proposers, acceptors } = assignRoles(names, options);
+  return Math.min(proposers.length - 1, acceptors.length - majority(acceptors.length));
+}

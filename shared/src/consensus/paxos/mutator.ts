@@ -1,0 +1,84 @@
+import {
+  type MessageClass,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
+  nextInt,
+  type RandomState,
+} from '../../core/index.js';
+import { ballotOwner } from '../log/index.js';
+import type { PaxosMessage, Value } from './messages.js';
+
+/**
+ * Mutates Paxos messages for a Byzantine node. Paxos signs nothing, so one acceptor that hides an accepted
+ * value or breaks a promise can cause two values to be chosen. Impersonation is impossible because the link
+ * identifies the sender.
+ */
+export const mutator: MessageMutator<PaxosMessage> = {
+  classify,
+  recordProposal: () => undefined,
+  mutate,
+  voteFor,
+  impersonate: () => null,
+};
+
+function classify(message: PaxosMessage, voters: readonly string[]): MessageClass {
+  switch (message.type) {
+    case 'accept':
+      return { kind: 'proposal', leader: ballotOwner(message.ballot, voters) };
+    case 'accepted':
+      return { kind: 'vote', leader: ballotOwner(message.ballot, voters) };
+    case 'promise':
+      return { kind: 'view-change', leader: ballotOwner(message.ballot, voters) };
+    case 'chosen':
+      return { kind: 'reply', leader: null };
+    default:
+      return { kind: 'other', leader: null };
+  }
+}
+
+function mutate(
+  message: PaxosMessage,
+  mutation: MutationKind,
+  { random }: MutationContext,
+): PaxosMessage | null {
+  switch (message.type) {
+    case 'accept':
+    case 'accepted':
+      return mutation === 'other-order' || mutation === 'other-digest'
+        ? { ...message, value: otherValue(message.value, mutation, random) }
+        : null;
+    case 'promise':
+      return mutation === 'left-out' || mutation === 'other-digest' ? { ...message, accepted: null } : null;
+    case 'chosen':
+      return mutation === 'other-result'
+        ? { ...message, value: otherValue(message.value, mutation, random) }
+        : null;
+    default:
+      return null;
+  }
+}
+
+/**
+ * Returns a different value. Equivocation changes the last byte, so that colluders agree and the text stays
+ * readable. Corruption changes a random byte.
+ */
+function otherValue({ by, payload }: Value, mutation: MutationKind, random: RandomState): Value {
+  const other = payload.slice();
+  const at =
+    other.length - 1 - (mutation === 'other-digest' ? nextInt(random, 0, Math.max(0, other.length - 1)) : 0);
+  if (other.length > 0) other[at] = (other[at] ?? 0) ^ 1;
+  return { by, payload: other };
+}
+
+/** Promises every ballot and accepts every proposal. */
+function voteFor(message: PaxosMessage): readonly PaxosMessage[] {
+  switch (message.type) {
+    case 'prepare':
+      return [{ type: 'promise', ballot: message.ballot, accepted: null }];
+    case 'accept':
+      return [{ type: 'accepted', ballot: message.ballot, value: message.value }];
+    default:
+      return [];
+  }
+}

@@ -1,0 +1,159 @@
+import {
+  createDiskMirror,
+  type DiskMirror,
+  durableValueAfter,
+  type Effect,
+  type Epoch,
+  type NodeId,
+  type WriteId,
+} from '../../core/index.js';
+import type { InvariantName } from './invariant-descriptions.js';
+import type {
+  Digest,
+  PbftMessage,
+  PreparedCertificate,
+  ProposalBody,
+  Sequence,
+  SignedNewView,
+  SignedViewChange,
+  StableCheckpoint,
+  StateMeta,
+} from './messages.js';
+import type { PbftState } from './state.js';
+
+export type InvariantFinding = readonly [rule: InvariantName, why: string];
+type PersistedView = { readonly view: Epoch; readonly isActive: boolean };
+
+/** The checker's record of one replica's earlier state, against which its next step is checked. */
+export type ReplicaHistory = {
+  readonly mirror: DiskMirror;
+  /** The digests that the replica has durably accepted, keyed by view and sequence number. */
+  readonly acceptedDigests: Map<string, Digest>;
+  view: Epoch;
+  low: Sequence;
+  lastSubmitted: Sequence;
+  submittedIndex: number;
+  executed: Sequence;
+};
+
+export function createReplicaHistory(): ReplicaHistory {
+  return {
+    mirror: createDiskMirror(),
+    acceptedDigests: new Map(),
+    view: 0,
+    low: 0,
+    lastSubmitted: 0,
+    submittedIndex: 0,
+    executed: 0,
+  };
+}
+
+/** Maximum number of sequence numbers that the checker tracks. It spans many watermark windows. */
+export const maxTrackedSlots = 8_192;
+
+export function resetAfterRestart(memory: ReplicaHistory): void {
+  const persisted = memory.mirror.values.get('view') as PersistedView | undefined;
+  memory.view = persisted?.view ?? 0;
+  memory.low = (memory.mirror.values.get('stable') as StableCheckpoint | undefined)?.sequence ?? 0;
+  resetToSnapshot(memory);
+}
+
+/** Returns the metadata stored with the snapshot on a node's disk, if there is a snapshot. */
+export function snapshotMetaOf({ snapshot }: DiskMirror): StateMeta | undefined {
+  return snapshot?.meta as StateMeta | undefined;
+}
+
+/** Resets the recorded execution progress to that of the snapshot on disk. */
+export function resetToSnapshot(memory: ReplicaHistory): void {
+  memory.lastSubmitted = snapshotMetaOf(memory.mirror)?.sequence ?? 0;
+  memory.submittedIndex = snapshotMetaOf(memory.mirror)?.index ?? 0;
+  memory.executed = memory.lastSubmitted;
+}
+
+export function recordProgress(memory: ReplicaHistory, state: PbftState): void {
+  memory.view = state.view;
+  memory.low = state.stable.sequence;
+  memory.lastSubmitted = state.lastSubmitted;
+  memory.submittedIndex = state.submittedIndex;
+  memory.executed = state.executed;
+  for (const key of memory.acceptedDigests.keys()) {
+    if (memory.acceptedDigests.size <= maxTrackedSlots) return;
+    memory.acceptedDigests.delete(key);
+  }
+}
+
+/**
+ * Checks the pre-prepares in a primary's own NEW-VIEW for conflicts. Signing the NEW-VIEW counts as accepting
+ * all of them, even if their batches are missing.
+ */
+export function checkNewViewProposals(
+  node: NodeId,
+  memory: ReplicaHistory,
+  { signer, body }: SignedNewView,
+): InvariantFinding | null {
+  let found: InvariantFinding | null = null;
+  if (signer === node)
+    for (const { body: proposal } of body.prePrepares) found ??= checkNoConflictingAccept(memory, proposal);
+  return found;
+}
+
+export function checkNoConflictingAccept(
+  memory: ReplicaHistory,
+  { view, sequence, digest }: ProposalBody,
+): InvariantFinding | null {
+  const key = acceptedDigestKey(view, sequence);
+  const known = memory.acceptedDigests.get(key);
+  memory.acceptedDigests.set(key, digest);
+  if (known === undefined || known === digest) return null;
+  return [
+    'no-contradiction',
+    `has accepted ${abbreviateDigest(known)} and ${abbreviateDigest(digest)} at ${sequence} in view ${view}`,
+  ];
+}
+
+/**
+ * Checks that a VIEW-CHANGE is sent only after the view is persisted, and that its set P includes every
+ * prepared certificate on disk (section 4.4). An omission could lose a committed batch.
+ */
+export function checkViewChangeSent(
+  memory: ReplicaHistory,
+  { body }: SignedViewChange,
+  after: WriteId,
+): InvariantFinding | null {
+  const persisted = durableValueAfter(memory.mirror, after, 'view') as PersistedView | undefined;
+  if ((persisted?.view ?? 0) < body.view) {
+    return ['promise-needs-disk', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
+  }
+  const reported = new Map(
+    body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]),
+  );
+  for (const [key, value] of memory.mirror.values) {
+    if (!key.startsWith('prepared/')) continue;
+    const { view, sequence } = (value as PreparedCertificate).prePrepare.body;
+    const isRequired = sequence > body.stable.sequence && view < body.view;
+    if (!isRequired || (reported.get(sequence)?.view ?? -1) >= view) continue;
+    return ['view-change-complete', `VIEW-CHANGE omits that ${sequence} prepared in view ${view}`];
+  }
+  return null;
+}
+
+export function checkEntriesConsecutive(
+  memory: ReplicaHistory,
+  entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
+): InvariantFinding | null {
+  let next = memory.submittedIndex + 1;
+  for (const { index } of entries) {
+    if (index !== next)
+      return ['executed-in-order', `passes entry ${index} to the store, but entry ${next} is next`];
+    next += 1;
+  }
+  return null;
+}
+
+export function acceptedDigestKey(view: Epoch, sequence: Sequence): string {
+  return `${view}/${sequence}`;
+}
+
+export function abbreviateDigest(digest: Digest): string {
+  return digest.slice(0, 8);
+}

@@ -1,0 +1,208 @@
+import { describe, expect, it } from 'vitest';
+import {
+  clientInstance,
+  type MutationContext,
+  type MutationKind,
+  seedRandom,
+  serverInstance,
+} from '../../core/index.js';
+import { validateViewChange } from './certificates.js';
+import { batchDigest } from './digests.js';
+import { type PbftMessage, signedParts } from './messages.js';
+import { pbftMutator } from './mutator.js';
+import { parseMessage } from './schemas.js';
+import {
+  makeCertificate,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeStatement,
+  prePrepare,
+  viewChange,
+} from './testing/index.js';
+
+const voters = ['r0', 'r1', 'r2', 'r3'];
+const batch = [makeRequest('a', 1), makeRequest('b', 1)];
+const body = makeProposal(0, 5, batch);
+const digest = 'd'.repeat(64);
+const context = (self = 'r0', seed = 1): MutationContext<PbftMessage> => ({
+  self,
+  voters,
+  random: seedRandom(seed),
+  reorderedDigests: new Map(),
+  savedMessages: new Map(),
+});
+const asked = viewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body)]);
+const of: { readonly [type: string]: PbftMessage } = {
+  prePrepare: prePrepare('r0', 0, 5, batch),
+  prepare: { type: 'prepare', prepare: makePrepare('r0', body) },
+  commit: { type: 'commit', ...body },
+  checkpoint: {
+    type: 'checkpoint',
+    checkpoints: [makeStatement('r0', 'checkpoint', { sequence: 4, digest })],
+  },
+  viewChange: { type: 'viewChange', viewChange: asked },
+  newView: {
+    type: 'newView',
+    newView: makeStatement('r0', 'new-view', {
+      view: 4,
+      viewChanges: [],
+      prePrepares: [makeStatement('r0', 'pre-prepare', { ...body, view: 4 })],
+    }),
+  },
+  reply: {
+    type: 'reply',
+    view: 0,
+    number: 1,
+    tentative: false,
+    results: [{ at: 0, result: Uint8Array.of(1, 2) }],
+  },
+  readReply: { type: 'readReply', view: 0, number: 1, result: Uint8Array.of(1, 2) },
+};
+const mutationCases: readonly (readonly [string, MutationKind])[] = [
+  ['prePrepare', 'other-order'],
+  ['prePrepare', 'other-digest'],
+  ['prePrepare', 'other-sequence'],
+  ['prepare', 'other-digest'],
+  ['prepare', 'other-sequence'],
+  ['commit', 'other-digest'],
+  ['checkpoint', 'other-state'],
+  ['viewChange', 'left-out'],
+  ['newView', 'left-out'],
+  ['reply', 'other-result'],
+  ['readReply', 'other-result'],
+];
+
+describe('PBFT message mutator', () => {
+  it.each(mutationCases)(
+    'turns a %s into a valid message in the node’s own name with mutation %s, leaving the original unchanged',
+    (type, mutation) => {
+      const original = of[type];
+      if (original === undefined) throw new Error(`no fixture for ${type}`);
+      const before = structuredClone(original);
+      for (let seed = 1; seed <= 20; seed++) {
+        const mutated = pbftMutator.mutate(original, mutation, context('r0', seed));
+        expect(mutated).not.toBeNull();
+        if (mutated === null) continue;
+        expect(original).toEqual(before);
+        const to = mutated.type === 'reply' || mutated.type === 'readReply' ? clientInstance : serverInstance;
+        expect(parseMessage(structuredClone(mutated), to)).toEqual(mutated);
+        const [outer] = signedParts(mutated);
+        expect([outer?.signer ?? 'r0', outer?.signature ?? null]).toEqual(['r0', null]);
+      }
+    },
+  );
+
+  it('equivocates on new proposals but not on the pre-prepares of a NEW-VIEW', () => {
+    const begins = of['newView'];
+    if (begins === undefined) throw new Error('the newView fixture is missing');
+    const byzantineContext = context('r0');
+    pbftMutator.recordProposal(begins, byzantineContext);
+    const again = prePrepare('r0', 4, 5, batch);
+    pbftMutator.recordProposal(again, byzantineContext);
+    const vote: PbftMessage = { type: 'commit', ...body, view: 4 };
+    for (const original of [again, vote])
+      expect(pbftMutator.mutate(original, 'other-order', byzantineContext)).toBeNull();
+    const next = prePrepare('r0', 4, 6, batch);
+    pbftMutator.recordProposal(next, byzantineContext);
+    expect(pbftMutator.mutate(next, 'other-order', byzantineContext)).not.toBeNull();
+  });
+
+  it('uses the same conflicting digest in proposals and votes at every node that has seen the proposal', () => {
+    const [original, vote, commit] = [of['prePrepare'], of['prepare'], of['commit']];
+    if (original === undefined || vote === undefined || commit === undefined)
+      throw new Error('a message fixture is missing');
+    const primary = context('r0');
+    const other = { ...context('r3'), reorderedDigests: new Map<string, string>() };
+    for (const each of [primary, other]) pbftMutator.recordProposal(original, each);
+    const mutated = pbftMutator.mutate(original, 'other-order', primary);
+    const sent = mutated?.type === 'prePrepare' ? mutated : null;
+    expect(sent?.prePrepare.body.digest).toBe(batchDigest([...batch].reverse()));
+    const ownVote: PbftMessage = { type: 'prepare', prepare: makePrepare('r3', body) };
+    const mutatedVote = pbftMutator.mutate(ownVote, 'other-order', other);
+    expect(mutatedVote?.type === 'prepare' ? mutatedVote.prepare.body.digest : null).toBe(
+      sent?.prePrepare.body.digest,
+    );
+    const mutatedCommit = pbftMutator.mutate(commit, 'other-order', other);
+    expect(mutatedCommit?.type === 'commit' ? mutatedCommit.digest : null).toBe(sent?.prePrepare.body.digest);
+    expect(pbftMutator.mutate(commit, 'other-order', context('r3'))).toBeNull();
+  });
+
+  it('swaps the order of two consecutive single requests consistently at all Byzantine nodes', () => {
+    const [one, two] = [makeRequest('a', 1), makeRequest('b', 1)];
+    const proposals = [prePrepare('r0', 0, 5, [one]), prePrepare('r0', 0, 6, [two])];
+    for (const byzantineContext of [context('r0'), context('r3', 9)]) {
+      const sent = proposals.map((original) => {
+        pbftMutator.recordProposal(original, byzantineContext);
+        const vote: PbftMessage = { type: 'commit', ...original.prePrepare.body };
+        const mutated = pbftMutator.mutate(vote, 'other-order', byzantineContext);
+        return mutated?.type === 'commit' ? mutated.digest : null;
+      });
+      expect(sent).toEqual([batchDigest([]), batchDigest([two, one])]);
+    }
+    const primary = context('r0');
+    for (const original of proposals) pbftMutator.recordProposal(original, primary);
+    const last = proposals[1] === undefined ? null : pbftMutator.mutate(proposals[1], 'other-order', primary);
+    expect(last).toMatchObject({ batch: [two, one] });
+  });
+
+  it('does not mutate statements signed by other nodes, and impersonates them only with an invalid signature', () => {
+    for (const [type, mutation] of mutationCases) {
+      const original = of[type];
+      if (original === undefined || signedParts(original).length === 0 || type === 'checkpoint') continue;
+      expect(pbftMutator.mutate(original, mutation, context('r3'))).toBeNull();
+      const made = pbftMutator.impersonate(original, 'r2', context('r3'));
+      if (made === null) continue;
+      const [outer] = signedParts(made);
+      expect(outer).toMatchObject({ signer: 'r2', signature: new Uint8Array(8) });
+    }
+  });
+
+  it('corrupts a VIEW-CHANGE by omitting certificates or by adding invalid or outdated ones', () => {
+    const group = { replicas: voters, maxFaulty: 1, quorum: 3 };
+    const again = makeCertificate('r1', ['r2', 'r3'], makeProposal(1, 6, [makeRequest('c', 1)]));
+    const before = makeCertificate('r0', ['r1', 'r2'], makeProposal(0, 6, batch));
+    const original: PbftMessage = {
+      type: 'viewChange',
+      viewChange: viewChange('r0', 4, [makeCertificate('r0', ['r1', 'r2'], body), again]),
+    };
+    const seen = new Set<string>();
+    for (let seed = 1; seed <= 60; seed++) {
+      const byzantineContext = context('r0', seed);
+      pbftMutator.recordProposal(
+        { type: 'viewChange', viewChange: viewChange('r0', 1, [before]) },
+        byzantineContext,
+      );
+      pbftMutator.recordProposal(prePrepare('r1', 1, 7, batch), byzantineContext);
+      const mutated = pbftMutator.mutate(original, 'left-out', byzantineContext);
+      if (mutated?.type !== 'viewChange') throw new Error('the mutation changed the message type');
+      const { prepared } = mutated.viewChange.body;
+      const others = prepared
+        .flatMap(({ prePrepare: each, prepares }) => [each, ...prepares])
+        .filter(({ signer }) => signer !== 'r0');
+      const why = validateViewChange(group, mutated.viewChange, { interval: 4, window: 8 });
+      // The runtime drops invalid signatures, and the replica rejects invalid certificates.
+      if (others.some(({ signature }) => signature?.length === 8)) seen.add('signature invalid');
+      else if (why !== null) seen.add(why);
+      else if (prepared.length < 2) seen.add('kept back');
+      else seen.add(prepared[1]?.prePrepare.body.view === 0 ? 'outdated' : 'true');
+    }
+    expect([...seen].sort()).toEqual([
+      'kept back',
+      'outdated',
+      'prepare does not match the pre-prepare',
+      'signature invalid',
+      'too few prepares',
+      'true',
+    ]);
+  });
+
+  it('votes for any proposal with both a PREPARE and a COMMIT', () => {
+    const original = of['prePrepare'];
+    const votes = original === undefined ? [] : pbftMutator.voteFor(original, context('r3'));
+    expect(votes).toEqual([
+      { type: 'prepare', prepare: makePrepare('r3', body) },
+      { type: 'commit', ...body },
+    ]);
+  });
+});

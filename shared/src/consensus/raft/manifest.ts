@@ -1,0 +1,26 @@
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../client/index.js';
+import { leaseInvariants } from '../log/index.js';
+import { claims } from './claims.js';
+import type { RaftMessage } from './messages.js';
+import { parseOptions, type RaftOptions } from './options.js';
+import { traceInvariants } from './trace-invariants.js';
+
+/** Raft's manifest: the metadata that pages need without loading the implementation. */
+export const manifest = {
+  name: 'raft',
+  kind: 'log',
+  instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
+  voters: {
+    // Two voters tolerate no crash. The room still allows a single tab to run Raft alone.
+    min: 3,
+    max: maxVoters,
+    canChange: true,
+    changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
+  },
+  parseOptions,
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
+  // Raft trusts its servers, so no message is signed.
+  invariants: { traceInvariants: (options) => [...traceInvariants, ...leaseInvariants(options)], claims },
+} satisfies ProtocolManifest<RaftMessage, RaftOptions>;

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { type DiskContents, emptyDisk } from '../../core/index.js';
+import { type Configuration, configurationOf } from './configuration.js';
+import type { RaftState } from './state.js';
+import { command, createServer, nowMs, persisted, step, timeout } from './testing/index.js';
+import { unsafeRecovery } from './unsafe-recovery.js';
+
+const others: Configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
+const snapshot = {
+  index: 5,
+  meta: {
+    lastIncludedTerm: 2,
+    configuration: { term: 2, index: 4, configuration: others },
+    compactedIndex: 3,
+    compactedTerm: 1,
+  },
+};
+const survivor: DiskContents = {
+  values: { hardState: { currentTerm: 7, votedFor: 'b' } },
+  log: [
+    { index: 4, value: { term: 2, kind: 'configuration', configuration: others } },
+    { index: 5, value: command(2, 'in the snapshot') },
+    { index: 6, value: { term: 3, kind: 'configuration', configuration: configurationOf(['b', 'c', 'd']) } },
+    { index: 7, value: command(5, 'never committed, perhaps') },
+  ],
+  snapshot,
+};
+
+/** Starts the only voter of a new run from `disk`. */
+function startSingleVoter(disk: DiskContents): RaftState {
+  const state = createServer({ voters: ['a'] });
+  step(state, { type: 'start', now: nowMs, disk });
+  return state;
+}
+
+describe('unsafe recovery from a surviving log', () => {
+  it('reports the last index, the last term and the highest index known to be committed', () => {
+    expect(unsafeRecovery(survivor, 'a')).toMatchObject({ lastIndex: 7, lastEpoch: 5, committedIndex: 5 });
+    expect(unsafeRecovery(emptyDisk, 'a')).toMatchObject({ lastIndex: 0, lastEpoch: 0, committedIndex: 0 });
+  });
+
+  it('keeps all indexes and replaces old configurations with no-ops', () => {
+    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
+    expect(state.configuration).toEqual(configurationOf(['a']));
+    expect(state.log.entries).toEqual([
+      { term: 2, kind: 'noop' },
+      command(2, 'in the snapshot'),
+      { term: 3, kind: 'noop' },
+      command(5, 'never committed, perhaps'),
+    ]);
+    expect(state).toMatchObject({ currentTerm: 7, votedFor: null, commitIndex: 5, log: { offset: 3 } });
+  });
+
+  it('lets the survivor elect itself and commit its whole log', () => {
+    const state = startSingleVoter(unsafeRecovery(survivor, 'a').disk);
+    timeout(state, 'election');
+    persisted(state, state.durability.lastWrite);
+    const effects = persisted(state, state.durability.lastWrite);
+    expect(state).toMatchObject({ role: { name: 'leader' }, currentTerm: 8, commitIndex: 8 });
+    const commits = effects.flatMap((effect) => (effect.type === 'commit' ? effect.entries : []));
+    expect(commits.map(({ index }) => index)).toEqual([6, 7, 8]);
+  });
+
+  it('raises the current term to the last term in the log', () => {
+    const disk = { ...survivor, values: {} };
+    expect(unsafeRecovery(disk, 'a').disk.values).toEqual({ hardState: { currentTerm: 5, votedFor: null } });
+  });
+
+  it('leaves its input unchanged, and throws on invalid disk contents', () => {
+    const before = structuredClone(survivor);
+    unsafeRecovery(survivor, 'a');
+    expect(survivor).toEqual(before);
+    expect(() => unsafeRecovery({ ...survivor, values: { hardState: 'x' } }, 'a')).toThrow();
+  });
+});

@@ -1,0 +1,43 @@
+import type { DiskContents, NodeId, UnsafeRecoveryResult } from '../../core/index.js';
+import { initialConfigurationId } from '../client/index.js';
+import { leaderSpeedKey } from '../log/index.js';
+import { configurationOf } from './configuration.js';
+import * as logs from './log.js';
+import { readDisk } from './recovery.js';
+import type { SnapshotMeta } from './state.js';
+import { hardStateKey } from './step.js';
+
+/**
+ * Converts a server's disk into the start of a new single-voter run after its quorum is permanently lost.
+ * This is outside the paper and its guarantees. Configuration entries become no-ops, so indexes are
+ * preserved. The term is kept, so that new entries do not look older, and the vote is cleared.
+ *
+ * Other servers must join by reconfiguration. As initial voters with empty logs, they could elect a leader
+ * that lacks the recovered data. Throws if the disk does not contain valid Raft state.
+ */
+export function unsafeRecovery(disk: DiskContents, self: NodeId): UnsafeRecoveryResult {
+  const { hardState, snapshot, log } = readDisk(disk);
+  const singleVoter = { ...initialConfigurationId, configuration: configurationOf([self]) };
+  const meta: SnapshotMeta | null =
+    snapshot === null ? null : { ...snapshot.meta, configuration: singleVoter };
+  const currentTerm = Math.max(hardState.currentTerm, logs.lastTerm(log));
+  // The old leader may have missed the recovery, so the new run waits out the lease that this server granted to it.
+  const leaderSpeed = disk.values[leaderSpeedKey];
+  const recovered: DiskContents = {
+    values: {
+      [hardStateKey]: { currentTerm, votedFor: null },
+      ...(leaderSpeed === undefined ? {} : { [leaderSpeedKey]: leaderSpeed }),
+    },
+    log: log.entries.map((entry, i) => ({
+      index: log.offset + 1 + i,
+      value: entry.kind === 'configuration' ? { term: entry.term, kind: 'noop' } : entry,
+    })),
+    snapshot: snapshot === null ? null : { index: snapshot.index, meta },
+  };
+  return {
+    disk: recovered,
+    lastIndex: logs.lastIndex(log),
+    lastEpoch: logs.lastTerm(log),
+    committedIndex: snapshot?.index ?? 0,
+  };
+}

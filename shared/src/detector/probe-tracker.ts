@@ -1,0 +1,111 @@
+import type { Effect, NodeId, ProcessEvent } from '../core/index.js';
+import type { DetectorMessage } from './messages.js';
+import type { DetectorState } from './state.js';
+
+type ProbeHistory = {
+  /** The detector's awake time when the last message from the peer arrived. */
+  lastSeenAtMs: number;
+  /** The local time of the first probe round since that message, or null if there has been none. */
+  askedAt: number | null;
+  /** The sequence number of the first probe round since that message. */
+  sequence: number | null;
+  /** The helpers of the latest round. `refused` holds those from any round that could not reach the peer. */
+  readonly helpers: Set<NodeId>;
+  readonly refused: Set<NodeId>;
+  isCutOff: boolean;
+};
+
+type Sent = { readonly to: NodeId; readonly message: DetectorMessage };
+
+/**
+ * Tracks one node's silences and indirect probes since its last start, for the invariant checker. It uses
+ * only the node's events and effects, not its state.
+ */
+export class ProbeTracker {
+  readonly #histories = new Map<NodeId, ProbeHistory>();
+  #awakeMs = 0;
+  #lastAt: number | null = null;
+
+  follow(
+    { options }: DetectorState,
+    event: ProcessEvent<DetectorMessage>,
+    effects: readonly Effect<DetectorMessage>[],
+  ): void {
+    // A node that is awake takes a step at every heartbeat, at most half an interval late.
+    if (this.#lastAt !== null) this.#awakeMs += Math.min(event.now - this.#lastAt, 1.5 * options.heartbeatMs);
+    this.#lastAt = event.now;
+    if (event.type === 'deliver') this.#onDeliver(event.from, event.message);
+    if (event.type === 'peerDown' || event.type === 'connectFailed')
+      this.#historyOf(event.peer).isCutOff = true;
+    const sent = effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
+    for (const { to, message } of sent) {
+      // Each probe round also pings the target directly, even if there are no helpers.
+      if (message.type !== 'ping' || message.sequence !== 0) continue;
+      const requests = sent.filter(({ message: other }) => other.type === 'pingReq' && other.target === to);
+      this.#onRound(this.#historyOf(to), requests, event.now);
+    }
+  }
+
+  /** Returns an upper bound on how long the peer has been silent while the detector was awake. */
+  silenceMs(node: NodeId): number {
+    return this.#awakeMs - this.#historyOf(node).lastSeenAtMs;
+  }
+
+  isCutOff(node: NodeId): boolean {
+    return this.#historyOf(node).isCutOff;
+  }
+
+  /**
+   * Returns whether an indirect probe has finished: it has timed out, all helpers have failed, or there were
+   * no helpers.
+   */
+  haveHelpersFinished({ options }: DetectorState, node: NodeId, now: number): boolean {
+    const { askedAt, helpers, refused } = this.#historyOf(node);
+    if (askedAt === null) return false;
+    return (
+      now - askedAt >= options.indirectTimeoutMs - 1 || [...helpers].every((helper) => refused.has(helper))
+    );
+  }
+
+  #onDeliver(from: NodeId, message: DetectorMessage): void {
+    this.#resetSilence(from);
+    if (message.type !== 'pingReqResponse') return;
+    const history = this.#historyOf(message.target);
+    if (history.sequence === null || message.sequence < history.sequence) return;
+    // Ignore successful responses, because a pause may have made them stale and that cannot be seen from
+    // outside.
+    if (!message.reached) history.refused.add(from);
+  }
+
+  #onRound(history: ProbeHistory, requests: readonly Sent[], now: number): void {
+    history.askedAt ??= now;
+    // Helpers that failed are not asked again, so a round with no new requests is already complete.
+    history.helpers.clear();
+    for (const { to, message } of requests) {
+      history.helpers.add(to);
+      if (message.type === 'pingReq') history.sequence ??= message.sequence;
+    }
+  }
+
+  #resetSilence(node: NodeId): void {
+    const history = this.#historyOf(node);
+    Object.assign(history, { lastSeenAtMs: this.#awakeMs, askedAt: null, sequence: null, isCutOff: false });
+    history.helpers.clear();
+    history.refused.clear();
+  }
+
+  #historyOf(node: NodeId): ProbeHistory {
+    const known = this.#histories.get(node);
+    if (known !== undefined) return known;
+    const history: ProbeHistory = {
+      lastSeenAtMs: 0,
+      askedAt: null,
+      sequence: null,
+      helpers: new Set(),
+      refused: new Set(),
+      isCutOff: false,
+    };
+    this.#histories.set(node, history);
+    return history;
+  }
+}

@@ -1,0 +1,142 @@
+import { describe, expect, it } from 'vitest';
+import { makePing, makePingReqResponse, TestDetector } from './testing/index.js';
+
+const { createSettled } = TestDetector;
+/** φ reaches 1 after 628.2 ms of silence. It reaches 8 after 1561.2 ms, including the acceptable pause. */
+const probeMs = 629;
+const suspectMs = 1_562;
+
+/** Returns the helpers that were asked to probe `b` since the last call. */
+function askedForB(node: TestDetector): string[] {
+  const requests = node.sent('pingReq').filter(({ message }) => message.target === 'b');
+  node.clearEffects();
+  return requests.map(({ to }) => to).sort();
+}
+
+describe('a silent node', () => {
+  it('is probed, suspected and confirmed at the expected times', () => {
+    const node = createSettled(['b', 'c']);
+    node.answering.delete('b');
+    expect(node.timeline(suspectMs + 5_100)).toEqual([
+      `${probeMs} asks c for b`,
+      `${probeMs + 500} asks c for b`,
+      `${suspectMs} node-suspected b 1 false`,
+      `${suspectMs} suspect b`,
+      `${suspectMs + 5_000} node-confirmed b 1`,
+    ]);
+  });
+
+  it('is still probed on the usual schedule when another node has reported it as suspect', () => {
+    const node = createSettled(['b', 'c']);
+    node.answering.delete('b');
+    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    expect(node.timeline(5_100)).toEqual([
+      `${probeMs} asks c for b`,
+      `${probeMs} node-suspected b 1 true`,
+      `${probeMs} suspect b`,
+      `${probeMs + 500} asks c for b`,
+      '5000 node-confirmed b 1',
+    ]);
+  });
+
+  it('is suspected immediately on another node’s report if it has already been silent long enough', () => {
+    const node = createSettled(['b', 'c']);
+    node.answering.delete('b');
+    node.advanceTime(probeMs);
+    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    expect(node.indicated()).toEqual(['suspect b']);
+  });
+});
+
+it('keeps a suspicion when another node reports the suspect at a higher incarnation number', () => {
+  const node = createSettled(['b', 'c']);
+  node.answering.delete('b');
+  node.advanceTime(suspectMs);
+  node.receive('b', makePing(1));
+  node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 2 }] }));
+  expect(node.indicated()).toEqual(['suspect b']);
+});
+
+it('sets only the heartbeat timer when there are no other members', () => {
+  const node = TestDetector.createStarted([]);
+  node.advanceTime(2_000);
+  const timers = node.effects.flatMap((effect) => (effect.type === 'setTimer' ? [effect.timer] : []));
+  expect(new Set(timers)).toEqual(new Set(['heartbeat']));
+});
+
+describe('a closed link', () => {
+  it('triggers repeated probes through the same helpers, and a suspicion when they time out', () => {
+    const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 1 });
+    node.answering.delete('b');
+    node.event({ type: 'peerDown', peer: 'b' });
+    const [helper] = askedForB(node);
+    expect(node.timeline(5_000)).toEqual([
+      ...[75, 150, 225, 300].map((ms) => `${ms} asks ${helper} for b`),
+      '300 node-suspected b 1 false',
+      '300 suspect b',
+    ]);
+  });
+
+  it('is handled like a failed connection attempt, and repeated failures do not delay the suspicion', () => {
+    const node = createSettled(['b', 'c']);
+    node.answering.delete('b');
+    for (let ms = 0; ms < 300; ms += 50) {
+      expect(node.indicated()).toEqual([]);
+      node.event({ type: 'connectFailed', peer: 'b' });
+      node.advanceTime(50);
+    }
+    expect(node.indicated()).toEqual(['suspect b']);
+  });
+
+  it('is recorded even before the detector has started', () => {
+    const node = new TestDetector(['b', 'c', 'd'], { helpers: 16 });
+    node.event({ type: 'peerDown', peer: 'c' });
+    node.persisted();
+    node.event({ type: 'peerDown', peer: 'b' });
+    expect(askedForB(node)).toEqual(['d']);
+  });
+});
+
+describe('helpers for indirect probes', () => {
+  it('chooses only connected, alive members other than the target', () => {
+    const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 16 });
+    node.event({ type: 'peerUp', peer: 'stranger' });
+    node.receive('f', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
+    node.event({ type: 'peerDown', peer: 'd' });
+    node.answering.delete('b');
+    node.advanceTime(probeMs);
+    expect(askedForB(node)).toEqual(['e', 'f']);
+  });
+
+  it('does not ask a failed helper again, and picks new helpers only once the old ones disconnect', () => {
+    const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 2 });
+    node.answering.delete('b');
+    node.event({ type: 'peerDown', peer: 'b' });
+    const { sequence } = node.state;
+    const [first = '', second = ''] = askedForB(node);
+    node.receive(first, makePingReqResponse(sequence, 'b', false));
+    node.advanceTime(75);
+    expect(askedForB(node)).toEqual([second]);
+    for (const peer of [first, second]) node.event({ type: 'peerDown', peer });
+    node.clearEffects();
+    node.advanceTime(75);
+    expect(askedForB(node)).toEqual(['c', 'd', 'e', 'f'].filter((one) => ![first, second].includes(one)));
+  });
+
+  it('counts a failure only once, only from a helper that was asked, and only for the current probe', () => {
+    const node = createSettled(['b', 'c', 'd', 'e'], { helpers: 2 });
+    node.answering.delete('b');
+    node.event({ type: 'peerDown', peer: 'b' });
+    const { sequence } = node.state;
+    const [first = '', second = ''] = askedForB(node);
+    const other = ['c', 'd', 'e'].find((one) => one !== first && one !== second) ?? '';
+    for (const helper of [first, first, other])
+      node.receive(helper, makePingReqResponse(sequence, 'b', false));
+    node.receive(second, makePingReqResponse(sequence - 1, 'b', false));
+    expect(node.state.watches['b']?.probe?.refused).toEqual([first]);
+    expect(node.indicated()).toEqual([]);
+    node.receive(second, makePingReqResponse(sequence, 'b', false));
+    expect(node.indicated()).toEqual(['suspect b']);
+    node.receive(second, makePingReqResponse(sequence, 'stranger', false));
+  });
+});

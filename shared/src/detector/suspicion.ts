@@ -1,0 +1,146 @@
+import type { NodeId } from '../core/index.js';
+import { ping } from './heartbeat.js';
+import { eligibleHelpers, sendPingReq } from './indirect-probes.js';
+import { applyUpdate, confirmFailure, indicateIfChanged, reportedSuspicionDeadline } from './members.js';
+import {
+  type DetectorState,
+  type IndirectProbe,
+  type MemberState,
+  probeAfterMs,
+  suspectAfterMs,
+  type WatchState,
+} from './state.js';
+import { evaluationTimer, type Step } from './step.js';
+import { sampleItems } from './watching.js';
+
+/**
+ * Number of probe rounds within the indirect timeout after a link closes. Helpers notice the failure at
+ * different times.
+ */
+const urgentRounds = 4;
+
+/** Re-evaluates all watched and suspected nodes, and sets the timer for the next deadline. */
+export function evaluateSuspicions(step: Step): void {
+  const { state } = step;
+  for (const [node, member, watch] of nodesToEvaluate(state)) evaluateSilence(step, node, member, watch);
+  for (const [node, member] of suspects(state)) {
+    const isOver = step.now >= confirmAt(state, member);
+    if (isOver) confirmFailure(step, node, member);
+    else indicateIfChanged(step, node, member);
+  }
+  setEvaluationTimer(step);
+}
+
+/**
+ * Returns the watched nodes that this node does not yet suspect on its own evidence. It keeps evaluating
+ * those that only other nodes suspect.
+ */
+function nodesToEvaluate({ watches, members }: DetectorState): [NodeId, MemberState, WatchState][] {
+  return Object.entries(watches).flatMap(([node, watch]) => {
+    const member = members[node];
+    return member === undefined || member.isOwnSuspicion ? [] : [[node, member, watch]];
+  });
+}
+
+function suspects({ members }: DetectorState): [NodeId, MemberState][] {
+  return Object.entries(members).filter(([, { status }]) => status === 'suspect');
+}
+
+/** Starts an urgent indirect probe when a watched node's link closes, without waiting for silence. */
+export function onLinkLost({ state, now }: Step, node: NodeId): void {
+  const watch = state.watches[node];
+  if (watch === undefined) return;
+  watch.probe ??= startProbe(state, now);
+  watch.probe.isUrgent = true;
+  watch.probe.nextRoundAt = now;
+}
+
+/**
+ * Returns the probe to which a helper's response belongs, or null if the response is for an earlier probe.
+ */
+export function findProbe({ watches }: DetectorState, node: NodeId, sequence: number): IndirectProbe | null {
+  const probe = watches[node]?.probe ?? null;
+  return probe !== null && sequence > probe.after ? probe : null;
+}
+
+/** Records that a helper has no link to the probed node either. */
+export function onHelperUnreachable({ asked, refused }: IndirectProbe, helper: NodeId): void {
+  if (asked.includes(helper) && !refused.includes(helper)) refused.push(helper);
+}
+
+function evaluateSilence(step: Step, node: NodeId, member: MemberState, watch: WatchState): void {
+  const { state, now } = step;
+  const isSilent = now >= watch.lastSeenAt + probeAfterMs(state, watch);
+  if (isSilent) watch.probe ??= startProbe(state, now);
+  const { probe } = watch;
+  if (probe === null) return;
+  if (now >= probe.nextRoundAt) askHelpers(step, node, probe);
+  if (!shouldSuspect(state, watch, probe, now)) return;
+  const { incarnation } = member;
+  applyUpdate(step, { node, status: 'suspect', incarnation }, true);
+  // If other nodes already suspect it, `applyUpdate` changes nothing, so mark the suspicion as this node's
+  // own here.
+  member.isOwnSuspicion = true;
+}
+
+/**
+ * Returns whether to suspect a node: it has been silent too long or its link has closed, and the helpers have
+ * either timed out or all failed to reach it.
+ */
+function shouldSuspect(state: DetectorState, watch: WatchState, probe: IndirectProbe, now: number): boolean {
+  if (!probe.isUrgent && now < watch.lastSeenAt + suspectAfterMs(state, watch)) return false;
+  const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));
+  return isRefused || now >= probe.startedAt + state.options.indirectTimeoutMs;
+}
+
+function startProbe({ sequence }: DetectorState, now: number): IndirectProbe {
+  return { startedAt: now, isUrgent: false, nextRoundAt: now, after: sequence, asked: [], refused: [] };
+}
+
+/**
+ * Runs one probe round: pings the node and asks k random helpers to ping it too (SWIM section 3.1). After a
+ * link closes, the same helpers are asked again, because they may notice the failure later.
+ */
+function askHelpers(step: Step, node: NodeId, probe: IndirectProbe): void {
+  const { state, now } = step;
+  const { indirectTimeoutMs, heartbeatMs, helpers } = state.options;
+  const able = eligibleHelpers(state, node);
+  const asked = probe.isUrgent ? probe.asked.filter((helper) => able.includes(helper)) : [];
+  state.sequence += 1;
+  probe.nextRoundAt = now + (probe.isUrgent ? indirectTimeoutMs / urgentRounds : heartbeatMs);
+  probe.asked = asked.length > 0 ? asked : sampleItems(state.random, able, helpers);
+  for (const helper of probe.asked) if (!probe.refused.includes(helper)) sendPingReq(step, helper, node);
+  ping(step, node, 0);
+}
+
+function setEvaluationTimer({ state, now, effects }: Step): void {
+  const next = Math.min(...pendingDeadlines(state).filter((at) => at > now));
+  if (next === Number.POSITIVE_INFINITY) return;
+  effects.push({ type: 'setTimer', timer: evaluationTimer, afterMs: Math.ceil(next - now) });
+}
+
+/**
+ * Returns the times at which a silence, probe or suspicion must be re-evaluated if no message arrives first.
+ */
+function pendingDeadlines(state: DetectorState): number[] {
+  const ofSilences = nodesToEvaluate(state).flatMap(([, , watch]) => {
+    const { lastSeenAt, probe } = watch;
+    if (probe === null) return [lastSeenAt + probeAfterMs(state, watch)];
+    const { nextRoundAt, startedAt } = probe;
+    return [
+      nextRoundAt,
+      startedAt + state.options.indirectTimeoutMs,
+      lastSeenAt + suspectAfterMs(state, watch),
+    ];
+  });
+  const ofSuspicions = suspects(state).flatMap(([node, member]) => [
+    confirmAt(state, member),
+    reportedSuspicionDeadline(state, node),
+  ]);
+  return [...ofSilences, ...ofSuspicions];
+}
+
+/** Returns the time at which a suspicion is confirmed. A second node's suspicion does not extend it. */
+function confirmAt({ options }: DetectorState, { since }: MemberState): number {
+  return since + options.confirmAfterMs;
+}

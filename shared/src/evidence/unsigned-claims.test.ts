@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import type { TraceEvent } from '../trace/index.js';
+import { UnsignedClaims } from './index.js';
+
+function claimEvent(node: string, from: string, ...claims: [string, string][]): TraceEvent {
+  const envelope = {
+    incarnation: 1,
+    seq: 1,
+    count: 1,
+    report: 1,
+    instance: 'server',
+    clock: 1,
+    atMs: 0,
+    wallMs: 0,
+  };
+  return { type: 'told', node, from, claims, run: 'r', ...envelope };
+}
+
+describe('UnsignedClaims', () => {
+  it('reports one conflict when two nodes received different values from a sender for the same slot', () => {
+    const detector = new UnsignedClaims();
+    expect(detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'], ['vote 4', 'b'])])).toEqual([]);
+    expect(
+      detector.addEvents([claimEvent('c', 'd', ['vote 3', 'c']), claimEvent('c', 'a', ['vote 4', 'b'])]),
+    ).toEqual([]);
+    expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toEqual([
+      {
+        run: 'r',
+        sender: 'a',
+        slot: 'vote 3',
+        claims: [
+          { reportedBy: 'b', value: 'b' },
+          { reportedBy: 'c', value: 'c' },
+        ],
+      },
+    ]);
+    expect(detector.addEvents([claimEvent('d', 'a', ['vote 3', 'd'])])).toEqual([]);
+  });
+
+  it('reports no conflict between claims from the same node', () => {
+    const detector = new UnsignedClaims();
+    const both = claimEvent('b', 'a', ['vote 3', 'b'], ['vote 3', 'c']);
+    expect(detector.addEvents([both, claimEvent('b', 'a', ['vote 3', 'd'])])).toEqual([]);
+    expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
+  });
+
+  it('does not compare claims from different runs', () => {
+    const detector = new UnsignedClaims();
+    detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'])]);
+    expect(detector.addEvents([{ ...claimEvent('c', 'a', ['vote 3', 'c']), run: 'other' }])).toEqual([]);
+  });
+
+  it('keeps one node’s claims when another node floods the table', () => {
+    const detector = new UnsignedClaims(100);
+    detector.addEvents([claimEvent('b', 'a', ['vote 3', 'b'])]);
+    for (let i = 0; i < 1_000; i++) detector.addEvents([claimEvent('a', 'x', [`vote ${i}`, 'a'])]);
+    expect(detector.addEvents([claimEvent('c', 'a', ['vote 3', 'c'])])).toHaveLength(1);
+  });
+
+  it('limits the number of stored slots and the conflicts reported per sender', () => {
+    const detector = new UnsignedClaims(100);
+    const many = (by: string, count: number) =>
+      Array.from({ length: count }, (_, i) => claimEvent(by, 'a', [`entry 1/${i}`, by]));
+    detector.addEvents(many('b', 101));
+    expect(detector.addEvents([claimEvent('c', 'a', ['entry 1/0', 'c'])])).toEqual([]);
+    expect(detector.addEvents(many('c', 101).slice(50))).toHaveLength(8);
+  });
+});

@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import type { MessageClass, MessageMutator } from '../core/index.js';
+import {
+  ByzantineAdversary,
+  type ByzantineSpec,
+  type ByzantineStrategy,
+  byzantineStrategies,
+} from './index.js';
+
+/** A toy message whose `text` records the mutation that was applied to it. */
+type Toy = { readonly kind: MessageClass['kind']; readonly leader: string | null; readonly text: string };
+const voters = ['a', 'b', 'c', 'd', 'e'];
+const mutator: MessageMutator<Toy> = {
+  classify: ({ kind, leader }) => ({ kind, leader }),
+  recordProposal: ({ text }, { reorderedDigests }) => reorderedDigests.set(text, `other ${text}`),
+  mutate: (message, mutation) =>
+    mutation === 'other-state' && message.kind !== 'checkpoint' ? null : { ...message, text: mutation },
+  voteFor: (message) =>
+    message.kind === 'proposal' ? [{ ...message, kind: 'vote', text: `yes to ${message.text}` }] : [],
+  impersonate: (message, as) =>
+    message.kind === 'vote' ? { ...message, text: `${as}: ${message.text}` } : null,
+};
+
+function createAdversary(
+  how: ByzantineStrategy | readonly ByzantineStrategy[],
+  given: Partial<ByzantineSpec> = {},
+  self = 'a',
+  seed = 1,
+): ByzantineAdversary {
+  const sent = typeof how === 'string' ? [how] : how;
+  const spec = { strategies: sent, plan: 7, colluders: ['a'], ...given };
+  return new ByzantineAdversary({ self, voters, spec, mutator: mutator as MessageMutator<unknown>, seed });
+}
+
+const toy = (kind: MessageClass['kind'], leader: string | null = 'a'): Toy => ({
+  kind,
+  leader,
+  text: 'truth',
+});
+const texts = (of: ByzantineAdversary, to: string, message: Toy): readonly string[] =>
+  of.interceptSend(to, 'server', message).map((each) => (each.message as Toy).text);
+
+describe('ByzantineAdversary', () => {
+  it('drops every message with the silent strategy', () => {
+    expect(texts(createAdversary('silent'), 'b', toy('vote'))).toEqual([]);
+  });
+
+  it('delays every message by up to two seconds with the delaying strategy', () => {
+    const delays = voters
+      .slice(1)
+      .map((to) => createAdversary('delaying').interceptSend(to, 'server', toy('vote'))[0]?.afterMs ?? 0);
+    expect(delays.every((afterMs) => afterMs > 0 && afterMs <= 2_000)).toBe(true);
+  });
+
+  it('always sends the conflicting version to the same half of the nodes when equivocating', () => {
+    const of = createAdversary('equivocating');
+    const sent = voters.slice(1).map((to) => texts(of, to, toy('proposal')));
+    expect(sent.filter(([text]) => text === 'truth')).toHaveLength(2);
+    expect(sent.filter(([text]) => text === 'other-order')).toHaveLength(2);
+    expect(voters.slice(1).map((to) => texts(of, to, toy('vote')))).toEqual(sent);
+  });
+
+  it('sends a vote for any proposal to all other nodes with the vote-for-all strategy', () => {
+    const injected = createAdversary('vote-for-all').onReceive(toy('proposal', 'c'));
+    expect(injected.map(({ to, message }) => [to, (message as Toy).text])).toEqual(
+      ['b', 'c', 'd', 'e'].map((to) => [to, 'yes to truth']),
+    );
+    expect(createAdversary('silent').onReceive(toy('proposal', 'c'))).toEqual([]);
+  });
+
+  it('injects each vote only once with the vote-for-all strategy', () => {
+    const of = createAdversary('vote-for-all');
+    expect(of.onReceive(toy('proposal', 'c'))).toHaveLength(4);
+    expect(of.onReceive(toy('proposal', 'c'))).toEqual([]);
+    expect(of.onReceive({ ...toy('proposal', 'c'), text: 'another' })).toHaveLength(4);
+  });
+
+  it('adds votes in the names of all other nodes with the forge-votes strategy', () => {
+    expect(texts(createAdversary('forge-votes'), 'b', toy('vote'))).toEqual([
+      'truth',
+      'b: truth',
+      'c: truth',
+      'd: truth',
+      'e: truth',
+    ]);
+    expect(texts(createAdversary('forge-votes'), 'b', toy('proposal'))).toEqual(['truth']);
+  });
+
+  it('replays only messages that were sent to the same instance', () => {
+    const of = createAdversary('replay');
+    of.interceptSend('b', 'client', { ...toy('reply'), text: 'for clients' });
+    const said = Array.from({ length: 50 }, (_, i) => texts(of, 'b', { ...toy('vote'), text: `${i}` }));
+    expect(said.every(([first], i) => first === `${i}`)).toBe(true);
+    expect(said.some((each) => each.length === 2)).toBe(true);
+    expect(said.flat()).not.toContain('for clients');
+  });
+
+  it.each([
+    ['corrupt-digest', 'vote', /^other-(digest|sequence)$/],
+    ['lie-in-view-change', 'view-change', /^left-out$/],
+    ['lie-in-view-change', 'new-view', /^left-out$/],
+    ['lie-in-view-change', 'vote', /^truth$/],
+    ['lie-in-checkpoint', 'checkpoint', /^other-state$/],
+    ['lie-in-checkpoint', 'vote', /^truth$/],
+    ['lie-to-clients', 'reply', /^other-result$/],
+  ] as const)('with strategy %s, the text of a %s message matches %s', (strategy, kind, expected) => {
+    expect(texts(createAdversary(strategy), 'b', toy(kind))[0]).toMatch(expected);
+  });
+
+  it('behaves correctly towards half of the nodes with the targeted strategy', () => {
+    const of = createAdversary('targeted');
+    const correctTo = voters
+      .slice(1)
+      .filter((to) =>
+        Array.from({ length: 20 }, () => texts(of, to, toy('vote'))).every(([text]) => text === 'truth'),
+      );
+    expect(correctTo).toHaveLength(2);
+  });
+
+  it('withholds votes from leaders that are not colluders, and equivocates consistently with the other colluders', () => {
+    const colluders = ['a', 'c'];
+    const of = colluders.map((self) => createAdversary('colluding', { colluders }, self, self.length));
+    expect(of.map((each) => texts(each, 'b', toy('vote', 'e')))).toEqual([[], []]);
+    const versions = of.map((each) => ['b', 'd', 'e'].map((to) => texts(each, to, toy('vote', 'c'))[0]));
+    expect(versions[0]).toEqual(versions[1]);
+    expect(new Set(versions[0])).toEqual(new Set(['truth', 'other-order']));
+    expect(texts(createAdversary('colluding', { colluders }), 'c', toy('proposal'))).toEqual(['truth']);
+  });
+
+  it('applies several strategies in order, each to the output of the previous one', () => {
+    const late = createAdversary(['equivocating', 'delaying']);
+    const sent = voters.slice(1).flatMap((to) => late.interceptSend(to, 'server', toy('proposal')));
+    expect(sent.map(({ message }) => (message as Toy).text).sort()).toEqual([
+      'other-order',
+      'other-order',
+      'truth',
+      'truth',
+    ]);
+    expect(sent.every(({ afterMs }) => afterMs > 0)).toBe(true);
+    expect(texts(createAdversary(['forge-votes', 'lie-to-clients']), 'b', toy('vote'))).toEqual(
+      Array.from({ length: 5 }, () => 'other-result'),
+    );
+    expect(texts(createAdversary(['lie-to-clients', 'forge-votes']), 'b', toy('vote'))[1]).toBe(
+      'b: other-result',
+    );
+    expect(texts(createAdversary(['silent', 'forge-votes']), 'b', toy('vote'))).toEqual([]);
+  });
+
+  it('passes injected votes only through the strategies after the one that injected them', () => {
+    const injectedDelays = (...how: readonly ByzantineStrategy[]): readonly number[] =>
+      createAdversary(how)
+        .onReceive(toy('proposal', 'c'))
+        .map(({ afterMs }) => afterMs);
+    expect(injectedDelays('vote-for-all', 'silent')).toEqual([]);
+    expect(injectedDelays('silent', 'vote-for-all')).toEqual([0, 0, 0, 0]);
+    expect(injectedDelays('vote-for-all', 'delaying').every((afterMs) => afterMs > 0)).toBe(true);
+  });
+
+  it('is deterministic for a given seed with every strategy', () => {
+    for (const strategy of byzantineStrategies) {
+      const run = (): unknown => {
+        const of = createAdversary(strategy, {}, 'a', 5);
+        return Array.from({ length: 30 }, (_, i) =>
+          of.interceptSend(voters[1 + (i % 4)] ?? 'b', 'server', toy('vote')),
+        );
+      };
+      expect(run()).toEqual(run());
+    }
+  });
+});

@@ -1,0 +1,255 @@
+import {
+  evictOldest,
+  type InstanceName,
+  type MessageMutator,
+  type MutationContext,
+  type MutationKind,
+  type NodeId,
+  nextChance,
+  nextFloat,
+  nextInt,
+  pick,
+  type RandomState,
+  seedRandom,
+  serverInstance,
+} from '../core/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, supportedStrategies } from './strategies.js';
+
+/**
+ * A message that a Byzantine node sends in place of the original, with an extra delay in milliseconds of
+ * cluster time.
+ */
+export type DelayedMessage = { readonly message: unknown; readonly afterMs: number };
+/** An extra message that a Byzantine node sends in reaction to a received one. */
+export type InjectedMessage = DelayedMessage & { readonly to: NodeId };
+
+export type ByzantineAdversaryOptions = {
+  readonly self: NodeId;
+  readonly voters: readonly NodeId[];
+  readonly spec: ByzantineSpec;
+  /**
+   * The protocol's message mutator. If it is null, messages can be dropped, delayed or replayed but not
+   * altered.
+   */
+  readonly mutator: MessageMutator<unknown> | null;
+  /** Random seed of this node. Decisions that colluders share are derived from the plan instead. */
+  readonly seed: number;
+};
+
+const maxDelayMs = 2_000;
+const maxReplayHistory = 64;
+const maxRememberedVotes = 4_096;
+const replayChance = 0.3;
+
+/**
+ * Makes a node Byzantine by intercepting messages between its correct process and its signer. Altered
+ * messages are therefore signed with the node's own key only. The behaviour is deterministic for a given
+ * seed, plan and message sequence.
+ *
+ * Strategies form a pipeline: each receives the output of the previous one, and delays add up. For example,
+ * `equivocating` followed by `delaying` delays both versions, and `silent` leaves nothing for later
+ * strategies. A message that a strategy injects passes only through the strategies after it.
+ */
+export class ByzantineAdversary {
+  readonly #options: ByzantineAdversaryOptions & { readonly mutator: MessageMutator<unknown> };
+  readonly #context: MutationContext<unknown>;
+  readonly #random: RandomState;
+  /** The strategies from which the `random` strategy picks one for each message. */
+  readonly #randomChoices: readonly ByzantineStrategy[];
+  /**
+   * The half of the non-colluding voters that receives altered messages. All colluders choose the same half.
+   */
+  readonly #targets: ReadonlySet<NodeId>;
+  /** Recently sent messages by target instance, for the `replay` strategy. */
+  readonly #sentHistory = new Map<InstanceName, unknown[]>();
+  /**
+   * The injected votes as JSON, newest last. Each is sent only once, because two `vote-for-all` nodes would
+   * otherwise answer each other forever.
+   */
+  readonly #injectedVotes = new Set<string>();
+
+  constructor(options: ByzantineAdversaryOptions) {
+    const { self, voters, spec, seed } = options;
+    this.#options = { ...options, mutator: options.mutator ?? noopMutator };
+    this.#random = seedRandom(seed, 'liar');
+    this.#randomChoices = supportedStrategies(options.mutator ?? undefined).filter(
+      (strategy) => strategy !== 'random' && strategy !== 'colluding',
+    );
+    const isColluding = spec.strategies.includes('colluding');
+    this.#context = {
+      self,
+      voters,
+      isColluding,
+      random: this.#random,
+      reorderedDigests: new Map(),
+      savedMessages: new Map(),
+    };
+    const others = voters.filter((voter) => !spec.colluders.includes(voter));
+    const isOdd = nextInt(seedRandom(spec.plan, 'sides'), 0, 1);
+    this.#targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));
+  }
+
+  /** Returns the messages to send to `to` in place of the process's outgoing message. */
+  interceptSend(to: NodeId, target: InstanceName, message: unknown): readonly DelayedMessage[] {
+    const { mutator, spec } = this.#options;
+    mutator.recordProposal(message, this.#context);
+    return this.#applyStrategies(spec.strategies, to, target, message);
+  }
+
+  /**
+   * Returns the message to send in place of a snapshot announcement, or null to drop it with its snapshot.
+   * There is only one snapshot, so the announcement is never duplicated.
+   */
+  interceptSnapshot(to: NodeId, target: InstanceName, announcement: unknown): DelayedMessage | null {
+    // Use a separate replay history, because an announcement replayed without its snapshot is meaningless.
+    return this.interceptSend(to, `${target} snapshots`, announcement)[0] ?? null;
+  }
+
+  /** Returns the extra messages that the node injects when it receives `message`. */
+  onReceive(message: unknown): readonly InjectedMessage[] {
+    const { mutator, spec, voters, self } = this.#options;
+    mutator.recordProposal(message, this.#context);
+    return spec.strategies.flatMap((strategy, i) => {
+      const injectsVotes =
+        strategy === 'vote-for-all' || (strategy === 'random' && nextChance(this.#random, 0.1));
+      if (!injectsVotes) return [];
+      const laterStrategies = spec.strategies.slice(i + 1);
+      const votes = mutator.voteFor(message, this.#context).filter((vote) => this.#isNew(vote));
+      const others = voters.filter((to) => to !== self);
+      return votes.flatMap((vote) =>
+        others.flatMap((to) =>
+          this.#applyStrategies(laterStrategies, to, serverInstance, vote).map((delayed) => ({
+            to,
+            ...delayed,
+          })),
+        ),
+      );
+    });
+  }
+
+  /** Passes a message through the given strategies in order. */
+  #applyStrategies(
+    among: readonly ByzantineStrategy[],
+    to: NodeId,
+    target: InstanceName,
+    message: unknown,
+  ): readonly DelayedMessage[] {
+    let outgoing = immediately(message);
+    for (const each of among) {
+      outgoing = outgoing.flatMap((before) => {
+        const strategy = each === 'random' ? pick(this.#random, this.#randomChoices) : each;
+        const after = this.#applyStrategy(strategy, to, target, before.message);
+        return after.map((delayed) => ({ ...delayed, afterMs: before.afterMs + delayed.afterMs }));
+      });
+    }
+    return outgoing;
+  }
+
+  #isNew(vote: unknown): boolean {
+    const text = JSON.stringify(vote);
+    if (this.#injectedVotes.has(text)) return false;
+    this.#injectedVotes.add(text);
+    evictOldest(this.#injectedVotes, maxRememberedVotes);
+    return true;
+  }
+
+  #applyStrategy(
+    strategy: ByzantineStrategy,
+    to: NodeId,
+    target: InstanceName,
+    message: unknown,
+  ): readonly DelayedMessage[] {
+    const { kind } = this.#options.mutator.classify(message, this.#options.voters);
+    switch (strategy) {
+      case 'silent':
+        return [];
+      case 'delaying':
+        return [{ message, afterMs: nextFloat(this.#random) * maxDelayMs }];
+      case 'equivocating':
+        return this.#targets.has(to) ? this.#mutate(message, 'other-order') : immediately(message);
+      case 'corrupt-digest':
+        return this.#mutate(
+          message,
+          pick(this.#random, ['other-digest', 'other-digest', 'other-sequence'] as const),
+        );
+      case 'vote-for-all':
+        return immediately(message);
+      case 'forge-votes':
+        return this.#impersonateOthers(message);
+      case 'replay':
+        return this.#replay(target, message);
+      case 'lie-in-view-change':
+        return kind === 'view-change' || kind === 'new-view'
+          ? this.#mutate(message, 'left-out')
+          : immediately(message);
+      case 'lie-in-checkpoint':
+        return this.#mutate(message, 'other-state');
+      case 'lie-to-clients':
+        return this.#mutate(message, 'other-result');
+      case 'targeted':
+        return this.#targets.has(to) ? this.#sabotage(message) : immediately(message);
+      case 'colluding':
+        return this.#collude(to, message);
+      case 'random':
+        return immediately(message);
+    }
+  }
+
+  /** Applies the mutation if it fits the message, and otherwise leaves the message unchanged. */
+  #mutate(message: unknown, mutation: MutationKind): readonly DelayedMessage[] {
+    return immediately(this.#options.mutator.mutate(message, mutation, this.#context) ?? message);
+  }
+
+  /** Drops or corrupts a message to a targeted node. */
+  #sabotage(message: unknown): readonly DelayedMessage[] {
+    if (nextChance(this.#random, 0.5)) return [];
+    return this.#mutate(
+      message,
+      pick(this.#random, ['other-digest', 'other-order', 'other-result', 'other-state'] as const),
+    );
+  }
+
+  /** Returns the message together with a forged copy in the name of every other voter. */
+  #impersonateOthers(message: unknown): readonly DelayedMessage[] {
+    const { mutator, voters, self } = this.#options;
+    const forged = voters
+      .filter((voter) => voter !== self)
+      .flatMap((voter) => mutator.impersonate(message, voter, this.#context) ?? []);
+    return [message, ...forged].map((each) => ({ message: each, afterMs: 0 }));
+  }
+
+  #replay(target: InstanceName, message: unknown): readonly DelayedMessage[] {
+    const past = this.#sentHistory.get(target) ?? [];
+    this.#sentHistory.set(target, past);
+    const again = past.length > 0 && nextChance(this.#random, replayChance) ? [pick(this.#random, past)] : [];
+    past.push(message);
+    if (past.length > maxReplayHistory) past.shift();
+    return [message, ...again].map((each) => ({ message: each, afterMs: 0 }));
+  }
+
+  /**
+   * Withholds proposals and votes unless the leader is a colluder. With more colluders than the protocol
+   * tolerates, this forces one of them to become leader. The colluders then show each half of the other nodes
+   * a different order of the same requests, and vote for both.
+   */
+  #collude(to: NodeId, message: unknown): readonly DelayedMessage[] {
+    const { mutator, spec, voters } = this.#options;
+    const { kind, leader } = mutator.classify(message, voters);
+    if (kind !== 'proposal' && kind !== 'vote') return immediately(message);
+    if (leader !== null && !spec.colluders.includes(leader)) return [];
+    return this.#targets.has(to) ? this.#mutate(message, 'other-order') : immediately(message);
+  }
+}
+
+/** The mutator for protocols that define none. It never alters a message. */
+const noopMutator: MessageMutator<unknown> = {
+  classify: () => ({ kind: 'other', leader: null }),
+  recordProposal: () => undefined,
+  mutate: () => null,
+  voteFor: () => [],
+  impersonate: () => null,
+};
+
+function immediately(message: unknown): readonly DelayedMessage[] {
+  return [{ message, afterMs: 0 }];
+}

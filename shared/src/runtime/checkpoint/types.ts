@@ -1,0 +1,50 @@
+import type { InstanceName, NodeId, Proposal, RandomState, RunId } from '../../core/index.js';
+import type { FaultsCheckpoint } from '../../faults/index.js';
+import type { RunCounters, TraceRecorder } from '../../trace/index.js';
+import type { EquivocationDetectorCheckpoint } from '../evidence/equivocation-detector.js';
+import type { InstanceCheckpoint } from '../instance.js';
+import type { InboundCheckpoint } from '../messages/inbound.js';
+import type { CommandReporterCheckpoint } from '../record/command-reporter.js';
+import type { RecentCommandsCheckpoint } from '../record/recent-commands.js';
+import type { RunSpec } from '../run-spec.js';
+import type { OutgoingSnapshot, SnapshotExchangeCheckpoint } from '../snapshots/snapshot-exchange.js';
+import type { ClockFaultsCheckpoint } from '../time/clock-faults.js';
+import type { ClockCheckpoint } from '../time/cluster-clock.js';
+import type { RequestsCheckpoint } from '../user-requests.js';
+
+/**
+ * The checkpoint of an idle run on one node. Caches and Byzantine behaviour are omitted: a restored node is
+ * correct, and sends any snapshots that it had withheld.
+ */
+export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
+  readonly protocol: string;
+  readonly random: RandomState;
+  readonly clock: ClockCheckpoint;
+  readonly faults: FaultsCheckpoint;
+  readonly clockFaults: ClockFaultsCheckpoint;
+  readonly peersUp: readonly NodeId[];
+  readonly instances: readonly (readonly [
+    name: InstanceName,
+    instance: InstanceCheckpoint,
+    connectionRequests: readonly NodeId[],
+  ])[];
+  readonly arrivals: InboundCheckpoint;
+  readonly snapshots: SnapshotExchangeCheckpoint;
+  readonly withheldSnapshots: readonly OutgoingSnapshot[];
+  readonly equivocationDetector: EquivocationDetectorCheckpoint;
+  readonly requests: RequestsCheckpoint;
+  readonly recentCommands: RecentCommandsCheckpoint;
+  readonly words: CommandReporterCheckpoint;
+  readonly proposals: readonly Proposal[];
+};
+
+/** The complete state of a runtime. */
+export type RuntimeCheckpoint = {
+  readonly self: NodeId;
+  readonly incarnation: number;
+  readonly clock: ClockCheckpoint;
+  readonly counters: TraceRecorder['counters'];
+  readonly countersByRun: readonly (readonly [run: RunId, counters: RunCounters])[];
+  readonly peersUp: readonly NodeId[];
+  readonly runs: readonly RunCheckpoint[];
+};

@@ -1,0 +1,54 @@
+import type { ClientNotification, Effect, InstanceName, NodeId, ProcessEvent, RunId } from '../core/index.js';
+import type { TraceBody, TraceRecorder } from '../trace/index.js';
+import type { Frame } from '../wire/index.js';
+import type { EquivocationProof } from './evidence/statements.js';
+import type { Clock, Crypto, Disk, Network } from './ports.js';
+import type { InputLimits } from './record/input-recording.js';
+import type { Membership } from './run-spec.js';
+import type { ClusterClock } from './time/cluster-clock.js';
+
+export type RuntimePorts = {
+  readonly disk: Disk;
+  readonly network: Network;
+  readonly clock: Clock;
+  readonly crypto: Crypto;
+};
+
+export type StepObserver = (
+  run: RunId,
+  instance: InstanceName,
+  state: unknown,
+  event: ProcessEvent<unknown>,
+  effects: readonly Effect<unknown>[],
+) => void;
+
+/** The state and services shared by all runs of one runtime. */
+export type RuntimeContext = {
+  readonly self: NodeId;
+  readonly room: string;
+  readonly incarnation: number;
+  readonly seed: number;
+  readonly ports: RuntimePorts;
+  readonly clock: ClusterClock;
+  readonly recorder: TraceRecorder;
+  readonly tracing: boolean;
+  readonly trace: (run: RunId, instance: InstanceName, body: TraceBody) => void;
+  readonly encode: (frame: Frame) => Uint8Array;
+  readonly onNotify: (run: RunId, notice: ClientNotification) => void;
+  readonly onIndicate: (run: RunId, instance: InstanceName, output: unknown) => void;
+  readonly onEvidence: (run: RunId, contradiction: EquivocationProof) => void;
+  readonly onStep: StepObserver | null;
+  readonly fail: (why: string, cause: Error) => void;
+  /**
+   * Runs work triggered by a frame from `from`. An exception is reported as a violation by that peer and does
+   * not stop the node. Needed because a frame may be processed later, after a delay or a signature check,
+   * when no caller can catch the exception.
+   */
+  readonly runForPeer: (from: NodeId, work: () => void) => void;
+  /** Notifies every `Process` if the machine has slept. Called before any other event is dispatched. */
+  readonly detectSleep: () => void;
+  readonly recordInputs: InputLimits | null;
+  /** Returns whether a node may request a change of voters or leader. */
+  readonly isAdministrator: (node: NodeId) => boolean;
+  readonly membershipOf: (run: RunId) => Membership | null;
+};

@@ -1,0 +1,74 @@
+import { expect, it } from 'vitest';
+import { type AnyProtocol, instancesAt, toSuspicion } from '../core/index.js';
+import {
+  detectorInstance,
+  detectorName,
+  parseDetectorMessage,
+  parseDetectorOptions,
+} from '../detector/index.js';
+import {
+  type HarnessNode,
+  RuntimeHarness,
+  type ToyMessage,
+  type ToyOptions,
+  toyProtocol,
+} from '../sim/testing/index.js';
+
+/** The toy protocol layered on the failure detector, showing how a protocol uses it. */
+const stack: AnyProtocol = {
+  ...toyProtocol,
+  parseMessage: (body, to) =>
+    to === detectorName ? parseDetectorMessage(body) : toyProtocol.parseMessage(body, to),
+  instances: {
+    ...toyProtocol.instances,
+    detector: detectorInstance<ToyMessage, ToyOptions>(() => parseDetectorOptions({ heartbeatMs: 100 })),
+    server: { ...toyProtocol.instances.server, uses: { [detectorName]: toSuspicion } },
+  },
+};
+
+function startStack(): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 });
+  for (const node of harness.nodes) {
+    node.boot();
+    harness.startRun(node, { protocol: stack, instances: instancesAt(stack, true) });
+  }
+  harness.run(1_000);
+  return harness;
+}
+
+function suspected(node: HarnessNode): string[] {
+  return node.steps.flatMap(({ instance, event }) =>
+    instance === 'server' && (event.type === 'suspect' || event.type === 'trust')
+      ? [`${event.type} ${event.node}`]
+      : [],
+  );
+}
+
+/** Advances time until the condition holds, for at most ten seconds. */
+function waitUntil(harness: RuntimeHarness, condition: () => boolean): void {
+  for (let i = 0; i < 100 && !condition(); i++) harness.run(100);
+}
+
+it('a protocol that uses the failure detector receives suspect after a crash and trust after a restart', () => {
+  const harness = startStack();
+  const [watcher, other, victim] = [harness.node(1), harness.node(2), harness.node(3)];
+  expect(suspected(watcher)).toEqual([]);
+  victim.crash();
+  waitUntil(harness, () => suspected(watcher).length > 0 && suspected(other).length > 0);
+  expect(suspected(watcher)).toEqual(['suspect n3']);
+  expect(suspected(other)).toEqual(['suspect n3']);
+  expect(watcher.indications).toEqual([]);
+  victim.boot();
+  harness.startRun(victim, { protocol: stack, instances: instancesAt(stack, true) });
+  waitUntil(harness, () => suspected(watcher).length > 1 && suspected(other).length > 1);
+  expect(suspected(watcher)).toEqual(['suspect n3', 'trust n3']);
+  expect(suspected(other)).toEqual(['suspect n3', 'trust n3']);
+});
+
+it('the failure detector suspects no running node in slow motion', () => {
+  const harness = startStack();
+  for (const { runtime } of harness.nodes) runtime.setTimeScale(1 / 40, false);
+  harness.run(120_000);
+  for (const node of harness.nodes) expect(suspected(node)).toEqual([]);
+  expect(harness.nodes.flatMap(({ failures, violations }) => [...failures, ...violations])).toEqual([]);
+});

@@ -1,0 +1,150 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { assert, type NodeId } from '../../core/index.js';
+import type { SignedBytes, TraceBody } from '../../trace/index.js';
+import { decodeFrame, encodeFrame } from '../../wire/index.js';
+import type { RuntimeContext } from '../context.js';
+import { maxEvidenceFrameBytes, maxEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
+import type { FaultyLinks } from '../links/faulty-links.js';
+import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
+import type { RunSpec } from '../run-spec.js';
+import { type EvidenceCheckpoint, EvidenceCollector, type EvidenceFrame } from './evidence.js';
+import type { EquivocationProof, SignedStatement } from './statements.js';
+import { UnsignedClaims, type UnsignedClaimsCheckpoint } from './unsigned-claims.js';
+
+export type EquivocationDetectorContext = {
+  readonly runtime: RuntimeContext;
+  readonly spec: RunSpec;
+  readonly links: FaultyLinks;
+  /** Returns the nodes with which this node colludes, including itself. Empty if it is correct. */
+  readonly colluders: () => readonly NodeId[];
+  readonly trace: (body: TraceBody) => void;
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly transitMs: (fullMs: number) => number;
+};
+
+/** The checkpoint of an `EquivocationDetector`. A part is null if the protocol lacks it or tracing is off. */
+export type EquivocationDetectorCheckpoint = {
+  readonly evidence: EvidenceCheckpoint | null;
+  readonly unsignedClaims: UnsignedClaimsCheckpoint | null;
+  readonly inbox: InboxCheckpoint;
+};
+
+/**
+ * Detects equivocation in the messages that a run's server receives. Conflicting signed statements become
+ * evidence. Unsigned claims go to the trace, where they are compared with those of other nodes.
+ */
+export class EquivocationDetector {
+  readonly #context: EquivocationDetectorContext;
+  readonly #evidence: EvidenceCollector | null;
+  readonly #unsignedClaims: UnsignedClaims | null;
+  /** Statement requests and replies from other runtimes. Pause and slow motion delay them like messages. */
+  readonly #inbox: Inbox<EvidenceFrame>;
+
+  constructor(context: EquivocationDetectorContext) {
+    this.#context = context;
+    const { runtime, spec } = context;
+    const { protocol, voters, run } = spec;
+    const { self, room, clock, ports } = runtime;
+    this.#evidence =
+      protocol.signed?.claimOf === undefined
+        ? null
+        : new EvidenceCollector({
+            self,
+            room,
+            run,
+            voters,
+            protocol,
+            crypto: ports.crypto,
+            clock,
+            send: (to, frame) => this.#send(to, frame),
+            onEvidence: (contradiction) => this.#reportEvidence(contradiction),
+          });
+    this.#unsignedClaims =
+      protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaims();
+    this.#inbox = new Inbox(
+      clock,
+      { messages: maxEvidenceFrames, bytes: maxEvidenceFrames * maxEvidenceFrameBytes },
+      {
+        deliver: (from, frame) => {
+          if (context.links.isCut(from, self)) return;
+          runtime.runForPeer(from, () => this.#evidence?.receive(from, frame, context.colluders()));
+        },
+        // The inbox does not verify these frames. `EvidenceCollector` checks each statement's signature.
+        refuse: () => undefined,
+      },
+    );
+  }
+
+  checkpoint(): EquivocationDetectorCheckpoint {
+    return {
+      evidence: this.#evidence?.checkpoint() ?? null,
+      unsignedClaims: this.#unsignedClaims?.checkpoint() ?? null,
+      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+    };
+  }
+
+  restore({ evidence, unsignedClaims, inbox }: EquivocationDetectorCheckpoint): void {
+    if (evidence !== null) this.#evidence?.restore(evidence);
+    if (unsignedClaims !== null) this.#unsignedClaims?.restore(unsignedClaims);
+    this.#inbox.restore(inbox, ({ frame }) => {
+      const read = decodeFrame(frame);
+      assert(
+        read.kind === 'statements' || read.kind === 'statementsWanted',
+        'this inbox holds only statement requests and replies',
+      );
+      return read;
+    });
+  }
+
+  /** Inspects a message that was delivered to the server. */
+  observe(from: NodeId, message: unknown): void {
+    const { runtime, spec } = this.#context;
+    this.#evidence?.observe(from, message);
+    if (this.#unsignedClaims === null) return;
+    this.#unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, runtime.self) ?? []);
+  }
+
+  /** Queues a frame of the given size, or drops it if the inbox is full. */
+  receive(from: NodeId, frame: EvidenceFrame, bytes: number): void {
+    const { links, transitMs } = this.#context;
+    if (this.#evidence === null) return;
+    const { delayMs } = links.delay(from);
+    this.#inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+  }
+
+  /** Emits the unsigned claims received since the last call to the trace. */
+  flushClaims(): void {
+    for (const body of this.#unsignedClaims?.drain() ?? []) this.#context.trace(body);
+  }
+
+  close(): void {
+    this.#inbox.close();
+  }
+
+  #reportEvidence(contradiction: EquivocationProof): void {
+    const { runtime, spec, trace } = this.#context;
+    const { signer, slot, statements } = contradiction;
+    const [first, second] = statements;
+    const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
+    trace({
+      type: 'evidence',
+      signer,
+      publicKey,
+      slot,
+      statements: [toSignedBytes(first), toSignedBytes(second)],
+    });
+    runtime.onEvidence(spec.run, contradiction);
+  }
+
+  /** Sends a frame subject to injected network faults, without tracing it. */
+  #send(to: NodeId, frame: EvidenceFrame): void {
+    const { runtime, links } = this.#context;
+    const { copies } = links.applyOnSend(to);
+    const bytes = runtime.encode(frame);
+    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
+  }
+}
+
+function toSignedBytes({ bytes, signature, from }: SignedStatement): SignedBytes {
+  return { bytes: bytesToHex(bytes), signature: bytesToHex(signature), from };
+}

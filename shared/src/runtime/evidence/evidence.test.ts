@@ -1,0 +1,325 @@
+import { describe, expect, it } from 'vitest';
+import type { ExclusiveClaim, MessageMutator, NodeId, Protocol, Signed } from '../../core/index.js';
+import { encodeStatement } from '../../evidence/index.js';
+import { idealCrypto } from '../../sim/oracle.js';
+import {
+  type Claim,
+  harnessRun,
+  RuntimeHarness,
+  type ToyMessage,
+  type ToyOptions,
+  toyProtocol,
+} from '../../sim/testing/index.js';
+import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import { maxEvidenceFrames } from '../limits.js';
+
+/**
+ * Parses a claim `slot=what`, or `slot=what<signer:slot` if it depends on another signer's claim of the same
+ * value.
+ */
+function claimOf({ statement, body }: Signed<unknown>): ExclusiveClaim | null {
+  if (statement !== 'claim') return null;
+  const { text } = body as Claim;
+  const [, slot, what, signer, on] = /^([^=]+)=([^<]+)(?:<([^:]+):(.+))?$/.exec(text) ?? [];
+  if (slot === undefined || what === undefined) return null;
+  if (signer === undefined || on === undefined) return { slot, what };
+  return { slot, what, basis: { signer, slot: on, what } };
+}
+type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
+/** A mutator that changes nothing, so that a toy node can be marked Byzantine. */
+const mutator: MessageMutator<ToyMessage> = {
+  classify: () => ({ kind: 'other', leader: null }),
+  recordProposal: () => undefined,
+  mutate: () => null,
+  voteFor: () => [],
+  impersonate: () => null,
+};
+const exclusiveToys = {
+  ...(toyProtocol as unknown as Toy),
+  signed: { statementsIn: () => [], ...toyProtocol.signed, claimOf },
+  mutator,
+};
+
+type Question = Extract<Frame, { kind: 'statementsWanted' }>;
+
+/** A cluster of four nodes. `frames` records all runtime-to-runtime frames. */
+class Cluster {
+  readonly harness: RuntimeHarness;
+  readonly frames: { readonly from: NodeId; readonly to: NodeId; readonly frame: Frame }[] = [];
+  /** The equivocations that the runtimes have reported. */
+  readonly found: string[] = [];
+  /** Nodes whose runtime-to-runtime frames are dropped. */
+  readonly silent = new Set<NodeId>();
+
+  constructor() {
+    this.harness = new RuntimeHarness({
+      nodes: 4,
+      crypto: idealCrypto,
+      runtime: { onEvidence: (run, { signer, slot }) => this.found.push(`${run} ${signer} ${slot}`) },
+      passes: (from, to, bytes) => {
+        const frame = decodeFrame(bytes);
+        if (frame.kind === 'message') return true;
+        this.frames.push({ from, to, frame });
+        return !this.silent.has(from);
+      },
+    });
+    for (const node of this.harness.nodes) {
+      node.boot();
+      this.harness.startRun(node, { protocol: exclusiveToys });
+    }
+    this.harness.run(100);
+  }
+
+  /** Sends a claim from `from` to `to`, signed with the sender's key. */
+  sendClaim(from: number, to: number, text: string, runMs = 20): void {
+    this.harness
+      .node(from)
+      .performEffects([
+        { type: 'send', to: `n${to}`, message: { type: 'claim', claim: claim(`n${from}`, text) } },
+      ]);
+    this.harness.run(runMs);
+  }
+
+  evidence(node: number) {
+    return this.harness.node(node).traced('evidence');
+  }
+
+  get questions(): readonly Question[] {
+    return this.frames.flatMap(({ frame }) => (frame.kind === 'statementsWanted' ? [frame] : []));
+  }
+}
+
+function claim(signer: NodeId, text: string): Signed<Claim> {
+  return {
+    signer,
+    instance: 'server',
+    statement: 'claim',
+    body: { text, inner: null },
+    signature: null,
+  };
+}
+
+describe('collecting evidence of equivocation', () => {
+  it('reports two conflicting statements of one signer with their signed bytes', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 2, 'a=x');
+    expect(cluster.evidence(2)).toEqual([]);
+    cluster.sendClaim(1, 2, 'a=y');
+    expect(cluster.evidence(2)).toMatchObject([
+      { signer: 'n1', slot: 'a', publicKey: '', statements: [{ from: 'n1' }, { from: 'n1' }] },
+    ]);
+    expect(cluster.found).toEqual([`${harnessRun} n1 a`]);
+    const [found] = cluster.evidence(2);
+    const expected = encodeStatement('', harnessRun, claim('n1', 'a=x'));
+    expect(found?.statements[0].bytes).toBe(Buffer.from(expected).toString('hex'));
+    let holds = false;
+    idealCrypto('n3').verify(
+      'n1',
+      expected,
+      Buffer.from(found?.statements[0].signature ?? '', 'hex'),
+      (is) => {
+        holds = is;
+      },
+    );
+    expect(holds).toBe(true);
+    expect(cluster.frames).toEqual([]);
+  });
+
+  it('requests the original when another node depends on a different statement of the signer', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 2, 'a=x');
+    cluster.sendClaim(1, 3, 'a=y');
+    expect(cluster.questions).toEqual([]);
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.evidence(2)).toMatchObject([
+      { signer: 'n1', slot: 'a', statements: [{ from: 'n1' }, { from: 'n3' }] },
+    ]);
+    expect(cluster.evidence(3)).toEqual([]);
+  });
+
+  it("requests the originals even if the signer's own statement arrives last or never", () => {
+    const last = new Cluster();
+    last.sendClaim(1, 3, 'a=y');
+    last.sendClaim(3, 2, 'vote=y<n1:a');
+    last.sendClaim(1, 2, 'a=x', 100);
+    expect(last.evidence(2)).toMatchObject([{ signer: 'n1' }]);
+    const never = new Cluster();
+    never.sendClaim(1, 3, 'a=y');
+    never.sendClaim(1, 4, 'a=x');
+    never.sendClaim(3, 2, 'vote=y<n1:a');
+    never.sendClaim(4, 2, 'vote=x<n1:a', 100);
+    expect(never.evidence(2)).toMatchObject([{ signer: 'n1' }]);
+  });
+
+  it('exposes a node that cites a non-existent statement to only one peer', () => {
+    const cluster = new Cluster();
+    for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
+    cluster.sendClaim(4, 3, 'vote=x<n1:a');
+    cluster.sendClaim(4, 2, 'vote=y<n1:a', 100);
+    expect(cluster.evidence(2)).toMatchObject([{ signer: 'n4', slot: 'vote' }]);
+  });
+
+  it('exposes a colluder that endorses both versions of an equivocation', () => {
+    const cluster = new Cluster();
+    for (const [to, what] of [
+      [2, 'x'],
+      [3, 'y'],
+    ] as const) {
+      cluster.sendClaim(1, to, `a=${what}`);
+      cluster.sendClaim(4, to, `vote=${what}<n1:a`);
+    }
+    expect(cluster.questions).toEqual([]);
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.evidence(2)).toMatchObject([
+      { signer: 'n1', slot: 'a' },
+      { signer: 'n4', slot: 'vote', statements: [{ from: 'n4' }, { from: 'n3' }] },
+    ]);
+  });
+
+  it('sends no frames while all nodes are correct', () => {
+    const cluster = new Cluster();
+    for (const to of [2, 3, 4]) cluster.sendClaim(1, to, 'a=x');
+    for (const [from, to] of [
+      [2, 3],
+      [3, 2],
+      [4, 2],
+    ] as const)
+      cluster.sendClaim(from, to, 'vote=x<n1:a', 100);
+    expect(cluster.frames).toEqual([]);
+  });
+
+  it('retries a request after a delay if the reply was lost', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 2, 'a=x');
+    cluster.sendClaim(1, 3, 'a=y');
+    cluster.silent.add('n3');
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.questions).toHaveLength(3);
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.questions).toHaveLength(3);
+    cluster.silent.clear();
+    cluster.harness.run(500);
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.questions).toHaveLength(6);
+    expect(cluster.evidence(2)).toHaveLength(1);
+  });
+
+  it('rate-limits the requests that a Byzantine node can trigger', () => {
+    const cluster = new Cluster();
+    for (let i = 0; i < 40; i++) cluster.sendClaim(1, 2, `${i}=x`, 1);
+    for (let i = 0; i < 40; i++) cluster.sendClaim(4, 2, `vote${i}=y<n1:${i}`, 1);
+    expect(new Set(cluster.questions.map(({ slots }) => JSON.stringify(slots))).size).toBeLessThanOrEqual(9);
+  });
+
+  it('still finds evidence while another Byzantine node triggers many requests', () => {
+    const cluster = new Cluster();
+    for (let i = 0; i < 20; i++) cluster.sendClaim(1, 2, `${i}=x`, 1);
+    cluster.sendClaim(1, 2, 'a=x');
+    cluster.sendClaim(1, 3, 'a=y');
+    for (let i = 0; i < 20; i++) cluster.sendClaim(4, 2, `vote${i}=y<n1:${i}`, 1);
+    cluster.sendClaim(3, 2, 'vote=y<n1:a', 100);
+    expect(cluster.evidence(2)).toMatchObject([{ signer: 'n1', slot: 'a' }]);
+  });
+});
+
+describe('exchanging statements between runtimes', () => {
+  const sendStatement = (cluster: Cluster, from: NodeId, text: string, by: NodeId): void => {
+    const bytes = encodeStatement('', harnessRun, claim(from, text));
+    let signature = new Uint8Array();
+    idealCrypto(by).sign(bytes, (made) => {
+      signature = new Uint8Array(made);
+    });
+    const frame = encodeFrame({ kind: 'statements', run: harnessRun, statements: [[bytes, signature]] });
+    cluster.harness.node(2).runtime.receive('n3', frame);
+    cluster.harness.run(20);
+  };
+
+  it('accepts only statements that were requested and are validly signed', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 2, 'a=x');
+    sendStatement(cluster, 'n1', 'a=y', 'n1');
+    expect(cluster.evidence(2)).toEqual([]);
+    cluster.silent.add('n3');
+    cluster.sendClaim(3, 2, 'vote=y<n1:a');
+    sendStatement(cluster, 'n1', 'a=y', 'n3');
+    expect(cluster.evidence(2)).toEqual([]);
+    sendStatement(cluster, 'n1', 'a=y', 'n1');
+    expect(cluster.evidence(2)).toHaveLength(1);
+  });
+
+  it('applies slow motion, pauses and partitions to requests', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 3, 'a=x');
+    const { runtime } = cluster.harness.node(3);
+    const question = encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots: [['n1', 'a']] });
+    const answersAfter = (ms: number): number => {
+      cluster.harness.run(ms);
+      return cluster.frames.length;
+    };
+    runtime.setTimeScale(1 / 40, false);
+    runtime.receive('n2', question);
+    expect([answersAfter(20), answersAfter(40)]).toEqual([0, 1]);
+    runtime.setTimeScale(1, true);
+    runtime.receive('n2', question);
+    expect(answersAfter(100)).toBe(1);
+    runtime.setFaults(harnessRun, [{ id: 'f', fault: { kind: 'cut', from: 'n2', to: 'n3' } }]);
+    runtime.setTimeScale(1, false);
+    expect(answersAfter(100)).toBe(1);
+  });
+
+  it('replies to one peer while another floods the inbox, but not after the run stops', () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 3, 'a=x');
+    const { runtime } = cluster.harness.node(3);
+    const ask = (node: NodeId, slot: string): void =>
+      runtime.receive(
+        node,
+        encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots: [['n1', slot]] }),
+      );
+    const answered = () => cluster.frames.map(({ to }) => to);
+    runtime.setTimeScale(1, true);
+    for (let i = 0; i < maxEvidenceFrames; i++) ask('n2', 'nothing');
+    for (const node of ['n2', 'n4']) ask(node, 'a');
+    runtime.setTimeScale(1, false);
+    cluster.harness.run(20);
+    expect(answered()).toEqual(['n4']);
+    runtime.setTimeScale(1, true);
+    ask('n2', 'a');
+    runtime.stopRun(harnessRun);
+    runtime.setTimeScale(1, false);
+    cluster.harness.run(20);
+    expect(answered()).toEqual(['n4']);
+  });
+
+  it("replies even when Byzantine, except with colluders' statements or across a partition", () => {
+    const cluster = new Cluster();
+    cluster.sendClaim(1, 2, 'a=x');
+    cluster.sendClaim(1, 3, 'a=y');
+    cluster.harness
+      .node(3)
+      .runtime.setFaults(harnessRun, [{ id: 'f', fault: { kind: 'cut', from: 'n3', to: 'n4' } }]);
+    const ask = (node: NodeId): void => {
+      const slots = [['n1', 'a']] as const;
+      cluster.harness
+        .node(3)
+        .runtime.receive(node, encodeFrame({ kind: 'statementsWanted', run: harnessRun, slots }));
+      cluster.harness.run(20);
+    };
+    const answers = () =>
+      cluster.frames.filter(({ frame }) => frame.kind === 'statements').map(({ to }) => to);
+    ask('n4');
+    expect(answers()).toEqual([]);
+    ask('n2');
+    expect(answers()).toEqual(['n2']);
+    cluster.harness
+      .node(3)
+      .runtime.setByzantine(harnessRun, { strategies: ['equivocating'], plan: 1, colluders: ['n1', 'n3'] });
+    ask('n2');
+    expect(answers()).toEqual(['n2']);
+    cluster.harness
+      .node(3)
+      .runtime.setByzantine(harnessRun, { strategies: ['equivocating'], plan: 1, colluders: ['n3'] });
+    ask('n2');
+    expect(answers()).toEqual(['n2', 'n2']);
+  });
+});

@@ -1,0 +1,265 @@
+import {
+  type AnyProtocol,
+  type ExclusiveClaim,
+  evictOldest,
+  maxClaimLength,
+  type NodeId,
+  type RunId,
+  type Signed,
+} from '../../core/index.js';
+import { decodeStatement, encodeStatement } from '../../evidence/index.js';
+import { maxEvidenceSignatureBytes } from '../../trace/index.js';
+import { type Frame, maxStatementsPerFrame } from '../../wire/index.js';
+import type { Crypto } from '../ports.js';
+import type { ClusterClock } from '../time/cluster-clock.js';
+import {
+  type EquivocationProof,
+  maxStatementBytes,
+  type SignedStatement,
+  StatementStore,
+  type StatementsCheckpoint,
+} from './statements.js';
+import { PerNodeRateLimiter, type RateLimiterCheckpoint } from './token-bucket.js';
+
+export type EvidenceFrame = Extract<Frame, { kind: 'statementsWanted' | 'statements' }>;
+
+export type EvidenceContext = {
+  readonly self: NodeId;
+  readonly room: string;
+  readonly run: RunId;
+  readonly voters: readonly NodeId[];
+  readonly protocol: AnyProtocol;
+  readonly crypto: Crypto;
+  readonly clock: ClusterClock;
+  readonly send: (to: NodeId, frame: EvidenceFrame) => void;
+  readonly onEvidence: (contradiction: EquivocationProof) => void;
+};
+
+/**
+ * Rate limits, per voter so that a Byzantine node cannot use up the budget of the others. One second of
+ * equivocation yields more than enough evidence.
+ */
+const requestsPerSecond = 8;
+const repliesPerSecond = 8;
+const verificationsPerSecond = 8;
+/** Maximum number of dependencies remembered per voter. The oldest are evicted. */
+const maxDependencies = 1_024;
+/**
+ * Maximum number of recently requested slots that are remembered: what all voters can trigger in one second.
+ */
+const maxRequestedSlots = 1_024;
+/**
+ * Interval after which a slot may be requested again, because the request or all replies may have been lost.
+ * In cluster ms.
+ */
+const requestRetryMs = 500;
+
+/** Records that the statement by `by` in `slot` depends on another node having signed `what`. */
+type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: string };
+/** A signer and a slot, in which that signer may make only one statement. */
+type Slot = readonly [NodeId, string];
+
+export type EvidenceCheckpoint = {
+  readonly statements: StatementsCheckpoint;
+  readonly rests: readonly (readonly [by: NodeId, slots: readonly (readonly [key: string, Dependency])[]])[];
+  readonly asked: readonly (readonly [key: string, atMs: number])[];
+  readonly questions: RateLimiterCheckpoint;
+  readonly answers: RateLimiterCheckpoint;
+  readonly checks: RateLimiterCheckpoint;
+};
+
+/**
+ * Searches the signed messages that a run's server receives for equivocation: two conflicting statements by
+ * one signer.
+ *
+ * A node that sends different statements to two halves of the cluster shows both to no single node. It is
+ * exposed when other nodes' statements depend on different versions, at which point this runtime requests the
+ * originals from its peers. No requests are sent while all nodes are correct, and no `Process` is involved.
+ */
+export class EvidenceCollector {
+  readonly #context: EvidenceContext;
+  readonly #statements = new StatementStore();
+  /** The first dependency that each voter declared, by voter and then by the slot it depends on. */
+  readonly #dependencies = new Map<NodeId, Map<string, Dependency>>();
+  /** The time at which each slot was last requested. */
+  readonly #requestedAtMs = new Map<string, number>();
+  readonly #requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
+  readonly #replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
+  readonly #verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
+
+  constructor(context: EvidenceContext) {
+    this.#context = context;
+  }
+
+  checkpoint(): EvidenceCheckpoint {
+    return {
+      statements: this.#statements.checkpoint(),
+      rests: [...this.#dependencies].map(([by, slots]) => [by, [...slots]] as const),
+      asked: [...this.#requestedAtMs],
+      questions: this.#requestLimiter.checkpoint(),
+      answers: this.#replyLimiter.checkpoint(),
+      checks: this.#verificationLimiter.checkpoint(),
+    };
+  }
+
+  restore({ statements, rests, asked, questions, answers, checks }: EvidenceCheckpoint): void {
+    this.#statements.restore(statements);
+    for (const [by, slots] of rests) this.#dependencies.set(by, new Map(slots));
+    for (const [key, atMs] of asked) this.#requestedAtMs.set(key, atMs);
+    this.#requestLimiter.restore(questions);
+    this.#replyLimiter.restore(answers);
+    this.#verificationLimiter.restore(checks);
+  }
+
+  /** Records the statements in a delivered message whose signatures have been verified. */
+  observe(from: NodeId, message: unknown): void {
+    for (const part of this.#context.protocol.signed?.statementsIn(message) ?? []) {
+      const claim = this.#exclusive(part);
+      if (claim === null) continue;
+      this.#record(part.signer, claim, () => this.#statementOf(part, from));
+      if (claim.basis !== undefined) this.#recordDependency(part.signer, claim, claim.basis);
+    }
+  }
+
+  /**
+   * Handles a statement request or reply. `colluders` is non-empty if this node is Byzantine. It then
+   * withholds its colluders' statements but otherwise replies normally, because silence would expose it.
+   */
+  receive(from: NodeId, frame: EvidenceFrame, colluders: readonly NodeId[] = []): void {
+    const { voters, self } = this.#context;
+    if (!voters.includes(from) || from === self) return;
+    if (frame.kind === 'statementsWanted') this.#reply(from, frame, colluders);
+    else if (colluders.length === 0)
+      for (const [bytes, signature] of frame.statements) this.#verifyAndRecord({ bytes, signature, from });
+  }
+
+  #exclusive(part: Signed<unknown>): ExclusiveClaim | null {
+    const { protocol, voters } = this.#context;
+    if (part.signature === null || !voters.includes(part.signer)) return null;
+    const claim = protocol.signed?.claimOf?.(part, voters) ?? null;
+    return claim === null || claim.slot.length > maxClaimLength ? null : claim;
+  }
+
+  #statementOf(part: Signed<unknown>, from: NodeId): SignedStatement {
+    const { room, run } = this.#context;
+    // Copy the signature, which is a view into a possibly large frame.
+    return {
+      bytes: encodeStatement(room, run, part),
+      signature: (part.signature ?? new Uint8Array()).slice(),
+      from,
+    };
+  }
+
+  #record(signer: NodeId, claim: ExclusiveClaim, make: () => SignedStatement): void {
+    const isNew = this.#statements.get(signer, claim.slot) === undefined;
+    const contradiction = this.#statements.add(signer, claim, make);
+    const dependents = this.#dependentsOf(keyOf(signer, claim.slot));
+    if (contradiction !== null) {
+      this.#context.onEvidence(contradiction);
+      // A colluder will have endorsed both versions, each to the nodes that received it, so request those
+      // statements too.
+      this.#requestStatements(signer, dependents.map(slotOf));
+    }
+    const other = dependents.find(({ what }) => what !== claim.what);
+    if (isNew && other !== undefined) this.#requestStatements(signer, [[signer, claim.slot], slotOf(other)]);
+  }
+
+  /**
+   * Records that a statement by `by` depends on another signer's statement, which may conflict with what this
+   * or a third node received.
+   */
+  #recordDependency(by: NodeId, { slot }: ExclusiveClaim, on: NonNullable<ExclusiveClaim['basis']>): void {
+    if (on.signer === this.#context.self) return;
+    const key = keyOf(on.signer, on.slot);
+    const [first] = this.#dependentsOf(key);
+    const dependents = { what: on.what, by, slot };
+    const own = this.#dependencies.get(by) ?? new Map<string, Dependency>();
+    this.#dependencies.set(by, own);
+    if (!own.has(key)) remember(own, key, dependents, maxDependencies);
+    const before = this.#statements.get(on.signer, on.slot) ?? first;
+    // Either the signer equivocated or `by` cites a statement that was never made. Request both.
+    if (before !== undefined && before.what !== on.what)
+      this.#requestStatements(by, [[on.signer, on.slot], slotOf(dependents)]);
+  }
+
+  #dependentsOf(key: string): readonly Dependency[] {
+    return [...this.#dependencies.values()].flatMap((slots) => slots.get(key) ?? []);
+  }
+
+  /**
+   * Requests slots from all other voters. The request counts against the rate limit of `cause`, whose
+   * statement triggered it.
+   */
+  #requestStatements(cause: NodeId, slots: readonly Slot[]): void {
+    const { voters, self, run, clock, send } = this.#context;
+    const nowMs = clock.nowMs();
+    const isOpen = ([node, name]: Slot): boolean => {
+      const lastMs = this.#requestedAtMs.get(keyOf(node, name));
+      return (
+        node !== self &&
+        !this.#statements.isProven(node, name) &&
+        (lastMs === undefined || nowMs - lastMs >= requestRetryMs)
+      );
+    };
+    const open = slots.filter(isOpen).slice(0, maxStatementsPerFrame);
+    if (open.length === 0 || !this.#requestLimiter.tryConsume(cause, nowMs)) return;
+    for (const [node, name] of open) {
+      this.#requestedAtMs.delete(keyOf(node, name));
+      remember(this.#requestedAtMs, keyOf(node, name), nowMs, maxRequestedSlots);
+    }
+    for (const to of voters) if (to !== self) send(to, { kind: 'statementsWanted', run, slots: open });
+  }
+
+  #reply(
+    to: NodeId,
+    { slots }: Extract<EvidenceFrame, { kind: 'statementsWanted' }>,
+    colluders: readonly NodeId[],
+  ): void {
+    const { run, clock, send } = this.#context;
+    const statements = slots.flatMap(([signer, slot]) => {
+      const held = colluders.includes(signer) ? undefined : this.#statements.get(signer, slot);
+      return held === undefined ? [] : [[held.statement.bytes, held.statement.signature] as const];
+    });
+    if (statements.length === 0 || !this.#replyLimiter.tryConsume(to, clock.nowMs())) return;
+    send(to, { kind: 'statements', run, statements: statements.slice(0, maxStatementsPerFrame) });
+  }
+
+  /** Records a statement from a peer's reply if it was requested, is new and has a valid signature. */
+  #verifyAndRecord(statement: SignedStatement): void {
+    const { crypto, clock } = this.#context;
+    const read = this.#read(statement);
+    if (read === null) return;
+    const { signer, claim } = read;
+    if (!this.#requestedAtMs.has(keyOf(signer, claim.slot)) || this.#statements.isProven(signer, claim.slot))
+      return;
+    if (this.#statements.get(signer, claim.slot)?.what === claim.what) return;
+    if (!this.#verificationLimiter.tryConsume(statement.from, clock.nowMs())) return;
+    const copy = { ...statement, bytes: statement.bytes.slice(), signature: statement.signature.slice() };
+    crypto.verify(signer, copy.bytes, copy.signature, (isValid) => {
+      if (isValid) this.#record(signer, claim, () => copy);
+    });
+  }
+
+  #read({
+    bytes,
+    signature,
+  }: SignedStatement): { readonly signer: NodeId; readonly claim: ExclusiveClaim } | null {
+    if (bytes.length > maxStatementBytes || signature.length > maxEvidenceSignatureBytes) return null;
+    const part = decodeStatement(bytes, this.#context.room, this.#context.run);
+    const claim = part === null ? null : this.#exclusive({ ...part, signature });
+    return part === null || claim === null ? null : { signer: part.signer, claim };
+  }
+}
+
+function slotOf({ by, slot }: Dependency): Slot {
+  return [by, slot];
+}
+
+function keyOf(signer: NodeId, slot: string): string {
+  return `${signer} ${slot}`;
+}
+
+function remember<Value>(map: Map<string, Value>, key: string, value: Value, maxSize: number): void {
+  map.set(key, value);
+  evictOldest(map, maxSize);
+}

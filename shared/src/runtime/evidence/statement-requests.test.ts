@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import {
+  type AnyProtocol,
+  type ExclusiveClaim,
+  maxClaimLength,
+  type NodeId,
+  type Signed,
+} from '../../core/index.js';
+import { encodeStatement } from '../../evidence/index.js';
+import { idealCrypto } from '../../sim/oracle.js';
+import { Scheduler } from '../../sim/scheduler.js';
+import { toyProtocol } from '../../sim/testing/index.js';
+import { maxEvidenceSignatureBytes } from '../../trace/index.js';
+import { maxStatementsPerFrame } from '../../wire/index.js';
+import { ClusterClock } from '../time/cluster-clock.js';
+import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
+import type { EquivocationProof } from './statements.js';
+
+type TestStatement = Signed<ExclusiveClaim & { readonly more?: string }>;
+/** A protocol whose messages are lists of statements that name their own slots. */
+const protocol: AnyProtocol = {
+  ...toyProtocol,
+  signed: {
+    statementsIn: (message) => message as TestStatement[],
+    claimOf: ({ body }) => body as ExclusiveClaim,
+  },
+};
+const voters = ['me', 'a', 'b', 'c'];
+
+function signedClaim(
+  signer: NodeId,
+  slot: string,
+  what: string,
+  on?: readonly [NodeId, string, string],
+): TestStatement {
+  const basis = on && { signer: on[0], slot: on[1], what: on[2] };
+  const body = { slot, what, ...(basis && { basis }) };
+  return { signer, instance: 'server', statement: 'said', body, signature: Uint8Array.of(1) };
+}
+
+/** One evidence collector, with a record of the frames it sends and the signatures it verifies. */
+class CollectorFixture {
+  readonly #scheduler = new Scheduler();
+  readonly sent: (readonly [to: NodeId, frame: EvidenceFrame])[] = [];
+  readonly found: EquivocationProof[] = [];
+  readonly checked: NodeId[] = [];
+  readonly evidence = new EvidenceCollector({
+    self: 'me',
+    room: 'room',
+    run: 'run1',
+    voters,
+    protocol,
+    crypto: {
+      ...idealCrypto('me'),
+      verify: (signer, bytes, signature, done) => {
+        this.checked.push(signer);
+        idealCrypto('me').verify(signer, bytes, signature, done);
+      },
+    },
+    clock: new ClusterClock(this.#scheduler.clock(() => true)),
+    send: (to, frame) => this.sent.push([to, frame]),
+    onEvidence: (contradiction) => this.found.push(contradiction),
+  });
+
+  deliver(...statements: readonly TestStatement[]): void {
+    this.evidence.observe('b', statements);
+  }
+
+  /** Delivers statements from another runtime, each signed by its signer unless `by` forges it. */
+  replyFrom(from: NodeId, statements: readonly TestStatement[], by?: NodeId, room = 'room'): void {
+    const encoded = statements.map((statement) => {
+      const bytes = encodeStatement(room, 'run1', statement);
+      let signature = new Uint8Array();
+      idealCrypto(by ?? statement.signer).sign(bytes, (made) => {
+        signature = new Uint8Array(made);
+      });
+      return [bytes, signature] as const;
+    });
+    this.evidence.receive(from, { kind: 'statements', run: 'run1', statements: encoded });
+  }
+
+  /** Returns the slots of each request sent since the last call. */
+  takeRequests(): string[] {
+    return this.sent.splice(0).flatMap(([to, frame]) => {
+      if (to !== 'a' || frame.kind !== 'statementsWanted') return [];
+      return [frame.slots.map(([node, slot]) => `${node} ${slot}`).join()];
+    });
+  }
+
+  wait(ms: number): void {
+    this.#scheduler.schedule(ms, () => undefined);
+    while (this.#scheduler.runNext(Number.POSITIVE_INFINITY));
+  }
+}
+
+/**
+ * Creates a collector that holds a statement by `a` and one by `b` that depends on a different version of it.
+ */
+function fixtureWithConflict(): CollectorFixture {
+  const fixture = new CollectorFixture();
+  fixture.deliver(signedClaim('a', 'one', 'x'), signedClaim('b', 'vote', 'y', ['a', 'one', 'y']));
+  return fixture;
+}
+
+describe('requesting statements', () => {
+  it('asks all other voters for both a statement and the one that depends on a different version', () => {
+    const fixture = fixtureWithConflict();
+    const slots = [
+      ['a', 'one'],
+      ['b', 'vote'],
+    ];
+    expect(fixture.sent).toEqual(
+      ['a', 'b', 'c'].map((to) => [to, { kind: 'statementsWanted', run: 'run1', slots }]),
+    );
+  });
+
+  it('ignores its own statements, unsigned statements, non-voters and overlong slots', () => {
+    const fixture = new CollectorFixture();
+    fixture.deliver(
+      signedClaim('a', 'v', 'x', ['me', 'one', 'x']),
+      signedClaim('b', 'v', 'y', ['me', 'one', 'y']),
+    );
+    fixture.deliver(signedClaim('stranger', 'one', 'x'), signedClaim('stranger', 'one', 'y'));
+    fixture.deliver({ ...signedClaim('a', 'one', 'x'), signature: null }, signedClaim('a', 'one', 'y'));
+    const long = 's'.repeat(maxClaimLength + 1);
+    fixture.deliver(signedClaim('a', long, 'x'), signedClaim('a', long, 'y'));
+    expect([fixture.takeRequests(), fixture.found]).toEqual([[], []]);
+    const fits = long.slice(1);
+    fixture.deliver(signedClaim('a', fits, 'x'), signedClaim('a', fits, 'y'));
+    expect(fixture.found).toMatchObject([{ signer: 'a', slot: fits }]);
+  });
+
+  it('repeats a request after 500 ms until the equivocation is proven', () => {
+    const fixture = fixtureWithConflict();
+    const again = (ms: number): string[] => {
+      fixture.takeRequests();
+      fixture.wait(ms);
+      fixture.deliver(signedClaim('b', 'vote', 'y', ['a', 'one', 'y']));
+      return fixture.takeRequests();
+    };
+    expect([again(499), again(1)]).toEqual([[], ['a one,b vote']]);
+    fixture.deliver(signedClaim('a', 'one', 'y'));
+    expect(fixture.found).toHaveLength(1);
+    expect(again(600)).toEqual(['b vote']);
+  });
+
+  it('sends at most eight requests per second for each voter that triggers them', () => {
+    const fixture = new CollectorFixture();
+    for (let i = 0; i < 9; i++) fixture.deliver(signedClaim('a', `${i}`, 'x'));
+    for (let i = 0; i < 9; i++) fixture.deliver(signedClaim('b', `v${i}`, 'y', ['a', `${i}`, 'y']));
+    expect(fixture.takeRequests()).toHaveLength(8);
+    fixture.deliver(signedClaim('c', 'v', 'y', ['a', '8', 'y']));
+    expect(fixture.takeRequests()).toEqual(['a 8,c v']);
+  });
+});
+
+describe('replying to statement requests', () => {
+  const ask = (
+    fixture: CollectorFixture,
+    from: NodeId,
+    ...slots: readonly (readonly [NodeId, string])[]
+  ): number[] => {
+    fixture.sent.length = 0;
+    fixture.evidence.receive(from, { kind: 'statementsWanted', run: 'run1', slots });
+    return fixture.sent.map(([, frame]) => (frame.kind === 'statements' ? frame.statements.length : 0));
+  };
+
+  it('replies only to voters, with as many stored statements as fit in one frame', () => {
+    const fixture = new CollectorFixture();
+    const slots = Array.from({ length: maxStatementsPerFrame + 1 }, (_, i) => ['a', `${i}`] as const);
+    expect(ask(fixture, 'b', ...slots)).toEqual([]);
+    for (const [signer, slot] of slots) fixture.deliver(signedClaim(signer, slot, 'x'));
+    expect(ask(fixture, 'b', ['a', '0'], ['c', '0'])).toEqual([1]);
+    expect(ask(fixture, 'b', ...slots)).toEqual([maxStatementsPerFrame]);
+    for (const nonVoter of ['stranger', 'me']) expect(ask(fixture, nonVoter, ['a', '0'])).toEqual([]);
+  });
+
+  it('replies to each voter at most eight times per second', () => {
+    const fixture = new CollectorFixture();
+    fixture.deliver(signedClaim('a', 'one', 'x'));
+    const answers = (from: NodeId): number =>
+      Array.from({ length: 20 }, () => ask(fixture, from, ['a', 'one']).length).filter((sent) => sent > 0)
+        .length;
+    expect([answers('b'), answers('c')]).toEqual([8, 8]);
+    fixture.wait(500);
+    expect(answers('b')).toBe(4);
+  });
+});
+
+describe('statements received from another runtime', () => {
+  it('are verified only if new and requested, and accepted only with a valid signature', () => {
+    const fixture = fixtureWithConflict();
+    fixture.replyFrom('c', [signedClaim('a', 'one', 'x'), signedClaim('a', 'other', 'y')]);
+    fixture.replyFrom('c', [signedClaim('a', 'one', 'y')], undefined, 'another room');
+    expect(fixture.checked).toEqual([]);
+    fixture.replyFrom('c', [signedClaim('a', 'one', 'y')], 'c');
+    expect([fixture.checked, fixture.found]).toEqual([['a'], []]);
+    fixture.replyFrom('c', [signedClaim('a', 'one', 'y')]);
+    expect(fixture.found).toMatchObject([{ signer: 'a', statements: [{ from: 'b' }, { from: 'c' }] }]);
+    fixture.replyFrom('c', [signedClaim('a', 'one', 'z')]);
+    expect(fixture.checked).toEqual(['a', 'a']);
+  });
+
+  it('are verified at most eight times per second for each sender', () => {
+    const fixture = fixtureWithConflict();
+    for (let i = 0; i < 20; i++) fixture.replyFrom('c', [signedClaim('a', 'one', `${i}`)], 'c');
+    expect(fixture.checked).toHaveLength(8);
+    fixture.replyFrom('b', [signedClaim('a', 'one', 'y')]);
+    expect(fixture.found).toHaveLength(1);
+  });
+
+  it('are ignored if the statement or signature is too large', () => {
+    const fixture = fixtureWithConflict();
+    const large = signedClaim('a', 'one', 'y');
+    fixture.replyFrom('c', [{ ...large, body: { ...large.body, more: 'x'.repeat(2_048) } }]);
+    const bytes = encodeStatement('room', 'run1', large);
+    const signature = new Uint8Array(maxEvidenceSignatureBytes + 1);
+    fixture.evidence.receive('c', { kind: 'statements', run: 'run1', statements: [[bytes, signature]] });
+    expect(fixture.checked).toEqual([]);
+  });
+});

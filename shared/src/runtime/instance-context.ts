@@ -1,0 +1,77 @@
+import type {
+  ClientNotification,
+  DiskOp,
+  Effect,
+  Index,
+  InstanceName,
+  NodeId,
+  ProcessEvent,
+  RequestError,
+  RequestId,
+  WrittenEntry,
+} from '../core/index.js';
+import type { TraceBody } from '../trace/index.js';
+import type { Disk } from './ports.js';
+import type { InputLimits } from './record/input-recording.js';
+import type { SessionExpiryContext } from './store/session-expiry.js';
+import type { ClusterClock } from './time/cluster-clock.js';
+
+/** The latest snapshot of an instance. `serial` distinguishes the snapshots of one incarnation. */
+export type LocalSnapshot = { readonly serial: number; readonly index: Index; readonly data: Uint8Array };
+
+/** The services that an `Instance` needs from its runtime. */
+export type InstanceContext = {
+  readonly self: NodeId;
+  readonly run: string;
+  readonly name: InstanceName;
+  readonly voters: readonly NodeId[];
+  readonly options: unknown;
+  readonly seed: number;
+  readonly clock: ClusterClock;
+  /** The clock that the `Process` reads, including any injected skew. */
+  readonly localClock: ClusterClock;
+  readonly disk: Disk;
+  /** Whether snapshot events passed to the `Process` include the snapshot's digest. */
+  readonly usesSnapshotDigests: boolean;
+  /** False in fast simulator runs, where the trace is not read. */
+  readonly tracing: boolean;
+  readonly trace: (body: TraceBody) => void;
+  /** Called with applied entries while tracing is on. */
+  readonly committed: (entries: Extract<Effect<unknown>, { type: 'commit' }>['entries']) => void;
+  /**
+   * Extracts the log entry from a disk operation. Null if the protocol does not support this, in which case
+   * each node reports the entries it has executed.
+   */
+  readonly entryIn: ((write: DiskOp) => WrittenEntry | null) | null;
+  /** Called with the entries whose command text this node must report to the trace. */
+  readonly written: (entries: readonly WrittenEntry[]) => void;
+  /** Called with this instance's disk writes while tracing is on. */
+  readonly writes: (ops: readonly DiskOp[]) => void;
+  readonly send: (to: NodeId, instance: InstanceName, message: unknown) => void;
+  /** Called when an outgoing message is dropped because a queue is full. */
+  readonly overflow: (to: NodeId) => void;
+  readonly sendSnapshot: (to: NodeId, message: unknown, snapshot: LocalSnapshot) => void;
+  readonly connect: (peer: NodeId, wanted: boolean) => void;
+  readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
+  readonly notify: (notice: ClientNotification) => void;
+  /** Configures how sessions in the instance's store expire. */
+  readonly expiry: Pick<SessionExpiryContext, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
+    readonly claimsNeeded: number;
+  };
+  /** Whether a node has been removed from the room. */
+  readonly isRemoved: (node: NodeId) => boolean;
+  readonly indicate: (output: unknown) => void;
+  /** Called after each step. Used by the simulator's invariant checkers. */
+  readonly onStep:
+    | ((state: unknown, event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]) => void)
+    | null;
+  /** Called after each step, once its effects have been performed. */
+  readonly stepped: (effects: readonly Effect<unknown>[]) => void;
+  /** Stops the node, because a write failed or an internal assertion was violated. */
+  readonly fail: (why: string, cause: Error) => void;
+  readonly detectSleep: () => void;
+  /** Limits for the replayable input recording. Null disables recording. */
+  readonly recordInputs: InputLimits | null;
+  /** Decodes the message in a frame that this instance received. */
+  readonly decode: (frame: Uint8Array) => unknown;
+};

@@ -1,0 +1,161 @@
+import { describe, expect, it } from 'vitest';
+import {
+  type HarnessNode,
+  harnessRun,
+  RuntimeHarness,
+  type ToyEffect,
+  toyStack,
+} from '../sim/testing/index.js';
+import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
+import { maxEarlyEvents, maxHeldSends } from './limits.js';
+
+const openSession = encodeOpenSession('client', 'a client');
+const commit = (index: number, command: Uint8Array | null = null, isTentative = false): ToyEffect => ({
+  type: 'commit',
+  entries: [{ index, epoch: 1, command }],
+  ...(isTentative ? { isTentative } : {}),
+});
+const digest = (node: HarnessNode): string | undefined =>
+  node.runtime.run(harnessRun)?.instance('server')?.digest;
+
+describe('executing entries', () => {
+  it('flags tentative execution and leaves the committed store unchanged until the commit', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    const before = digest(node);
+    node.performEffects([commit(1, openSession, true)]);
+    expect(digest(node)).toBe(before);
+    node.performEffects([commit(1, openSession)]);
+    const [tentative, final] = node.eventsOfType('executed');
+    expect(tentative).toMatchObject({ isTentative: true, outcomes: final?.outcomes, digest: final?.digest });
+    expect([final?.isTentative, digest(node)]).toEqual([undefined, final?.digest]);
+  });
+
+  it('rolls back a tentative entry so that another can replace it', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([commit(1, openSession, true), { type: 'rollback' }, commit(1)]);
+    expect(harness.node(1).eventsOfType('executed')).toHaveLength(2);
+    expect(harness.node(1).failures).toEqual([]);
+  });
+
+  it('emits no executed event for an empty commit', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([{ type: 'commit', entries: [] }]);
+    expect([harness.node(1).eventsOfType('executed'), harness.node(1).failures]).toEqual([[], []]);
+  });
+
+  it('traces a committed broadcast command as a delivery', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const operation = encodeChatCommand('client', 'hello');
+    const envelope = encodeEnvelope({
+      client: 'client',
+      session: 1,
+      sequence: 1,
+      firstUnanswered: 1,
+      operation,
+    });
+    harness.node(1).performEffects([commit(1, openSession), commit(2, envelope)]);
+    harness.run(20);
+    expect(harness.node(1).traced('delivery')).toMatchObject([
+      { origin: 'client', sequence: 2, isRecovered: true },
+    ]);
+  });
+});
+
+it('answers a query once, as soon as the store has applied its index', () => {
+  const harness = new RuntimeHarness({ nodes: 1 }).start();
+  const operation = encodeOperation({ op: 'get', path: '/a' });
+  const query = (atIndex: number): ToyEffect => ({ type: 'query', query: atIndex, operation, atIndex });
+  harness.node(1).performEffects([query(0), query(1), query(3), query(2)]);
+  const answered = (): string[] =>
+    harness
+      .node(1)
+      .eventsOfType('queried')
+      .map(({ query: at, index }) => `${at} at ${index}`);
+  expect(answered()).toEqual(['0 at 0']);
+  for (const index of [1, 2, 3, 4]) harness.node(1).performEffects([commit(index)]);
+  expect(answered()).toEqual(['0 at 0', '1 at 1', '2 at 2', '3 at 3']);
+});
+
+describe('starting an instance', () => {
+  it.each<[string, ToyEffect]>([
+    ['a log', { type: 'persist', write: 1, ops: [{ kind: 'append', index: 1, value: 'one' }] }],
+    ['a snapshot', { type: 'takeSnapshot', index: 0, meta: null, ops: [] }],
+  ])('reports recovery when the disk holds only %s', (_what, effect) => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([effect]);
+    harness.run(20);
+    harness.startRun(harness.node(1));
+    harness.run(20);
+    const servers = harness
+      .node(1)
+      .traced('started')
+      .filter(({ instance }) => instance === 'server');
+    expect(servers.map(({ recovered }) => recovered)).toEqual([false, true]);
+  });
+
+  it('while paused, dispatches events from other instances but defers user requests until resumed', () => {
+    const harness = new RuntimeHarness({ nodes: 2 });
+    const node = harness.node(1);
+    node.boot();
+    harness.startRun(node, { protocol: toyStack, instances: ['detector', 'server', 'client'] });
+    node.runtime.setTimeScale(1, true);
+    for (const kind of ['propose', 'read'] as const) node.request(kind, new Uint8Array());
+    harness.run(20);
+    const received = (instance: string): string[] =>
+      node.steps.flatMap((step) => (step.instance === instance ? [step.event.type] : []));
+    expect(received('server')).toContain('suspect');
+    expect(received('client')).not.toContain('propose');
+    node.runtime.setTimeScale(1, false);
+    harness.run(20);
+    expect(received('client').slice(-4)).toEqual(expect.arrayContaining(['propose', 'read']));
+  });
+
+  it.each([
+    [0, 0],
+    [1, 1],
+  ])(
+    'queues early events up to the limit, and fails the node only beyond it (%i extra)',
+    (more, failures) => {
+      const hello: ToyEffect = {
+        type: 'send',
+        to: 'n1',
+        instance: 'client',
+        message: { type: 'say', text: '' },
+      };
+      const start = Array.from({ length: maxEarlyEvents + more }, () => hello);
+      const harness = new RuntimeHarness({ nodes: 1 });
+      harness.node(1).boot();
+      harness.startRun(harness.node(1), { options: { on: { start } }, instances: ['server', 'client'] });
+      // The server's disk area opens first.
+      while (harness.node(1).steps.length === 0) harness.scheduler.runNext(Number.POSITIVE_INFINITY);
+      expect(harness.node(1).failures).toHaveLength(failures);
+    },
+  );
+});
+
+it('drops and traces held messages that exceed the limit while the disk is slow', () => {
+  const harness = new RuntimeHarness({ nodes: 2, flushMs: 1_000 });
+  const node = harness.node(1);
+  node.boot();
+  harness.startRun(node);
+  harness.run(10);
+  const promise: ToyEffect = { type: 'send', to: 'n2', message: { type: 'say', text: '' }, after: 1 };
+  const promises = Array.from({ length: maxHeldSends / 2 + 1 }, () => promise);
+  node.performEffects([{ type: 'persist', write: 1, ops: [] }, ...promises]);
+  harness.run(20);
+  expect(node.traced('lost')).toMatchObject([{ to: 'n2', reason: 'overflow' }]);
+  expect(node.traced('lost')[0]?.message).toMatch(/^n1:\d+:\d+$/);
+  expect(node.traced('sent')).toEqual([]);
+});
+
+it('fails on sendSnapshot before any snapshot was taken, and skips the remaining effects', () => {
+  const harness = new RuntimeHarness({ nodes: 1 }).start();
+  const message = { type: 'say', text: 's' } as const;
+  harness.node(1).performEffects([
+    { type: 'sendSnapshot', to: 'n2', message },
+    { type: 'indicate', output: 'more' },
+  ]);
+  expect(harness.node(1).failures).toEqual([expect.stringContaining('only after one was taken')]);
+  expect(harness.node(1).indications).toEqual([]);
+});

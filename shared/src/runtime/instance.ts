@@ -1,0 +1,609 @@
+import {
+  type ApplyResult,
+  assert,
+  type DiskOp,
+  type Effect,
+  type Index,
+  type LeadershipStatus,
+  type LeaseStatus,
+  type NodeId,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+  type TimerPosition,
+  unreachable,
+  type WriteId,
+  type WrittenEntry,
+} from '../core/index.js';
+import { chatMessageOfEntry, type ValueTally } from '../store/index.js';
+import type { RunningTimer, TraceBody } from '../trace/index.js';
+import { encodeValue } from '../wire/index.js';
+import { decodeDiskContents, encodeOps } from './disk/disk-codec.js';
+import type { InstanceContext, LocalSnapshot } from './instance-context.js';
+import { maxEarlyEvents, maxPendingQueries } from './limits.js';
+import { HeldSends } from './messages/held-sends.js';
+import type { StoredOp } from './ports.js';
+import { toDeliveryEvent } from './record/delivery-event.js';
+import { InputRecorder, type InputRecording } from './record/input-recording.js';
+import { snapshotDigest } from './snapshots/snapshot-digest.js';
+import { SessionExpiry, type SessionExpiryCheckpoint } from './store/session-expiry.js';
+import { type StoresCheckpoint, TentativeStores } from './store/stores.js';
+import type { Cancel } from './time/cluster-clock.js';
+import { Timers, type TimersCheckpoint } from './time/timers.js';
+
+type AnyProcess = Process<unknown, unknown, unknown>;
+type AnyEvent = ProcessEvent<unknown>;
+type AnyEffect = Effect<unknown>;
+/** A process event without its timestamp, which is added when the event is dispatched. */
+export type UntimedEvent = AnyEvent extends infer E
+  ? E extends { now: number }
+    ? Omit<E, 'now'>
+    : never
+  : never;
+
+/** A request from the node's local user or administrator. */
+type RequestBody = Extract<UntimedEvent, { type: 'propose' | 'read' | 'control' }>;
+type Send = Extract<AnyEffect, { type: 'send' }>;
+type Query = Extract<AnyEffect, { type: 'query' }>;
+type Commit = Extract<AnyEffect, { type: 'commit' }>;
+/** A queued event, with the frame that carried its message or the snapshot that accompanied it. */
+type QueuedEvent = {
+  readonly body: UntimedEvent;
+  readonly frame?: Uint8Array | null;
+  readonly snapshot?: Uint8Array | null;
+};
+
+/** The checkpoint of a running, idle instance: one with no write in progress and no queued events. */
+export type InstanceCheckpoint = {
+  /** The state of the `Process`, not copied. */
+  readonly state: unknown;
+  readonly timers: TimersCheckpoint;
+  readonly lastDurable: WriteId;
+  readonly stores: StoresCheckpoint;
+  readonly sessionExpiry: SessionExpiryCheckpoint;
+  readonly queries: readonly Query[];
+  readonly snapshot: LocalSnapshot | null;
+  /** User requests that were submitted while the cluster was paused. */
+  readonly pausedRequests: readonly (readonly [pausedRequests: RequestBody, at: TimerPosition])[];
+  readonly role: string;
+  readonly lastTracedState: string;
+};
+
+/**
+ * Runs one `Process` with its timers, disk area and store. Performs the effects of the process and feeds
+ * their results back as events.
+ */
+export class Instance {
+  readonly #context: InstanceContext;
+  readonly #process: AnyProcess;
+  readonly #area: string;
+  readonly #events: QueuedEvent[] = [];
+  /** Local events that arrived before the disk was open: user requests and outputs of other instances. */
+  readonly #earlyEvents: UntimedEvent[] = [];
+  /** User requests that were submitted while the cluster was paused. */
+  readonly #pausedRequests = new Map<RequestBody, Cancel>();
+  readonly #timers: Timers;
+  readonly #heldSends = new HeldSends<Send>();
+  /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
+  #receivedSnapshot: Uint8Array | null = null;
+  #state: unknown;
+  readonly #stores: TentativeStores;
+  readonly #sessionExpiry: SessionExpiry;
+  #queries: Query[] = [];
+  #snapshot: LocalSnapshot | null = null;
+  #phase: 'opening' | 'running' | 'closed' = 'opening';
+  readonly #inputs: InputRecorder | null;
+  #draining = false;
+  #role = '';
+  /** The last `state` event emitted, as JSON. */
+  #lastTracedState = '';
+
+  constructor(process: AnyProcess, context: InstanceContext) {
+    this.#process = process;
+    this.#context = context;
+    this.#area = `${context.run}/${context.name}`;
+    this.#timers = new Timers(context.localClock, (timer) => this.#onTimerFired(timer));
+    this.#stores = new TentativeStores(context.expiry.claimsNeeded);
+    this.#sessionExpiry = new SessionExpiry({
+      ...context.expiry,
+      self: context.self,
+      clock: context.localClock,
+      expiring: () => this.#stores.committed.expirableSessions(),
+      isRemoved: context.isRemoved,
+      standing: () => this.#roleState(),
+    });
+    const { self, run, voters, options, seed, recordInputs, decode } = context;
+    this.#inputs = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
+    this.#state = process.create({ self, run, voters, options, seed });
+  }
+
+  get running(): boolean {
+    return this.#phase === 'running';
+  }
+
+  get digest(): string {
+    return this.#stores.committed.digest();
+  }
+
+  /** Counts the broadcast values in the part of the log that this node has applied. */
+  tally(): ValueTally {
+    return this.#stores.committed.tally(this.#context.isRemoved);
+  }
+
+  /** Call this when a tab may have been removed, so that its sessions expire promptly. */
+  membershipChanged(): void {
+    this.#sessionExpiry.scheduleCheck();
+  }
+
+  timers(): { readonly [timer: string]: RunningTimer } {
+    return this.#timers.running();
+  }
+
+  observe(): Observation {
+    const observation = this.#process.observe(this.#state);
+    return observation.lease === undefined
+      ? observation
+      : { ...observation, lease: this.#toClusterTime(observation.lease) };
+  }
+
+  /** Converts a lease's deadlines from the node's possibly skewed clock to cluster time. */
+  #toClusterTime({ heldUntilMs, grantedUntilMs }: LeaseStatus): LeaseStatus {
+    const when = (ms: number | null): number | null =>
+      ms === null ? null : this.#context.localClock.toParentMs(ms);
+    return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
+  }
+
+  /** Queries this node's store as of its applied index. The read is not linearizable. */
+  queryLocal(operation: Uint8Array): Uint8Array {
+    return this.#stores.committed.query(operation);
+  }
+
+  /** Fires a running timer early. Returns false if no timer has that name. */
+  fireTimer(timer: string): boolean {
+    return this.#timers.fireNow(timer);
+  }
+
+  /** Returns a `state` trace event, or null if the state has not changed since the last call. */
+  takeStateChange(): Extract<TraceBody, { type: 'state' }> | null {
+    const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
+    const serialised = JSON.stringify(body);
+    if (serialised === this.#lastTracedState) return null;
+    this.#lastTracedState = serialised;
+    return body;
+  }
+
+  /** Returns the recorded inputs of the `Process`, or null if recording is off. */
+  inputs(): InputRecording | null {
+    return this.#inputs?.recording(this.#state) ?? null;
+  }
+
+  /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
+  start(opened: () => void): void {
+    this.#context.disk.open(this.#area, (error, contents) => {
+      if (this.#phase === 'closed') return;
+      if (error !== null) return this.#context.fail('its disk could not be opened', error);
+      // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
+      // assumptions yet.
+      this.#context.detectSleep();
+      this.#guard(() => {
+        if (this.#isClosed()) return;
+        const disk = decodeDiskContents(
+          contents,
+          this.#context.usesSnapshotDigests ? snapshotDigest : undefined,
+        );
+        if (contents.snapshot !== null) {
+          this.#stores.committed.restore(contents.snapshot.data);
+          this.#retainSnapshot(contents.snapshot.index, contents.snapshot.data);
+        }
+        this.#phase = 'running';
+        const recovered = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
+        this.#context.trace({ type: 'started', recovered });
+        if (contents.snapshot !== null) this.#traceRestored(contents.snapshot.index);
+        this.dispatch({ type: 'start', disk });
+        opened();
+        for (const event of this.#earlyEvents.splice(0)) {
+          if (isRequest(event)) this.request(event);
+          else this.dispatch(event);
+        }
+      });
+    });
+  }
+
+  /** Takes a checkpoint. The cluster must be paused, with no port operation pending. */
+  checkpoint(): InstanceCheckpoint {
+    assert(this.running && !this.#draining, 'a checkpoint is taken between the steps of a running instance');
+    return {
+      state: this.#state,
+      timers: this.#timers.checkpoint(),
+      lastDurable: this.#heldSends.lastDurable,
+      stores: this.#stores.checkpoint(),
+      sessionExpiry: this.#sessionExpiry.checkpoint(),
+      queries: this.#queries,
+      snapshot: this.#snapshot,
+      pausedRequests: [...this.#pausedRequests].flatMap(([asked, cancel]) => {
+        const at = this.#context.clock.positionOf(cancel);
+        return at === null ? [] : [[asked, at] as const];
+      }),
+      role: this.#role,
+      lastTracedState: this.#lastTracedState,
+    };
+  }
+
+  /** Resumes from a checkpoint instead of calling `start`. The `Process` cannot observe the difference. */
+  restore(checkpoint: InstanceCheckpoint): void {
+    // The disk queues any writes until the area is open.
+    this.#context.disk.open(this.#area, (error) => {
+      if (error !== null && !this.#isClosed()) this.#context.fail('its disk could not be opened', error);
+    });
+    this.#state = checkpoint.state;
+    this.#timers.restore(checkpoint.timers);
+    this.#heldSends.restore(checkpoint.lastDurable);
+    this.#stores.restore(checkpoint.stores);
+    this.#sessionExpiry.restore(checkpoint.sessionExpiry);
+    this.#queries = [...checkpoint.queries];
+    this.#snapshot = checkpoint.snapshot;
+    for (const [asked, at] of checkpoint.pausedRequests) {
+      const cancel = this.#context.clock.scheduleAt(at, () => this.#dispatchPausedRequest(asked));
+      this.#pausedRequests.set(asked, cancel);
+    }
+    this.#role = checkpoint.role;
+    this.#lastTracedState = checkpoint.lastTracedState;
+    this.#phase = 'running';
+  }
+
+  /**
+   * Traces the store's digest after restoring a snapshot. Otherwise readers would not know it until the next
+   * entry is applied.
+   */
+  #traceRestored(index: number): void {
+    this.#sessionExpiry.scheduleCheck();
+    this.#context.trace({
+      type: 'applied',
+      first: index,
+      last: index,
+      digest: this.#stores.committed.digest(),
+    });
+  }
+
+  /**
+   * Dispatches a local user's request, deferring it while the instance is starting or the cluster is paused.
+   * The caller limits the number of pending requests.
+   */
+  request(event: RequestBody): void {
+    if (this.#phase === 'opening') this.#earlyEvents.push(event);
+    // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
+    // state.
+    else if (this.#context.clock.paused)
+      this.#pausedRequests.set(
+        event,
+        this.#context.clock.schedule(0, () => this.#dispatchPausedRequest(event)),
+      );
+    else this.dispatch(event);
+  }
+
+  #dispatchPausedRequest(asked: RequestBody): void {
+    this.#pausedRequests.delete(asked);
+    this.dispatch(asked);
+  }
+
+  /** Dispatches an event from another instance on this node, deferring it until this instance has started. */
+  dispatchLocal(event: UntimedEvent): void {
+    if (this.#phase !== 'opening') return this.dispatch(event);
+    assert(
+      this.#earlyEvents.length < maxEarlyEvents,
+      'the number of events queued before the disk is open stays bounded',
+    );
+    this.#earlyEvents.push(event);
+  }
+
+  /** Stops the instance. Writes in progress may still reach the disk. */
+  close(): void {
+    this.#phase = 'closed';
+    this.#timers.cancelAll();
+    this.#sessionExpiry.close();
+    this.#events.length = 0;
+    this.#earlyEvents.length = 0;
+    this.#heldSends.clear();
+    this.#receivedSnapshot = null;
+  }
+
+  /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
+  dispatch(body: UntimedEvent, frame: Uint8Array | null = null): void {
+    this.#enqueue({ body, frame });
+  }
+
+  #enqueue(queued: QueuedEvent): void {
+    if (this.#phase !== 'running') return;
+    if (this.#draining) {
+      this.#events.push(queued);
+      return;
+    }
+    this.#context.detectSleep();
+    if (!this.running) return;
+    this.#events.push(queued);
+    this.#drain();
+  }
+
+  /** Queues an event caused by the current step or write. The running drain loop processes it. */
+  #enqueueFollowUp(body: UntimedEvent): void {
+    this.#events.push({ body });
+  }
+
+  #drain(): void {
+    this.#draining = true;
+    this.#guard(() => {
+      for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift()) this.#step(next);
+    });
+    this.#draining = false;
+  }
+
+  /** Delivers a completely received snapshot together with the message that announced it. */
+  deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
+    this.#enqueue({
+      body: { type: 'deliver', from, message, snapshot: this.#digestField(data) },
+      snapshot: data,
+    });
+  }
+
+  #digestField(data: Uint8Array): { readonly digest?: string } {
+    return this.#context.usesSnapshotDigests ? { digest: snapshotDigest(data) } : {};
+  }
+
+  /** A method, so that TypeScript does not narrow `#phase` across calls that may close the instance. */
+  #isClosed(): boolean {
+    return this.#phase === 'closed';
+  }
+
+  #guard(work: () => void): void {
+    try {
+      work();
+    } catch (cause) {
+      this.#context.fail(
+        'an internal assertion failed',
+        cause instanceof Error ? cause : new Error(String(cause)),
+      );
+    }
+  }
+
+  #step({ body, frame = null, snapshot = null }: QueuedEvent): void {
+    const event: AnyEvent = { ...body, now: this.#context.localClock.nowMs() };
+    this.#inputs?.record(this.#state, event, frame);
+    if (event.type === 'clockJumped') this.#sessionExpiry.reset();
+    const effects = this.#process.step(this.#state, event);
+    this.#context.onStep?.(this.#state, event, effects);
+    this.#receivedSnapshot = snapshot;
+    for (const effect of effects) {
+      if (this.#phase !== 'running') return;
+      this.#performEffect(effect);
+    }
+    this.#receivedSnapshot = null;
+    if (this.#context.tracing) this.#traceRole();
+    this.#context.stepped(effects);
+  }
+
+  #roleState(): LeadershipStatus {
+    return this.#process.leadershipStatus?.(this.#state) ?? this.observe();
+  }
+
+  /**
+   * Traces role changes immediately, as events that are never dropped. The rest of the observation goes into
+   * the next `state` event.
+   */
+  #traceRole(): void {
+    const { role, epoch, leader } = this.#roleState();
+    const key = `${role} ${epoch} ${leader}`;
+    if (key === this.#role) return;
+    this.#role = key;
+    this.#context.trace({ type: 'role', role, epoch, leader });
+  }
+
+  #performEffect(effect: AnyEffect): void {
+    const context = this.#context;
+    switch (effect.type) {
+      case 'send':
+        return this.#send(effect);
+      case 'persist':
+        this.#traceWritten(effect.ops);
+        return this.#persist(effect.write, encodeOps(effect.ops));
+      case 'setTimer':
+        return this.#timers.set(effect.timer, effect.afterMs);
+      case 'cancelTimer':
+        return this.#timers.cancel(effect.timer);
+      case 'commit':
+        return this.#apply(effect);
+      case 'rollback':
+        return this.#stores.rollback();
+      case 'query':
+        return this.#query(effect);
+      case 'reply':
+        return context.answer(effect.request, effect.result);
+      case 'refuse':
+        return context.answer(effect.request, effect.error);
+      case 'notify':
+        return context.notify(effect.notice);
+      case 'indicate':
+        return context.indicate(effect.output);
+      case 'connect':
+        return context.connect(effect.peer, true);
+      case 'disconnect':
+        return context.connect(effect.peer, false);
+      case 'takeSnapshot':
+        return this.#takeSnapshot(effect);
+      case 'sendSnapshot':
+        assert(this.#snapshot !== null, 'a snapshot is sent only after one was taken');
+        return context.sendSnapshot(effect.to, effect.message, this.#snapshot);
+      case 'installSnapshot':
+        return this.#installSnapshot(effect);
+      case 'note':
+        return context.trace({ type: 'note', code: effect.code, data: effect.data });
+      default:
+        return unreachable(effect);
+    }
+  }
+
+  #traceWritten(ops: readonly DiskOp[]): void {
+    const { tracing, entryIn, written, writes } = this.#context;
+    if (!tracing) return;
+    writes(ops);
+    if (entryIn === null || !this.#isLeader()) return;
+    written(ops.flatMap((op) => entryIn(op) ?? []));
+  }
+
+  #isLeader(): boolean {
+    return this.#roleState().leader === this.#context.self;
+  }
+
+  #persist(write: WriteId, ops: readonly StoredOp[]): void {
+    assert(write > this.#heldSends.lastDurable, 'write ids increase');
+    this.#context.disk.write(this.#area, ops, (error) => {
+      if (this.#phase === 'closed') return;
+      if (error !== null) return this.#context.fail('its disk could not write', error);
+      this.#context.trace({ type: 'persisted', write, ops: ops.length });
+      // Release the held messages first, so that they precede whatever the `Process` sends next.
+      this.#guard(() => {
+        for (const effect of this.#heldSends.release(write)) this.#emit(effect);
+      });
+      this.dispatch({ type: 'persisted', write });
+    });
+  }
+
+  #send(effect: Send): void {
+    const held = this.#heldSends.hold(effect);
+    if (held === 'due') this.#emit(effect);
+    else if (held === 'lost') this.#context.overflow(effect.to);
+  }
+
+  #emit({ to, instance, message }: Send): void {
+    const { self, name, send } = this.#context;
+    if (to === self && (instance ?? name) === name) this.dispatch({ type: 'deliver', from: self, message });
+    else send(to, instance ?? name, message);
+  }
+
+  #onTimerFired(timer: string): void {
+    this.#context.trace({ type: 'timerFired', timer });
+    this.dispatch({ type: 'timeout', timer });
+  }
+
+  #apply({ entries, isTentative }: Commit): void {
+    if (isTentative) {
+      this.#enqueueFollowUp({ type: 'executed', ...this.#stores.execute(entries), isTentative });
+      return;
+    }
+    const first = entries[0];
+    const last = entries.at(-1);
+    if (first === undefined || last === undefined) return;
+    const outcomes = this.#stores.commit(entries);
+    const digest = this.#stores.committed.digest();
+    this.#context.trace({ type: 'applied', first: first.index, last: last.index, digest });
+    if (this.#context.tracing) {
+      this.#context.committed(entries);
+      if (this.#context.entryIn === null || this.#isLeader())
+        this.#context.written(entries.filter(isCommand));
+      this.#traceBroadcasts(entries, outcomes);
+    }
+    this.#sessionExpiry.scheduleCheck();
+    this.#enqueueFollowUp({ type: 'executed', outcomes, digest });
+    this.#answerQueries();
+  }
+
+  /** Traces broadcast commands in the log as `delivery` events, as the dedicated broadcast protocols do. */
+  #traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
+    entries.forEach(({ index, command }, i) => {
+      const broadcast =
+        command === null ? null : chatMessageOfEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
+      if (broadcast === null) return;
+      const { from: origin, payload } = broadcast;
+      const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
+      // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
+      this.#context.trace(toDeliveryEvent(delivery, true));
+    });
+  }
+
+  #query(effect: Query): void {
+    assert(this.#queries.length < maxPendingQueries, 'queries that wait for the store stay bounded');
+    this.#queries.push(effect);
+    this.#answerQueries();
+  }
+
+  #answerQueries(): void {
+    if (this.#queries.length === 0) return;
+    const index = this.#stores.committed.appliedIndex;
+    const due = this.#queries.filter((query) => query.atIndex <= index);
+    if (due.length === 0) return;
+    this.#queries = this.#queries.filter((query) => query.atIndex > index);
+    for (const { query, operation } of due) {
+      this.#enqueueFollowUp({
+        type: 'queried',
+        query,
+        index,
+        result: this.#stores.committed.query(operation),
+      });
+    }
+  }
+
+  #takeSnapshot({ index, meta, ops }: Extract<AnyEffect, { type: 'takeSnapshot' }>): void {
+    assert(index === this.#stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
+    const data = this.#stores.committed.snapshot();
+    this.#writeSnapshot(index, meta, data, ops, () => {
+      this.#context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
+      this.dispatch({ type: 'snapshotTaken', index, ...this.#digestField(data) });
+    });
+  }
+
+  #installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
+    const { index, meta, ops } = effect;
+    const data = this.#receivedSnapshot;
+    assert(data !== null, 'a snapshot is installed once, in the step that receives it');
+    this.#receivedSnapshot = null;
+    const restored = this.#stores.create();
+    try {
+      restored.restore(data);
+      assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
+    } catch (cause) {
+      const reason = cause instanceof Error ? cause.message : String(cause);
+      this.#context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
+      this.#enqueueFollowUp({ type: 'snapshotRejected', reason });
+      return;
+    }
+    this.#writeSnapshot(index, meta, data, ops, () => {
+      this.#stores.replace(restored);
+      this.#context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
+      this.#traceRestored(index);
+      this.dispatch({ type: 'snapshotInstalled', index });
+      this.#guard(() => this.#answerQueries());
+      this.#drain();
+    });
+  }
+
+  #writeSnapshot(
+    index: Index,
+    meta: unknown,
+    data: Uint8Array,
+    ops: Parameters<typeof encodeOps>[0],
+    done: () => void,
+  ): void {
+    const stored: StoredOp[] = [
+      { kind: 'snapshot', index, meta: encodeValue(meta), data },
+      ...encodeOps(ops),
+    ];
+    this.#context.disk.write(this.#area, stored, (error) => {
+      if (this.#phase === 'closed') return;
+      if (error !== null) return this.#context.fail('its disk could not write a snapshot', error);
+      this.#retainSnapshot(index, data);
+      done();
+    });
+  }
+
+  #retainSnapshot(index: Index, data: Uint8Array): void {
+    const serial = (this.#snapshot?.serial ?? 0) + 1;
+    this.#snapshot = { serial, index, data };
+  }
+}
+
+function isCommand(entry: Commit['entries'][number]): entry is WrittenEntry {
+  return entry.command !== null;
+}
+
+function isRequest(event: UntimedEvent): event is RequestBody {
+  return event.type === 'propose' || event.type === 'read' || event.type === 'control';
+}

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { instancesAt } from '../core/index.js';
+import { type HarnessNode, harnessRun, RuntimeHarness, toyStack } from '../sim/testing/index.js';
+
+const names = instancesAt(toyStack, true);
+
+/** Creates a harness of the given size whose first node runs the protocol stack. */
+function stackedNode(
+  nodes: number,
+  instances: readonly string[] = names,
+): { harness: RuntimeHarness; node: HarnessNode } {
+  const harness = new RuntimeHarness({ nodes });
+  const node = harness.node(1);
+  node.boot();
+  harness.startRun(node, { protocol: toyStack, instances });
+  harness.run(20);
+  return { harness, node };
+}
+
+const suspected = (node: HarnessNode, instance = 'server'): string[] =>
+  node.steps.flatMap(({ instance: name, event }) =>
+    name === instance && (event.type === 'suspect' || event.type === 'trust')
+      ? [`${event.type} ${event.node}`]
+      : [],
+  );
+
+describe('instance definitions of a protocol', () => {
+  it('selects different instances for voters and non-voters', () => {
+    expect(instancesAt(toyStack, false)).toEqual(['broadcast', 'client']);
+    expect(instancesAt(toyStack, true)).toEqual(['detector', 'broadcast', 'server', 'client']);
+  });
+
+  it('throws if an instance, or one that it uses, is not defined', () => {
+    const { server } = toyStack.instances;
+    const protocol = { ...toyStack, instances: { server } };
+    const harness = new RuntimeHarness({ nodes: 1 });
+    harness.node(1).boot();
+    expect(() => harness.startRun(harness.node(1), { protocol })).toThrow('has the instance detector');
+    expect(() => harness.startRun(harness.node(1), { instances: ['oracle'] })).toThrow(
+      'has an instance oracle',
+    );
+  });
+
+  it('reports a message that the target instance does not accept as a violation by its sender', () => {
+    const { node } = stackedNode(1);
+    node.injectMessage('n2', { type: 'echo', onDequeued: 1 }, 'detector');
+    expect(node.violations).toEqual(['n2: no message for a detector']);
+  });
+});
+
+describe('failure detector output', () => {
+  it('reaches the instance above as suspect and trust events', () => {
+    const { node } = stackedNode(2);
+    node.steps = [];
+    node.runtime.peerDown('n2');
+    node.runtime.peerUp('n2');
+    expect(suspected(node)).toEqual(['suspect n2', 'trust n2']);
+  });
+
+  it("reaches neither unrelated instances nor the runtime's owner", () => {
+    const { node } = stackedNode(3);
+    expect(suspected(node)).not.toEqual([]);
+    expect(suspected(node, 'client')).toEqual([]);
+    expect(node.indications).toEqual([]);
+  });
+
+  it('is queued while the instance above is still opening its disk', () => {
+    const { node } = stackedNode(3);
+    const started = node.steps.findIndex(
+      ({ instance, event }) => instance === 'server' && event.type === 'start',
+    );
+    const indicated = node.steps.findIndex(({ effects }) => effects.some(({ type }) => type === 'indicate'));
+    expect(indicated).toBeLessThan(started);
+    expect(node.steps.find(({ instance }) => instance === 'server')?.event.type).toBe('start');
+    expect(suspected(node)).toEqual(['suspect n2', 'suspect n3', 'trust n2', 'trust n3']);
+  });
+
+  it('fails the node if it is not a valid suspicion', () => {
+    const { node } = stackedNode(2);
+    node.injectMessage('n2', { type: 'say', text: 'guess' }, 'detector');
+    expect(node.failures).toEqual([expect.stringContaining('a failure detector outputs only')]);
+  });
+});
+
+describe('a delivered broadcast', () => {
+  it("is indicated in order to every instance that uses the broadcast, with the source instance's name", () => {
+    const { node } = stackedNode(1);
+    for (const text of ['a', 'b']) node.injectMessage('n2', { type: 'say', text }, 'broadcast');
+    for (const instance of ['server', 'client']) {
+      expect(node.eventsOfType('indicated', instance)).toMatchObject([
+        { from: 'broadcast', output: 'a' },
+        { from: 'broadcast', output: 'b' },
+      ]);
+    }
+    expect(node.indications).toEqual([]);
+  });
+
+  it("goes to the runtime's owner if no instance uses the broadcast", () => {
+    const { node } = stackedNode(1, ['broadcast']);
+    node.injectMessage('n2', { type: 'say', text: 'a' }, 'broadcast');
+    expect(node.indications).toEqual(['a']);
+  });
+});
+
+it('delivers a message to a local instance that has not started yet once it starts', () => {
+  const hello = {
+    type: 'send',
+    to: 'n1',
+    instance: 'server',
+    message: { type: 'say', text: 'hello' },
+  } as const;
+  const harness = new RuntimeHarness({ nodes: 1, toy: { on: { start: [hello] } } });
+  const node = harness.node(1);
+  node.boot();
+  harness.startRun(node, { instances: ['client', 'server'] });
+  harness.run(20);
+  expect(node.runtime.run(harnessRun)?.instance('server')?.running).toBe(true);
+  expect(node.texts()).toEqual(['hello', 'hello']);
+  expect(node.eventsOfType('deliver')).toHaveLength(2);
+});

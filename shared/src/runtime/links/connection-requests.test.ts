@@ -1,0 +1,158 @@
+import { describe, expect, it } from 'vitest';
+import type { NodeId } from '../../core/index.js';
+import { parseFault } from '../../faults/index.js';
+import { simulatedRunSpec, VirtualNode } from '../../sim/node.js';
+import { Scheduler } from '../../sim/scheduler.js';
+import {
+  type HarnessNode,
+  harnessRun,
+  RuntimeHarness,
+  type ToyEffect,
+  toyProtocol,
+} from '../../sim/testing/index.js';
+import { maxRequestedLinks } from '../limits.js';
+
+const connect = (peer: NodeId): ToyEffect => ({ type: 'connect', peer });
+const disconnect = (peer: NodeId): ToyEffect => ({ type: 'disconnect', peer });
+const failed = (node: HarnessNode, instance = 'server'): NodeId[] =>
+  node.eventsOfType('connectFailed', instance).map(({ peer }) => peer);
+
+describe('connection requests', () => {
+  it('sends connectFailed asynchronously, and only to the requesting instance', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    harness.node(2).crash();
+    harness.node(1).performEffects([connect('n2')]);
+    expect(failed(harness.node(1))).toEqual([]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual(['n2']);
+    expect(failed(harness.node(1), 'client')).toEqual([]);
+  });
+
+  it('reports no failure if the link comes up or is already up', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    harness.node(1).performEffects([connect('n2')]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual([]);
+  });
+
+  it('reports a failure if both directions of a live link are cut', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    const cut = (from: string, to: string) => ({ id: from, fault: parseFault({ kind: 'cut', from, to }) });
+    harness.node(1).runtime.setFaults(harnessRun, [cut('n1', 'n2')]);
+    harness.node(1).performEffects([connect('n2')]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual([]);
+    harness.node(1).runtime.setFaults(harnessRun, [cut('n1', 'n2'), cut('n2', 'n1')]);
+    harness.node(1).performEffects([connect('n2')]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual(['n2']);
+  });
+
+  it('reports no failure for a request that was withdrawn', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([connect('p'), disconnect('p')]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual([]);
+  });
+
+  it('reports one failure for repeated pending requests, and another for a later request', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([connect('p'), connect('p')]);
+    harness.run(10);
+    harness.node(1).performEffects([connect('p')]);
+    harness.run(10);
+    expect(failed(harness.node(1))).toEqual(['p', 'p']);
+  });
+
+  it('tracks requests per instance, so that one can release a link that another still needs', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    node.performEffects([connect('p')]);
+    node.performEffects([connect('p')], 'client');
+    expect([...node.requestedLinks]).toEqual([`${harnessRun}/server p`, `${harnessRun}/client p`]);
+    node.performEffects([disconnect('p'), disconnect('q')]);
+    expect([...node.requestedLinks]).toEqual([`${harnessRun}/client p`]);
+  });
+
+  it.each([
+    ['a stop', (node: HarnessNode) => node.runtime.stopRun(harnessRun)],
+    ['a crash', (node: HarnessNode) => node.crash()],
+    ['a failed assertion', (node: HarnessNode) => node.injectMessage('n2', { type: 'break', rule: 'x' })],
+  ])("releases all of a run's links on %s", (_what, end) => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    harness.startRun(node, { run: 'run2' });
+    harness.run(20);
+    node.performEffects([connect('p'), connect('q')]);
+    node.performEffects([connect('p')], 'client');
+    node.injectMessage('puppeteer', { type: 'do', effects: [connect('p')] }, 'server', 'run2');
+    expect(node.requestedLinks.size).toBe(4);
+    end(node);
+    expect([...node.requestedLinks]).toEqual(node.isUp ? ['run2/server p'] : []);
+    harness.run(50);
+    expect(failed(node)).toEqual(node.isUp ? ['p'] : []);
+  });
+
+  it('fails the node if an instance requests too many links', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects(Array.from({ length: maxRequestedLinks + 1 }, (_, i) => connect(`p${i}`)));
+    expect(harness.node(1).failures).toEqual([expect.stringContaining('few links')]);
+    expect(harness.node(1).requestedLinks.size).toBe(0);
+  });
+});
+
+describe('links in the simulator', () => {
+  /** Creates a virtual node whose server requests a link to `p` on start, and records its link events. */
+  function virtualNode(): { scheduler: Scheduler; node: VirtualNode; linkEvents: string[] } {
+    const scheduler = new Scheduler();
+    const linkEvents: string[] = [];
+    const node = new VirtualNode({
+      id: 'n1',
+      seed: 1,
+      scheduler,
+      spec: () => simulatedRunSpec('run', toyProtocol, ['n1'], { faultsOnLink: { start: [connect('p')] } }),
+      flushMs: () => 1,
+      send: () => undefined,
+      onStep: (_node, instance, _state, event) => {
+        if (instance === 'server' && 'peer' in event) linkEvents.push(`${event.type} ${event.peer}`);
+      },
+      onDiskFailure: () => undefined,
+      onFailure: (_node, why, cause) => {
+        throw new Error(why, { cause });
+      },
+      onStartOrCrash: () => undefined,
+      onTrace: null,
+    });
+    node.start();
+    return { scheduler, node, linkEvents };
+  }
+  const runUntil = (scheduler: Scheduler, untilMs: number): void => {
+    scheduler.schedule(untilMs - scheduler.nowMs, () => undefined);
+    while (scheduler.runNext(untilMs));
+  };
+
+  it('reports connectFailed after a timeout if the peer is absent', () => {
+    const { scheduler, linkEvents } = virtualNode();
+    runUntil(scheduler, 5_000);
+    expect(linkEvents).toEqual(['connectFailed p']);
+  });
+
+  it('reports no failure if the link comes up in time', () => {
+    const { scheduler, node, linkEvents } = virtualNode();
+    runUntil(scheduler, 100);
+    node.link('p', true);
+    runUntil(scheduler, 5_000);
+    expect(linkEvents).toEqual(['peerUp p']);
+  });
+
+  it('does not answer the request of an earlier incarnation', () => {
+    const { scheduler, node, linkEvents } = virtualNode();
+    runUntil(scheduler, 100);
+    node.crash();
+    node.start();
+    runUntil(scheduler, 1_050);
+    expect(linkEvents).toEqual([]);
+    runUntil(scheduler, 5_000);
+    expect(linkEvents).toEqual(['connectFailed p']);
+  });
+});

@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest';
+import { harnessRun, messageFrame, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import { encodeFrame } from '../../wire/index.js';
+import type { Membership } from '../run-spec.js';
+
+const say = { type: 'say', text: 'hello' };
+
+/** Three nodes, of which n1 and n2 are the initial voters. Only servers may send messages. */
+function start(canChange: boolean, membership: { current: Membership | null }): RuntimeHarness {
+  const voters = { ...toyProtocol.voters, canChange };
+  const protocol = { ...toyProtocol, voters, senderOf: () => 'server' as const };
+  const harness = new RuntimeHarness({ nodes: 3, runtime: { membershipOf: () => membership.current } });
+  return harness.start({ protocol, voters: ['n1', 'n2'] });
+}
+
+function acceptedSenders(harness: RuntimeHarness): readonly string[] {
+  harness.run(100);
+  return harness.node(1).steps.flatMap(({ event }) => (event.type === 'deliver' ? [event.from] : []));
+}
+
+const all: Membership = { servers: ['n1', 'n2', 'n3'], isGroup: false, removed: [] };
+
+describe('a server message', () => {
+  test.each([
+    ['the initial voters, if there is no membership', true, null, ['n2']],
+    ['added servers, too', true, all, ['n2', 'n3']],
+    ['no added server, if the voters cannot change', false, all, ['n2']],
+    ['no removed tab', true, { ...all, removed: ['n2'] }, ['n3']],
+    ['no voter that has left its group', true, { ...all, servers: ['n1', 'n3'], isGroup: true }, ['n3']],
+  ])('is accepted from %s', (_, canChange, current, accepted) => {
+    const harness = start(canChange, { current });
+    for (const from of ['n2', 'n3', 'n4']) harness.node(1).receive(from, messageFrame(say));
+    expect(acceptedSenders(harness)).toEqual(accepted);
+  });
+
+  test('is dropped if its sender is removed while it waits', () => {
+    const membership = { current: all };
+    const harness = start(true, membership);
+    harness.node(1).runtime.setTimeScale(1, true);
+    for (const from of ['n2', 'n3']) harness.node(1).receive(from, messageFrame(say));
+    membership.current = { ...all, removed: ['n2'] };
+    harness.node(1).runtime.setTimeScale(1, false);
+    expect(acceptedSenders(harness)).toEqual(['n3']);
+    expect(harness.node(1).traced('lost')).toMatchObject([{ from: 'n2', reason: 'unauthorised' }]);
+  });
+});
+
+test('clients cannot use up the snapshot slots that a newly added server needs', () => {
+  const harness = start(true, { current: all });
+  const chunk = {
+    kind: 'snapshotChunk',
+    run: harnessRun,
+    to: 'server',
+    transfer: 1,
+    offset: 0,
+    announcement: say,
+  } as const;
+  for (const from of ['c1', 'c2', 'c3', 'c4'])
+    harness.node(1).receive(from, encodeFrame({ ...chunk, total: 1_000_000, data: new Uint8Array(1) }));
+  harness.run(10);
+  harness.node(1).receive('n3', encodeFrame({ ...chunk, total: 1, data: new Uint8Array(1) }));
+  expect(acceptedSenders(harness)).toEqual(['n3']);
+});

@@ -1,0 +1,234 @@
+import { describe, expect, it } from 'vitest';
+import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
+import {
+  type Claim,
+  harnessRun,
+  RuntimeHarness,
+  type ToyMessage,
+  type ToyOptions,
+  toyProtocol,
+} from '../../sim/testing/index.js';
+import { snapshotDigest } from '../snapshots/snapshot-digest.js';
+
+const claim = (signer: string, text: string): Signed<Claim> => ({
+  signer,
+  instance: 'server',
+  statement: 'claim',
+  body: { text, inner: null },
+  signature: null,
+});
+
+/** A mutator that treats claims as votes and texts as replies. */
+const mutator: MessageMutator<ToyMessage> = {
+  classify: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
+  recordProposal: () => undefined,
+  mutate: (message, mutation, { self }) =>
+    message.type === 'claim' && mutation !== 'other-result'
+      ? { type: 'claim', claim: claim(self, mutation) }
+      : null,
+  voteFor: (message, { self }) =>
+    message.type === 'claim' ? [{ type: 'claim', claim: claim(self, 'so say I') }] : [],
+  impersonate: (message, as) =>
+    message.type === 'claim'
+      ? { type: 'claim', claim: { ...claim(as, 'forged'), signature: Uint8Array.of(1) } }
+      : null,
+};
+type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
+const forgeable = { ...(toyProtocol as unknown as Toy), mutator };
+
+/** Creates three nodes, the first of which is Byzantine. */
+function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 });
+  for (const node of harness.nodes) {
+    node.boot();
+    harness.startRun(node, { protocol: forgeable });
+  }
+  harness.run(100);
+  const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
+  harness.node(1).runtime.setByzantine(harnessRun, spec);
+  return harness;
+}
+
+const claimTo = (harness: RuntimeHarness, instance = 'server'): void =>
+  harness
+    .node(1)
+    .performEffects(
+      [{ type: 'send', to: 'n2', message: { type: 'claim', claim: claim('n1', 'the truth') } }],
+      instance,
+    );
+
+describe('a Byzantine node', () => {
+  it('signs mutated messages with its own key', () => {
+    const harness = harnessWith('lie-in-checkpoint');
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['other-state']);
+    expect(harness.node(2).traced('lost')).toEqual([]);
+  });
+
+  it("cannot get a message delivered in another node's name", () => {
+    const harness = harnessWith('forge-votes');
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['the truth']);
+    expect(
+      harness
+        .node(2)
+        .traced('lost')
+        .map(({ reason }) => reason),
+    ).toEqual(['forged', 'forged']);
+  });
+
+  it('can withhold or delay messages', () => {
+    const silent = harnessWith('silent');
+    claimTo(silent);
+    const late = harnessWith('delaying');
+    claimTo(late);
+    const stopped = harnessWith('delaying');
+    claimTo(stopped);
+    for (const harness of [silent, late, stopped]) harness.run(5);
+    expect(late.node(2).texts()).toEqual([]);
+    stopped.node(1).runtime.stopRun(harnessRun);
+    for (const harness of [silent, late, stopped]) harness.run(2_100);
+    expect([silent, late, stopped].map((harness) => harness.node(2).texts())).toEqual([
+      [],
+      ['the truth'],
+      [],
+    ]);
+  });
+
+  it('can withhold a snapshot, which looks like a failed transfer, or delay it', () => {
+    const send = (strategy: ByzantineStrategy): RuntimeHarness => {
+      const harness = harnessWith(strategy);
+      harness.node(1).performEffects([
+        { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+        { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+      ]);
+      harness.run(20);
+      harness
+        .node(1)
+        .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'a snapshot' } }]);
+      harness.run(20);
+      return harness;
+    };
+    const [silent, late, repeating] = [send('silent'), send('delaying'), send('replay')];
+    expect([silent, late, repeating].map((harness) => harness.node(2).texts())).toEqual([
+      [],
+      [],
+      ['a snapshot'],
+    ]);
+    for (const harness of [silent, late]) harness.run(20_000);
+    expect([silent, late].map((harness) => harness.node(2).texts())).toEqual([[], ['a snapshot']]);
+    expect([silent, late].map((harness) => harness.node(1).eventsOfType('snapshotSent')[0]?.ok)).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it('can inject messages in response to those its server receives', () => {
+    const harness = harnessWith('vote-for-all');
+    harness
+      .node(2)
+      .performEffects([
+        { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'so it is') } },
+      ]);
+    harness.run(20);
+    expect([harness.node(2).texts(), harness.node(3).texts()]).toEqual([['so say I'], ['so say I']]);
+    const toClient = { type: 'claim', claim: claim('n2', 'and so on') } as const;
+    harness.node(2).performEffects([{ type: 'send', to: 'n1', instance: 'client', message: toClient }]);
+    harness.run(20);
+    expect(harness.node(2).texts()).toHaveLength(1);
+  });
+
+  it("leaves its own client's messages unchanged", () => {
+    const harness = harnessWith('silent');
+    claimTo(harness, 'client');
+    harness.run(20);
+    expect(harness.node(2).eventsOfType('deliver', 'client')).toHaveLength(1);
+  });
+
+  it('can be made correct again, and supports only generic behaviours if the protocol has no mutator', () => {
+    const harness = harnessWith('silent');
+    harness.node(1).runtime.setByzantine(harnessRun, null);
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['the truth']);
+    const plain = new RuntimeHarness({ nodes: 1 }).start();
+    const setStrategy = (strategy: ByzantineStrategy): void =>
+      plain.node(1).runtime.setByzantine(harnessRun, { strategies: [strategy], plan: 1, colluders: [] });
+    for (const strategy of ['silent', 'delaying', 'replay', 'targeted', 'random'] as const)
+      setStrategy(strategy);
+    for (const strategy of ['equivocating', 'colluding'] as const)
+      expect(() => setStrategy(strategy)).toThrow(RangeError);
+  });
+});
+
+describe('secrecy of Byzantine behaviour', () => {
+  it.each(byzantineStrategies)(
+    'does not reveal the strategy %s in the trace or the input recording',
+    (strategy) => {
+      const harness = harnessWith(strategy);
+      claimTo(harness);
+      harness
+        .node(2)
+        .performEffects([
+          { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'it is') } },
+        ]);
+      harness.node(1).runtime.emitKeyframes();
+      harness.run(3_000);
+      const exported = JSON.stringify([
+        harness.node(1).trace,
+        harness.node(1).runtime.inputs(harnessRun, 'server'),
+      ]);
+      expect(exported).not.toMatch(new RegExp(`"${strategy}"|liar|byzantine`, 'i'));
+      expect(exported.length).toBeGreaterThan(100);
+    },
+  );
+});
+
+describe('snapshot digests', () => {
+  it('accompany a snapshot that is taken, received or loaded, if the protocol asks for them', () => {
+    const protocol = { ...toyProtocol, signed: { statementsIn: () => [], provesSnapshots: true } };
+    const harness = new RuntimeHarness({ nodes: 2 });
+    for (const node of harness.nodes) {
+      node.boot();
+      harness.startRun(node, { protocol });
+    }
+    harness.run(100);
+    harness.node(1).performEffects([
+      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+    ]);
+    harness.run(100);
+    const [taken] = harness.node(1).eventsOfType('snapshotTaken');
+    expect(taken?.digest).toMatch(/^[0-9a-f]{64}$/);
+    harness
+      .node(1)
+      .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'here' } }]);
+    harness.run(500);
+    expect(
+      harness
+        .node(2)
+        .eventsOfType('deliver')
+        .map(({ snapshot }) => snapshot?.digest),
+    ).toContain(taken?.digest);
+    harness.node(1).crash();
+    harness.node(1).boot();
+    harness.startRun(harness.node(1), { protocol });
+    harness.run(100);
+    expect(harness.node(1).eventsOfType('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
+  });
+
+  it('are omitted for other protocols, and differ between snapshots', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([
+      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+    ]);
+    harness.run(100);
+    expect(harness.node(1).eventsOfType('snapshotTaken')).toMatchObject([{ index: 1 }]);
+    expect(harness.node(1).eventsOfType('snapshotTaken')[0]?.digest).toBeUndefined();
+    expect(snapshotDigest(Uint8Array.of(1))).not.toBe(snapshotDigest(Uint8Array.of(2)));
+  });
+});

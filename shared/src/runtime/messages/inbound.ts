@@ -1,0 +1,189 @@
+import { assert, type InstanceName, type NodeId } from '../../core/index.js';
+import type { LossReason, TraceBody } from '../../trace/index.js';
+import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import type { RuntimeContext } from '../context.js';
+import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
+import type { FaultHit, FaultyLinks } from '../links/faulty-links.js';
+import type { RunSpec } from '../run-spec.js';
+import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
+import type { StepError } from '../time/stepping.js';
+import type { Authorisation } from './authorisation.js';
+import { type FramedItem, Inbox, type InboxCheckpoint } from './inbox.js';
+import { messageId } from './message-id.js';
+import type { MessageSigner } from './signing.js';
+
+export type MessageFrame = Extract<Frame, { kind: 'message' }>;
+/** An item in an inbox: a message, or a snapshot with the message that announced it. */
+export type InboundItem =
+  | { readonly message: unknown; readonly id: string; readonly snapshot: null; readonly frame: Uint8Array }
+  | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
+
+export type InboundCheckpoint = readonly (readonly [name: InstanceName, inbox: InboxCheckpoint])[];
+
+export type InboundContext = {
+  readonly runtime: RuntimeContext;
+  readonly spec: RunSpec;
+  readonly authorisation: Authorisation;
+  readonly links: FaultyLinks;
+  readonly signing: MessageSigner;
+  readonly trace: (name: InstanceName, body: TraceBody) => void;
+  readonly touched: (name: InstanceName, message: string, touches: readonly FaultHit[]) => void;
+  readonly lost: (name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason) => void;
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly transitMs: (fullMs: number) => number;
+  readonly deliver: (name: InstanceName, from: NodeId, arrived: InboundItem) => void;
+  /** Called when a snapshot leaves the inbox, whether it was delivered or dropped. */
+  readonly onSnapshotDequeued: (name: InstanceName, from: NodeId) => void;
+};
+
+/**
+ * Processes a run's incoming messages: parses and authorises them, delays them for faults and slow motion,
+ * and verifies their signatures.
+ */
+export class InboundPipeline {
+  readonly #context: InboundContext;
+  readonly #inboxes = new Map<InstanceName, Inbox<InboundItem>>();
+
+  constructor(context: InboundContext) {
+    this.#context = context;
+  }
+
+  open(name: InstanceName): void {
+    const { runtime, lost, onSnapshotDequeued } = this.#context;
+    const limits = { messages: maxInboxMessages, bytes: maxInboxBytes };
+    const inbox = new Inbox<InboundItem>(runtime.clock, limits, {
+      deliver: (from, arrived) => this.#deliver(name, from, arrived),
+      refuse: (from, { id, snapshot }) => {
+        if (snapshot !== null) onSnapshotDequeued(name, from);
+        if (id !== null) lost(name, id, from, runtime.self, 'forged');
+      },
+    });
+    this.#inboxes.set(name, inbox);
+  }
+
+  checkpoint(): InboundCheckpoint {
+    return [...this.#inboxes].map(
+      ([name, inbox]) => [name, inbox.checkpoint((item) => this.#frame(name, item))] as const,
+    );
+  }
+
+  restore(checkpoint: InboundCheckpoint): void {
+    for (const [name, inbox] of checkpoint)
+      this.#inboxes.get(name)?.restore(inbox, (item, from) => this.#read(name, from, item));
+  }
+
+  #frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): FramedItem {
+    if (snapshot === null && 'frame' in arrived) return { frame: arrived.frame, snapshot };
+    const { run } = this.#context.spec;
+    const numbers = { message: 0, incarnation: 0, clock: 0 };
+    const frame = encodeFrame({ kind: 'message', run, from: name, to: name, ...numbers, body: message });
+    return { frame, snapshot };
+  }
+
+  #read(name: InstanceName, from: NodeId, { frame, snapshot }: FramedItem): InboundItem {
+    const read = decodeFrame(frame);
+    assert(read.kind === 'message', 'this inbox holds only message frames');
+    const message = this.#context.spec.protocol.parseMessage(read.body, name);
+    return snapshot === null
+      ? { message, id: messageId(from, read), snapshot, frame }
+      : { message, id: null, snapshot };
+  }
+
+  close(): void {
+    for (const inbox of this.#inboxes.values()) inbox.close();
+  }
+
+  /**
+   * Queues a received message. `bytes` is its encoded frame. Propagates errors from the protocol's
+   * `parseMessage`.
+   */
+  receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
+    const { runtime, spec, authorisation, links, signing, trace, touched, lost, transitMs } = this.#context;
+    const { self, clock, recorder, tracing } = runtime;
+    const id = messageId(from, frame);
+    let message: unknown;
+    try {
+      message = spec.protocol.parseMessage(frame.body, frame.to);
+    } catch (error) {
+      lost(frame.to, id, from, self, 'invalid');
+      throw error;
+    }
+    if (!authorisation.permitsMessage(from, frame.to, message))
+      return lost(frame.to, id, from, self, 'unauthorised');
+    recorder.merge(frame.clock);
+    const delay = links.delay(from);
+    touched(frame.to, id, delay.touched);
+    const afterMs = delay.delayMs + transitMs(slowMotionTransitMs);
+    if (tracing && (afterMs > 0 || clock.paused)) {
+      const info = spec.protocol.describe(message);
+      trace(frame.to, { type: 'arrived', message: id, from, info, dueAtMs: clock.nowMs() + afterMs });
+    }
+    const arrived: InboundItem = { message, id, snapshot: null, frame: bytes };
+    const inbox = this.#inboxes.get(frame.to);
+    const isTaken = inbox?.add(from, arrived, bytes.length, afterMs, signing.check(message));
+    if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
+  }
+
+  /**
+   * Queues a complete snapshot in order with its sender's messages. Snapshots do not count towards the
+   * inbox's byte limit.
+   */
+  receiveSnapshot(name: InstanceName, from: NodeId, { message, data }: ArrivedSnapshot): boolean {
+    const { signing, transitMs } = this.#context;
+    const arrived: InboundItem = { message, id: null, snapshot: data };
+    const afterMs = transitMs(slowMotionTransitMs);
+    return this.#inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
+  }
+
+  /** Returns the id of each sender's next message in each inbox. */
+  nextMessageIds(): readonly string[] {
+    return [...this.#inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
+  }
+
+  /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
+  deliverOrDrop(message: string, isLost: boolean): StepError | null {
+    const { runtime, lost } = this.#context;
+    let error: StepError = 'nothing-waits';
+    for (const [name, inbox] of this.#inboxes) {
+      const outcome = inbox.takeNow(
+        ({ id }) => id === message,
+        (from, arrived) =>
+          isLost ? lost(name, message, from, runtime.self, 'drop') : this.#deliver(name, from, arrived),
+      );
+      if (outcome === 'taken') return null;
+      if (outcome === 'not-first') error = outcome;
+    }
+    return error;
+  }
+
+  /** Drops the waiting messages on links that are now cut, because they count as still in transit. */
+  dropCutMessages(): void {
+    const { runtime, links } = this.#context;
+    for (const [name, inbox] of this.#inboxes) {
+      for (const peer of inbox.senders()) {
+        if (!links.isCut(peer, runtime.self)) continue;
+        for (const arrived of inbox.drop(peer)) this.#dropIfCut(name, peer, arrived);
+      }
+    }
+  }
+
+  #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
+    const { runtime, authorisation, lost, deliver } = this.#context;
+    if (this.#dropIfCut(name, from, arrived)) return;
+    // The sender may have lost its permission while the message waited, for example during a pause.
+    if (authorisation.permitsMessage(from, name, arrived.message)) return deliver(name, from, arrived);
+    if (arrived.id !== null) lost(name, arrived.id, from, runtime.self, 'unauthorised');
+  }
+
+  /** Handles an item that has left the inbox. Returns true if a cut link drops it. */
+  #dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
+    const { runtime, links, touched, lost, onSnapshotDequeued } = this.#context;
+    if (snapshot !== null) onSnapshotDequeued(name, from);
+    const dropCutMessages = links.cutOnArrival(from);
+    if (dropCutMessages === null) return false;
+    if (id === null) return true;
+    touched(name, id, [dropCutMessages]);
+    lost(name, id, from, runtime.self, 'cut');
+    return true;
+  }
+}

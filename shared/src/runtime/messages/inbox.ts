@@ -1,0 +1,286 @@
+import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
+import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+
+export type InboxReceiver<Item> = {
+  readonly deliver: (from: NodeId, item: Item) => void;
+  /** Called instead of `deliver` if the item has an invalid signature. */
+  readonly refuse: (from: NodeId, item: Item) => void;
+};
+
+/**
+ * The total capacity of an inbox. One peer may use at most as much capacity as remains free, so it can fill
+ * at most half and space is always left for another peer (dynamic thresholds, Choudhury and Hahne 1998).
+ */
+export type InboxLimits = { readonly messages: number; readonly bytes: number };
+
+/**
+ * Maximum number of concurrent signature checks per peer, so that one peer's flood does not delay the checks
+ * of others.
+ */
+const maxChecksPerPeer = 16;
+
+type Check = (done: (valid: boolean) => void) => void;
+type Waiting<Item> = {
+  readonly item: Item;
+  readonly bytes: number;
+  state: 'checking' | 'ready' | 'refused';
+  readonly dueMs: number;
+  /** The item's position among the peer's messages. */
+  readonly place: number;
+};
+/** The waiting messages of one peer. */
+type Queue<Item> = {
+  /** Messages with signatures. Those in `plain` need no verification. */
+  readonly signed: Waiting<Item>[];
+  readonly plain: Waiting<Item>[];
+  bytes: number;
+  /** The due time of the latest message, and the number of messages received. */
+  dueMs: number;
+  places: number;
+  /** Messages whose verification has not started. */
+  readonly unchecked: { readonly waiting: Waiting<Item>; readonly check: Check }[];
+  checks: number;
+  isStartingChecks: boolean;
+};
+
+/**
+ * A serialised inbox item: the frame it arrived in or, for a complete snapshot, its announcement and data.
+ */
+export type FramedItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
+
+/**
+ * The checkpoint of an inbox: each peer's signed and then unsigned messages in order, and the position of its
+ * wake-up timer.
+ */
+export type InboxCheckpoint = readonly {
+  readonly from: NodeId;
+  readonly dueMs: number;
+  readonly places: number;
+  readonly wakes: TimerPosition;
+  readonly waiting: readonly {
+    readonly item: FramedItem;
+    readonly bytes: number;
+    readonly dueMs: number;
+    readonly place: number;
+    readonly isSigned: boolean;
+    readonly isRefused: boolean;
+  }[];
+}[];
+
+/**
+ * Queues the incoming messages of one instance until they are due in cluster time. Each peer's messages stay
+ * in order regardless of injected delays. The exception is that unsigned messages may overtake signed ones
+ * that are still being verified.
+ */
+export class Inbox<Item> {
+  readonly #clock: ClusterClock;
+  readonly #receiver: InboxReceiver<Item>;
+  readonly #limits: InboxLimits;
+  readonly #peers = new Map<NodeId, Queue<Item>>();
+  readonly #wakes = new Map<NodeId, Cancel>();
+  #count = 0;
+  #bytes = 0;
+
+  constructor(clock: ClusterClock, limits: InboxLimits, receiver: InboxReceiver<Item>) {
+    this.#clock = clock;
+    this.#limits = limits;
+    this.#receiver = receiver;
+  }
+
+  /**
+   * Queues a message that is due in `delayMs`. If given, `check` decides asynchronously whether it may be
+   * delivered. Returns false if the inbox is full and the message is dropped.
+   */
+  add(from: NodeId, item: Item, bytes: number, delayMs: number, check?: Check): boolean {
+    const queue = this.#peers.get(from) ?? emptyQueue();
+    const left = {
+      messages: this.#limits.messages - this.#count - 1,
+      bytes: this.#limits.bytes - this.#bytes - bytes,
+    };
+    if (lengthOf(queue) + 1 > left.messages || queue.bytes + bytes > left.bytes) return false;
+    this.#peers.set(from, queue);
+    // Channels are ordered, so a message is never due before an earlier one.
+    queue.dueMs = Math.max(this.#clock.nowMs() + delayMs, queue.dueMs);
+    queue.places += 1;
+    const state = check === undefined ? 'ready' : 'checking';
+    const waiting: Waiting<Item> = { item, bytes, state, dueMs: queue.dueMs, place: queue.places };
+    (check === undefined ? queue.plain : queue.signed).push(waiting);
+    queue.bytes += bytes;
+    this.#count += 1;
+    this.#bytes += bytes;
+    if (check !== undefined) {
+      queue.unchecked.push({ waiting, check });
+      this.#startChecks(from, queue);
+    }
+    this.#drain(from);
+    return true;
+  }
+
+  /**
+   * Removes the matching item and passes it to `take` immediately, even while paused. Does nothing if the
+   * item is behind another from the same sender or is still being verified.
+   */
+  takeNow(
+    matches: (item: Item) => boolean,
+    take: (from: NodeId, item: Item) => void,
+  ): 'taken' | 'not-first' | 'nothing-waits' {
+    for (const [from, queue] of this.#peers) {
+      const match = inOrder(queue).find(({ item, state }) => state === 'ready' && matches(item));
+      if (match === undefined) continue;
+      if (match !== nextOf(queue)) return 'not-first';
+      this.#take(from, queue, match);
+      take(from, match.item);
+      this.#drain(from);
+      return 'taken';
+    }
+    return 'nothing-waits';
+  }
+
+  /** Returns the item that is next in line from each sender. */
+  next(): readonly Item[] {
+    return [...this.#peers.values()].flatMap((queue) => nextOf(queue)?.item ?? []);
+  }
+
+  /** Returns the peers that have waiting messages. */
+  senders(): readonly NodeId[] {
+    return [...this.#peers.keys()];
+  }
+
+  /** Removes and returns all of a peer's waiting items, in order. */
+  drop(from: NodeId): readonly Item[] {
+    const queue = this.#peers.get(from) ?? emptyQueue<Item>();
+    this.#peers.delete(from);
+    this.#wakes.get(from)?.();
+    this.#wakes.delete(from);
+    this.#count -= lengthOf(queue);
+    this.#bytes -= queue.bytes;
+    queue.unchecked.length = 0;
+    return inOrder(queue).map(({ item }) => item);
+  }
+
+  /**
+   * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
+   */
+  checkpoint(write: (item: Item) => FramedItem): InboxCheckpoint {
+    return [...this.#peers].map(([from, queue]) => {
+      const wakes = this.#clock.positionOf(this.#wakes.get(from) ?? null);
+      assert(wakes !== null && queue.checks === 0, 'every item in an idle inbox waits only for its due time');
+      const written = (isSigned: boolean) => (one: Waiting<Item>) => {
+        const { item, bytes, dueMs, place, state } = one;
+        return { item: write(item), bytes, dueMs, place, isSigned, isRefused: state === 'refused' };
+      };
+      const waiting = [...queue.signed.map(written(true)), ...queue.plain.map(written(false))];
+      return { from, dueMs: queue.dueMs, places: queue.places, wakes, waiting };
+    });
+  }
+
+  restore(checkpoint: InboxCheckpoint, read: (item: FramedItem, from: NodeId) => Item): void {
+    for (const { from, dueMs, places, wakes, waiting } of checkpoint) {
+      const queue: Queue<Item> = { ...emptyQueue(), dueMs, places };
+      this.#peers.set(from, queue);
+      for (const { item, isSigned, isRefused, ...one } of waiting) {
+        const state = isRefused ? 'refused' : 'ready';
+        (isSigned ? queue.signed : queue.plain).push({ ...one, state, item: read(item, from) });
+        queue.bytes += one.bytes;
+        this.#bytes += one.bytes;
+        this.#count += 1;
+      }
+      this.#wakes.set(
+        from,
+        this.#clock.scheduleAt(wakes, () => this.#onWake(from)),
+      );
+    }
+  }
+
+  /** Discards all items and stops delivery. */
+  close(): void {
+    for (const from of this.senders()) this.drop(from);
+    for (const cancel of this.#wakes.values()) cancel();
+    this.#wakes.clear();
+  }
+
+  /**
+   * Starts checks in arrival order, up to the limit. Guards against re-entry, because checks that complete
+   * synchronously would recurse without bound.
+   */
+  #startChecks(from: NodeId, queue: Queue<Item>): void {
+    if (queue.isStartingChecks) return;
+    queue.isStartingChecks = true;
+    while (queue.checks < maxChecksPerPeer) {
+      const next = queue.unchecked.shift();
+      if (next === undefined) break;
+      queue.checks += 1;
+      next.check((valid) => {
+        queue.checks -= 1;
+        next.waiting.state = valid ? 'ready' : 'refused';
+        this.#startChecks(from, queue);
+        this.#drain(from);
+      });
+    }
+    queue.isStartingChecks = false;
+  }
+
+  #drain(from: NodeId): void {
+    for (;;) {
+      const queue = this.#peers.get(from);
+      const next = queue === undefined ? undefined : nextOf(queue);
+      if (queue === undefined || next === undefined) return;
+      if (next.state === 'ready' && (next.dueMs > this.#clock.nowMs() || this.#clock.paused)) {
+        this.#scheduleWake(from, next.dueMs);
+        return;
+      }
+      this.#take(from, queue, next);
+      this.#receiver[next.state === 'ready' ? 'deliver' : 'refuse'](from, next.item);
+    }
+  }
+
+  #take(from: NodeId, queue: Queue<Item>, next: Waiting<Item>): void {
+    (queue.plain[0] === next ? queue.plain : queue.signed).shift();
+    queue.bytes -= next.bytes;
+    this.#count -= 1;
+    this.#bytes -= next.bytes;
+    if (lengthOf(queue) === 0) this.#peers.delete(from);
+  }
+
+  #scheduleWake(from: NodeId, dueMs: number): void {
+    this.#wakes.get(from)?.();
+    this.#wakes.set(
+      from,
+      this.#clock.schedule(dueMs - this.#clock.nowMs(), () => this.#onWake(from)),
+    );
+  }
+
+  #onWake(from: NodeId): void {
+    this.#wakes.delete(from);
+    this.#drain(from);
+  }
+}
+
+/**
+ * Returns the earliest item, or the earliest unsigned item if the first signed one is still being verified.
+ */
+function nextOf<Item>({ signed: [signed], plain: [plain] }: Queue<Item>): Waiting<Item> | undefined {
+  if (signed === undefined || signed.state === 'checking') return plain;
+  return plain !== undefined && plain.place < signed.place ? plain : signed;
+}
+
+function inOrder<Item>({ signed, plain }: Queue<Item>): readonly Waiting<Item>[] {
+  return [...signed, ...plain].sort((a, b) => a.place - b.place);
+}
+
+function lengthOf<Item>({ signed, plain }: Queue<Item>): number {
+  return signed.length + plain.length;
+}
+
+function emptyQueue<Item>(): Queue<Item> {
+  return {
+    signed: [],
+    plain: [],
+    bytes: 0,
+    dueMs: 0,
+    places: 0,
+    unchecked: [],
+    checks: 0,
+    isStartingChecks: false,
+  };
+}

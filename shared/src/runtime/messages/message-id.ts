@@ -1,0 +1,9 @@
+import type { NodeId } from '../../core/index.js';
+
+/** Returns a message's id in the trace, which is unique across all incarnations of the sender. */
+export function messageId(
+  sender: NodeId,
+  { incarnation, message }: { incarnation: number; message: number },
+): string {
+  return `${sender}:${incarnation}:${message}`;
+}

@@ -1,0 +1,122 @@
+import {
+  type AnyProtocol,
+  type InstanceName,
+  type NodeId,
+  nextUint32,
+  type RandomState,
+  serverInstance,
+} from '../../core/index.js';
+import {
+  ByzantineAdversary,
+  type ByzantineSpec,
+  type DelayedMessage,
+  supportedStrategies,
+} from '../../faults/index.js';
+import { maxOutboxMessages } from '../limits.js';
+import { Outbox } from './outbox.js';
+import type { MessageSigner } from './signing.js';
+
+export type OutboundOptions = {
+  readonly self: NodeId;
+  readonly protocol: AnyProtocol;
+  readonly voters: readonly NodeId[];
+  readonly random: RandomState;
+  readonly signing: MessageSigner;
+  /** Schedules a callback after a delay in cluster ms. */
+  readonly schedule: (afterMs: number, then: () => void) => void;
+  /** Sends a message that has been signed, if necessary. */
+  readonly transmit: (name: InstanceName, to: NodeId, target: InstanceName, message: unknown) => void;
+  /** Called when a message is dropped because too many are waiting to be signed. */
+  readonly overflow: (name: InstanceName, to: NodeId) => void;
+};
+
+/** Processes a run's outgoing messages: mutates them if this node is Byzantine, then signs them. */
+export class OutboundPipeline {
+  readonly #options: OutboundOptions;
+  readonly #outbox = new Outbox(maxOutboxMessages);
+  #adversary: ByzantineAdversary | null = null;
+  #colluders: readonly NodeId[] = [];
+  #closed = false;
+
+  constructor(options: OutboundOptions) {
+    this.#options = options;
+  }
+
+  /** The nodes with which this node colludes, including itself. Empty if it is correct. */
+  get colluders(): readonly NodeId[] {
+    return this.#colluders;
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#outbox.close();
+  }
+
+  /**
+   * Sets or clears Byzantine behaviour. Messages are mutated before signing, so they carry this node's valid
+   * signature.
+   */
+  setByzantine(spec: ByzantineSpec | null): void {
+    const { protocol, voters, self, random } = this.#options;
+    this.#adversary = null;
+    this.#colluders = [];
+    if (spec === null) return;
+    const { mutator } = protocol;
+    const known = supportedStrategies(mutator);
+    const unsupported = spec.strategies.find((strategy) => !known.includes(strategy));
+    if (unsupported !== undefined)
+      throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
+    this.#adversary = new ByzantineAdversary({
+      self,
+      voters,
+      spec,
+      mutator: mutator ?? null,
+      seed: nextUint32(random),
+    });
+    this.#colluders = [self, ...spec.colluders];
+  }
+
+  send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    // Only the server is Byzantine. The node's client submits its user's requests unchanged.
+    if (this.#adversary === null || name !== serverInstance) return this.#sign(name, to, target, message);
+    for (const mutated of this.#adversary.interceptSend(to, target, message))
+      this.#sendMutated(name, to, target, mutated);
+  }
+
+  /**
+   * Returns the snapshot announcement to send and its delay, or null if a Byzantine node withholds the
+   * snapshot.
+   */
+  mutateAnnouncement(name: InstanceName, to: NodeId, announcement: unknown): DelayedMessage | null {
+    return this.#adversary === null
+      ? { message: announcement, afterMs: 0 }
+      : this.#adversary.interceptSnapshot(to, name, announcement);
+  }
+
+  /**
+   * Shows a message delivered to the server to the Byzantine adversary, which may inject messages in
+   * response.
+   */
+  observe(message: unknown): void {
+    for (const injected of this.#adversary?.onReceive(message) ?? [])
+      this.#sendMutated(serverInstance, injected.to, serverInstance, injected);
+  }
+
+  #sendMutated(
+    name: InstanceName,
+    to: NodeId,
+    target: InstanceName,
+    { message, afterMs }: DelayedMessage,
+  ): void {
+    if (afterMs === 0) this.#sign(name, to, target, message);
+    else this.#options.schedule(afterMs, () => this.#sign(name, to, target, message));
+  }
+
+  #sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    if (this.#closed) return;
+    const { signing, transmit, overflow } = this.#options;
+    const transmitSigned = (signed: unknown): void => transmit(name, to, target, signed);
+    if (!signing.needsSigning(message)) return transmitSigned(message);
+    if (!this.#outbox.add(to, (done) => signing.sign(message, done), transmitSigned)) overflow(name, to);
+  }
+}

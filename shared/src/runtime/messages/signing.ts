@@ -1,0 +1,153 @@
+import type { AnyProtocol, NodeId, RunId, Signed } from '../../core/index.js';
+import { encodeStatement } from '../../evidence/index.js';
+import type { Crypto } from '../ports.js';
+import { copyPlain } from './plain-copy.js';
+import { SignatureCache } from './signature-cache.js';
+
+export type MessageSignerOptions = {
+  readonly crypto: Crypto;
+  readonly self: NodeId;
+  readonly room: string;
+  readonly run: RunId;
+  readonly protocol: AnyProtocol;
+  /** Maximum number of signed statements in a message. A message with more is treated as forged. */
+  readonly maxParts: number;
+};
+
+/**
+ * Number of a message's signatures that are verified concurrently. Verifying one at a time is slow in
+ * browsers, and the limit bounds the work that a Byzantine node can cause.
+ */
+const maxConcurrentChecks = 16;
+
+type Part = Signed<unknown>;
+type SignatureDone = (signature: Uint8Array) => void;
+
+/** Signs this node's statements in outgoing messages, and verifies all statements in incoming messages. */
+export class MessageSigner {
+  readonly #options: MessageSignerOptions;
+  /**
+   * Signatures by statement object, so that a statement sent to many peers is signed once. An array holds the
+   * callbacks waiting for a signature.
+   */
+  readonly #signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
+  /** Signed copies by message object, so that a message sent to many peers is copied once. */
+  readonly #signed = new WeakMap<object, unknown>();
+  readonly #verified = new SignatureCache();
+
+  constructor(options: MessageSignerOptions) {
+    this.#options = options;
+  }
+
+  /** Returns whether the message contains an unsigned statement of this node. */
+  needsSigning(message: unknown): boolean {
+    return this.#partsOf(message).some((part) => this.#isOwnUnsigned(part));
+  }
+
+  /**
+   * Calls `done` with a copy of the message in which this node's statements are signed. Inner statements are
+   * signed first, because outer signatures cover them. The original is not modified, as it may be part of the
+   * state of the `Process`.
+   */
+  sign(message: unknown, done: (signed: unknown) => void): void {
+    const known = isObject(message) ? this.#signed.get(message) : undefined;
+    if (known !== undefined) return done(known);
+    const signed = copyPlain(message);
+    const originals = this.#partsOf(message);
+    const parts = this.#partsOf(signed).map((copy, i) => ({ copy, original: originals[i] ?? copy }));
+    const next = (): void => {
+      const part = parts.pop();
+      if (part === undefined) {
+        if (isObject(message)) this.#signed.set(message, signed);
+        return done(signed);
+      }
+      const { copy, original } = part;
+      if (!this.#isOwnUnsigned(copy)) return next();
+      this.#signature(original, copy, (signature) => {
+        Object.assign(copy, { signature });
+        next();
+      });
+    };
+    next();
+  }
+
+  /**
+   * Returns a function that verifies an incoming message's signatures, or undefined if it has none. Whether
+   * the signers are the right nodes is left to the protocol.
+   */
+  check(message: unknown): ((done: (valid: boolean) => void) => void) | undefined {
+    const { maxParts } = this.#options;
+    const parts = this.#partsOf(message);
+    if (parts.length === 0) return undefined;
+    return (done) => {
+      if (parts.length > maxParts) return done(false);
+      // Verify the outermost signature alone first, because the rest is worthless without it.
+      this.#checkFrom(parts, 0, 1, done);
+    };
+  }
+
+  /**
+   * Verifies `count` statements starting at `at`, then the remaining ones in groups. Stops after a group with
+   * an invalid signature.
+   */
+  #checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
+    const group = parts.slice(at, at + count);
+    if (group.length === 0) return done(true);
+    let waiting = group.length;
+    let valid = true;
+    const checked = (isValid: boolean): void => {
+      valid &&= isValid;
+      waiting -= 1;
+      if (waiting > 0) return;
+      if (valid) this.#checkFrom(parts, at + count, maxConcurrentChecks, done);
+      else done(false);
+    };
+    for (const part of group) this.#checkOne(part, checked);
+  }
+
+  #checkOne(part: Part, done: (isValid: boolean) => void): void {
+    const { signer, signature } = part;
+    if (signature === null) return done(false);
+    const bytes = this.#bytesOf(part);
+    if (this.#verified.has(bytes, signature)) return done(true);
+    this.#options.crypto.verify(signer, bytes, signature, (isValid) => {
+      if (isValid) this.#verified.add(bytes, signature);
+      done(isValid);
+    });
+  }
+
+  #partsOf(message: unknown): readonly Part[] {
+    return this.#options.protocol.signed?.statementsIn(message) ?? [];
+  }
+
+  #isOwnUnsigned({ signer, signature }: Part): boolean {
+    return signature === null && signer === this.#options.self;
+  }
+
+  #signature(original: Part, copy: Part, done: SignatureDone): void {
+    const known = this.#signatures.get(original);
+    if (known instanceof Uint8Array) return done(known);
+    if (known !== undefined) {
+      known.push(done);
+      return;
+    }
+    const waiting = [done];
+    this.#signatures.set(original, waiting);
+    const bytes = this.#bytesOf(copy);
+    this.#options.crypto.sign(bytes, (signature) => {
+      this.#signatures.set(original, signature);
+      // Cache it, because other nodes' certificates will include this statement.
+      this.#verified.add(bytes, signature);
+      for (const answer of waiting) answer(signature);
+    });
+  }
+
+  #bytesOf(part: Part): Uint8Array {
+    const { room, run } = this.#options;
+    return encodeStatement(room, run, part);
+  }
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}

@@ -1,0 +1,41 @@
+import { describe, expect, it } from 'vitest';
+import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { maxWrittenEntries } from '../../trace/index.js';
+import { CommandReporter } from './command-reporter.js';
+
+const put = (value: string, client = 'n2'): Uint8Array =>
+  encodeEnvelope({
+    client,
+    session: 1,
+    sequence: 1,
+    firstUnanswered: 1,
+    operation: encodeOperation({ op: 'put', path: '/lunch', value }),
+  });
+
+describe('CommandReporter', () => {
+  it('reports an entry once with its author, and again only under another epoch', () => {
+    const reporter = new CommandReporter();
+    const tea = { index: 4, epoch: 2, command: put('tea') };
+    reporter.add([tea]);
+    expect(reporter.takeEvent()).toEqual({
+      type: 'written',
+      entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']],
+    });
+    reporter.add([tea]);
+    expect(reporter.takeEvent()).toBeNull();
+    reporter.add([{ ...tea, epoch: 3 }]);
+    expect(reporter.takeEvent()?.entries).toHaveLength(1);
+  });
+
+  it('reports only the newest entries of a burst and skips those without text', () => {
+    const reporter = new CommandReporter();
+    reporter.add([{ index: 1, epoch: 1, command: encodeOpenSession('n2', 'a') }]);
+    const watch = encodeOperation({ op: 'watch', path: '/lunch', of: 'value' });
+    const session = { client: 'n2', session: 1, sequence: 1, firstUnanswered: 1 };
+    reporter.add([{ index: 2, epoch: 1, command: encodeEnvelope({ ...session, operation: watch }) }]);
+    expect(reporter.takeEvent()).toBeNull();
+    const many = Array.from({ length: 3 * maxWrittenEntries }, (_, i) => i + 1);
+    reporter.add(many.map((index) => ({ index, epoch: 1, command: put(`${index}`) })));
+    expect(reporter.takeEvent()?.entries.map(([index]) => index)).toEqual(many.slice(-maxWrittenEntries));
+  });
+});

@@ -1,0 +1,59 @@
+import { evictOldest, type WrittenEntry } from '../../core/index.js';
+import { describeEntry } from '../../store/index.js';
+import { maxCommandTextLength, maxWrittenEntries, type TraceBody } from '../../trace/index.js';
+import { truncateText } from '../../wire/index.js';
+
+/**
+ * Number of recently reported log positions to remember, so that an entry reported when written is not
+ * reported again when committed.
+ */
+const maxRemembered = 4 * maxWrittenEntries;
+
+export type CommandReporterCheckpoint = {
+  readonly waiting: readonly WrittenEntry[];
+  readonly emitted: readonly string[];
+};
+
+/**
+ * Reports the text of new log entries to the trace. Entries are buffered undecoded, because only the newest
+ * of a burst are reported.
+ */
+export class CommandReporter {
+  #waiting: WrittenEntry[] = [];
+  readonly #emitted = new Set<string>();
+
+  checkpoint(): CommandReporterCheckpoint {
+    return { waiting: this.#waiting, emitted: [...this.#emitted] };
+  }
+
+  restore({ waiting, emitted }: CommandReporterCheckpoint): void {
+    this.#waiting = [...waiting];
+    for (const position of emitted) this.#emitted.add(position);
+  }
+
+  add(entries: readonly WrittenEntry[]): void {
+    this.#waiting = [...this.#waiting, ...entries].slice(-maxWrittenEntries);
+  }
+
+  /** Returns a `written` event for the entries not yet reported, or null if none of them has text. */
+  takeEvent(): Extract<TraceBody, { type: 'written' }> | null {
+    const waiting = this.#waiting;
+    if (waiting.length === 0) return null;
+    this.#waiting = [];
+    const entries = waiting.flatMap(({ index, epoch, command }) => {
+      if (!this.#isNew(`${index}/${epoch}`)) return [];
+      const written = describeEntry(command);
+      if (written === null) return [];
+      const { author, text, request } = written;
+      return [[index, epoch, author, truncateText(text, maxCommandTextLength), request] as const];
+    });
+    return entries.length === 0 ? null : { type: 'written', entries };
+  }
+
+  #isNew(position: string): boolean {
+    if (this.#emitted.has(position)) return false;
+    this.#emitted.add(position);
+    evictOldest(this.#emitted, maxRemembered);
+    return true;
+  }
+}

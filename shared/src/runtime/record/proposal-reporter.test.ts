@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
+import { maxProposedEntries } from '../../trace/index.js';
+import { ProposalReporter } from './proposal-reporter.js';
+
+const putCommand = (value: string, client = 'n2'): Uint8Array =>
+  encodeEnvelope({
+    client,
+    session: 1,
+    sequence: 1,
+    firstUnanswered: 1,
+    operation: encodeOperation({ op: 'put', path: '/lunch', value }),
+  });
+const proposal = (sequence: number, ...commands: readonly Uint8Array[]) => ({
+  sequence,
+  epoch: 0,
+  digest: 'abcd',
+  commands,
+});
+
+test('reports each accepted proposal once and in order, including empty ones', () => {
+  const reporter = new ProposalReporter();
+  reporter.add([proposal(1, putCommand('tea'), putCommand('pizza', 'n3')), proposal(2)]);
+  const [first, second] = reporter.takeEvents();
+  expect(first?.entries).toEqual([
+    ['n2', 'put /lunch tea', '1/1'],
+    ['n3', 'put /lunch pizza', '1/1'],
+  ]);
+  expect(second).toMatchObject({ sequence: 2, entries: [] });
+  expect(reporter.takeEvents()).toEqual([]);
+});
+
+test('reports only the newest proposals and their first commands, and skips those without text', () => {
+  const reporter = new ProposalReporter();
+  reporter.add([proposal(1, encodeOpenSession('n2', 'a'))]);
+  expect(reporter.takeEvents()).toEqual([]);
+  reporter.add(
+    Array.from({ length: 40 }, (_, i) => proposal(i, ...Array.from({ length: 9 }, () => putCommand('tea')))),
+  );
+  const events = reporter.takeEvents();
+  expect(events.at(-1)?.sequence).toBe(39);
+  expect(events.length).toBeLessThan(40);
+  for (const { entries } of events) expect(entries).toHaveLength(maxProposedEntries);
+});

@@ -1,0 +1,198 @@
+import { describe, expect, it } from 'vitest';
+import { harnessRun, RuntimeHarness } from '../../sim/testing/index.js';
+import { unlimitedTrace } from '../../trace/index.js';
+
+/** Allows ten droppable events in total. */
+const tenAtOnce = { ...unlimitedTrace, eventsBurst: 10, eventsPerSecond: 0 };
+
+describe('runtime tracing', () => {
+  it("numbers an incarnation's events consecutively and in time order", () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    for (let i = 0; i < 20; i++) harness.node(1).sendText(harness.node(2), `${i}`);
+    harness.run(100);
+    const { trace } = harness.node(2);
+    expect(trace.map(({ seq }) => seq)).toEqual(trace.map((_, i) => i + 1));
+    expect(trace.map(({ atMs }) => atMs)).toEqual(trace.map(({ atMs }) => atMs).toSorted((a, b) => a - b));
+    expect(new Set(trace.map(({ incarnation }) => incarnation))).toEqual(new Set([1]));
+  });
+
+  it('gives the sent and delivered events the same message id and increasing Lamport clocks', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    harness.node(1).sendText(harness.node(2), 'a');
+    harness.run(50);
+    const [sent] = harness.node(1).traced('sent');
+    const [delivered] = harness.node(2).traced('delivered');
+    expect(sent).toMatchObject({
+      to: 'n2',
+      info: { kind: 'say', summary: { text: 'a' } },
+      run: harnessRun,
+      instance: 'server',
+    });
+    expect(sent?.bytes).toBeGreaterThan(10);
+    expect(delivered).toMatchObject({ message: sent?.message, from: 'n1', info: sent?.info });
+    expect(delivered?.clock).toBeGreaterThan(sent?.clock ?? Number.POSITIVE_INFINITY);
+  });
+
+  it('never reuses a message id across instances, runs or incarnations', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    const node = harness.node(1);
+    const send = { type: 'send', to: 'n2', message: { type: 'say', text: 'x' } } as const;
+    node.performEffects([send]);
+    node.performEffects([send], 'client');
+    harness.startRun(node, { run: 'run2' });
+    harness.run(20);
+    node.injectMessage('puppeteer', { type: 'do', effects: [send] }, 'server', 'run2');
+    harness.run(20);
+    node.crash();
+    node.boot();
+    harness.startRun(node);
+    harness.run(20);
+    node.performEffects([send]);
+    harness.run(20);
+    const ids = node.traced('sent').map(({ message }) => message);
+    expect(ids).toHaveLength(4);
+    expect(new Set(ids).size).toBe(4);
+  });
+
+  it('traces when an instance starts, whether it recovered, and when it stops', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    node.performEffects([{ type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] }]);
+    harness.run(20);
+    node.runtime.stopRun(harnessRun);
+    harness.startRun(node);
+    harness.run(20);
+    const started = node.traced('started').map(({ instance, recovered }) => `${instance} ${recovered}`);
+    expect(started).toEqual(['server false', 'client false', 'server true', 'client false']);
+    expect(node.traced('stopped').map(({ instance }) => instance)).toEqual(['server', 'client']);
+  });
+
+  it('traces a role change once, at the time it happens', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    node.trace = [];
+    const atMs = harness.scheduler.nowMs;
+    for (const text of ['be leader', 'hello', 'be leader']) node.injectMessage('n2', { type: 'say', text });
+    harness.run(50);
+    expect(node.traced('role')).toMatchObject([{ role: 'leader', epoch: 1, leader: null, atMs }]);
+  });
+
+  it("ends each batch with every instance's current state and timers", () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    const setAtMs = harness.scheduler.nowMs;
+    node.performEffects([{ type: 'setTimer', timer: 't', afterMs: 500 }]);
+    harness.run(20);
+    const state = node.traced('state').findLast(({ instance }) => instance === 'server');
+    expect(state?.timers).toEqual({ t: { setAtMs, dueAtMs: setAtMs + 500 } });
+    expect(state?.observation.detail).toEqual({
+      events: node.steps.filter((step) => step.instance === 'server').length,
+    });
+  });
+
+  it('includes the complete visible state in a keyframe', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    node.performEffects([
+      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+      { type: 'setTimer', timer: 't', afterMs: 500 },
+    ]);
+    node.runtime.setTimeScale(1 / 2, true);
+    node.runtime.emitKeyframes();
+    harness.run(20);
+    expect(node.traced('keyframe').find(({ instance }) => instance === 'server')).toMatchObject({
+      observation: { role: 'toy', lastIndex: 1 },
+      digest: node.runtime.run(harnessRun)?.instance('server')?.digest,
+      timers: { t: { dueAtMs: expect.any(Number) } },
+      timeScale: 1 / 2,
+      paused: true,
+    });
+    expect(node.traced('pace').at(-1)).toMatchObject({ timeScale: 1 / 2, paused: true, run: harnessRun });
+  });
+
+  it('traces the speed of a run that starts in slow motion', () => {
+    const harness = new RuntimeHarness({ nodes: 1 });
+    const node = harness.node(1);
+    node.boot();
+    node.runtime.setTimeScale(1 / 20, false);
+    harness.startRun(node);
+    harness.run(20);
+    expect(node.traced('pace')).toMatchObject([{ timeScale: 1 / 20, paused: false, run: harnessRun }]);
+  });
+
+  it('counts events dropped by the rate limit and still traces every applied entry', () => {
+    const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
+    const node = harness.node(1);
+    node.trace = [];
+    node.runtime.configureTrace(10, tenAtOnce);
+    for (let i = 1; i <= 50; i++)
+      node.performEffects([{ type: 'commit', entries: [{ index: i, epoch: 1, command: null }] }]);
+    harness.run(50);
+    expect(node.traced('applied').map(({ last }) => last)).toEqual(
+      Array.from({ length: 50 }, (_, i) => i + 1),
+    );
+    expect(node.traced('gap')).toMatchObject([{ missing: 40, reports: 0, run: harnessRun }]);
+    expect(node.traced('delivered')).toHaveLength(10);
+  });
+
+  it('never drops a note that the protocol marks as proof of a violation', () => {
+    const harness = new RuntimeHarness({ nodes: 1, runtime: { traceLimits: tenAtOnce } }).start();
+    const node = harness.node(1);
+    for (let i = 0; i < 40; i++) {
+      node.performEffects([
+        { type: 'note', code: 'a-note', data: { i } },
+        { type: 'note', code: 'a-vote', data: { i } },
+      ]);
+    }
+    harness.run(50);
+    const votes = node.traced('note').filter(({ code }) => code === 'a-vote');
+    expect(votes.map(({ data, proves }) => [data['i'], proves])).toEqual(
+      Array.from({ length: 40 }, (_, i) => [i, true]),
+    );
+    expect(node.traced('note').length).toBeLessThan(80);
+  });
+
+  it('keeps flushing events that did not fit into one batch while idle', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    for (let i = 0; i < 3_000; i++) node.performEffects([{ type: 'note', code: 'a-vote', data: { i } }]);
+    harness.run(200);
+    expect(node.traced('note').map(({ data }) => data['i'])).toEqual(
+      Array.from({ length: 3_000 }, (_, i) => i),
+    );
+  });
+
+  it('traces the crash reason as the last event of every run', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.startRun(harness.node(1), { run: 'run2' });
+    harness.run(20);
+    harness.node(1).injectMessage('n2', { type: 'break', rule: 'toys never break' });
+    const why = expect.stringContaining('toys never break');
+    expect(harness.node(1).trace.slice(-2)).toMatchObject([
+      { type: 'crashed', why, run: harnessRun },
+      { type: 'crashed', why, run: 'run2' },
+    ]);
+  });
+
+  it('traces nothing when tracing is off', () => {
+    const harness = new RuntimeHarness({ nodes: 2, runtime: { onTrace: null } }).start();
+    harness.node(1).sendText(harness.node(2), 'a');
+    harness.node(1).runtime.emitKeyframes();
+    harness.run(50);
+    expect(harness.node(2).texts()).toEqual(['a']);
+    expect(harness.node(1).trace).toEqual([]);
+  });
+
+  it('traces the notes, writes and timers of a process', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([
+      { type: 'note', code: 'a-note', data: { why: 1 } },
+      { type: 'persist', write: 1, ops: [{ kind: 'set', key: 'k', value: 1 }] },
+      { type: 'setTimer', timer: 't', afterMs: 5 },
+    ]);
+    harness.run(50);
+    expect(harness.node(1).traced('note')).toMatchObject([{ code: 'a-note', data: { why: 1 } }]);
+    expect(harness.node(1).traced('persisted')).toMatchObject([{ write: 1, ops: 1 }]);
+    expect(harness.node(1).traced('timerFired')).toMatchObject([{ timer: 't' }]);
+  });
+});

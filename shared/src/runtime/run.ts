@@ -1,0 +1,603 @@
+import {
+  byzantineFaultsTolerated,
+  type ControlAction,
+  clientInstance,
+  type Delivery,
+  type Effect,
+  type InstanceName,
+  isDelivery,
+  isRecoveredDeliveries,
+  type NodeId,
+  nextUint32,
+  type RandomState,
+  type RequestId,
+  seedRandom,
+  serverInstance,
+} from '../core/index.js';
+import type { ByzantineSpec, FaultEntry } from '../faults/index.js';
+import type { ValueTally } from '../store/index.js';
+import { type LossReason, maxCommandTextLength, maxTallyEntries, type TraceBody } from '../trace/index.js';
+import { type Frame, truncateText } from '../wire/index.js';
+import type { RunCheckpoint } from './checkpoint/types.js';
+import type { RuntimeContext } from './context.js';
+import { EquivocationDetector } from './evidence/equivocation-detector.js';
+import { Instance } from './instance.js';
+import type { LocalSnapshot } from './instance-context.js';
+import { maxSignaturesPerMessage, snapshotAbandonedMs } from './limits.js';
+import { ConnectionRequests } from './links/connection-requests.js';
+import { type FaultHit, FaultyLinks } from './links/faulty-links.js';
+import { Authorisation } from './messages/authorisation.js';
+import { type InboundItem, InboundPipeline, type MessageFrame } from './messages/inbound.js';
+import { messageId } from './messages/message-id.js';
+import { OutboundPipeline } from './messages/outbound.js';
+import { MessageSigner } from './messages/signing.js';
+import { PendingIoTracker } from './pending-io.js';
+import { CommandReporter } from './record/command-reporter.js';
+import { toDeliveryEvent } from './record/delivery-event.js';
+import { ProposalReporter } from './record/proposal-reporter.js';
+import { RecentCommands } from './record/recent-commands.js';
+import { getInstanceDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
+import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-exchange.js';
+import { ClockFaults } from './time/clock-faults.js';
+import { ClusterClock } from './time/cluster-clock.js';
+import { clockBoundOf, reportSpeed } from './time/speed.js';
+import { type ManualStep, MilestoneDetector, type PauseCondition, type StepError } from './time/stepping.js';
+import { type RequestResult, UserRequests } from './user-requests.js';
+
+/** One run on one node. Owns the run's instances and handles all traffic between them and the network. */
+export class Run {
+  /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
+  readonly clock: ClusterClock;
+  readonly spec: RunSpec;
+  readonly #context: RuntimeContext;
+  readonly #random: RandomState;
+  readonly #authorisation: Authorisation;
+  readonly #links: FaultyLinks;
+  readonly #signing: MessageSigner;
+  readonly #outbound: OutboundPipeline;
+  readonly #instances = new Map<InstanceName, Instance>();
+  readonly #inbound: InboundPipeline;
+  readonly #snapshots: SnapshotExchange;
+  readonly #equivocationDetector: EquivocationDetector;
+  readonly #requests = new UserRequests();
+  readonly #recentCommands = new RecentCommands();
+  readonly #commandReporter = new CommandReporter();
+  readonly #proposalReporter = new ProposalReporter();
+  readonly #clockFaults: ClockFaults;
+  readonly #connectionRequests = new Map<InstanceName, ConnectionRequests>();
+  readonly #pendingIo = new PendingIoTracker();
+  /** Snapshots that this node is delaying or withholding because it is Byzantine. */
+  readonly #withheldSnapshots = new Set<OutgoingSnapshot>();
+  readonly #peersUp = new Set<NodeId>();
+  #milestone: { readonly watch: MilestoneDetector; readonly reached: () => void } | null = null;
+  #closed = false;
+
+  constructor(spec: RunSpec, runtime: RuntimeContext) {
+    const context = { ...runtime, ports: this.#pendingIo.wrapPorts(runtime.ports) };
+    this.spec = spec;
+    this.#context = context;
+    this.#random = seedRandom(context.seed, spec.run);
+    this.#authorisation = new Authorisation(spec, context);
+    this.#links = new FaultyLinks(context.self, this.#random);
+    this.clock = new ClusterClock(context.clock, context.clock.nowMs());
+    this.#clockFaults = new ClockFaults(context.self, this.clock);
+    const { self, room, ports } = context;
+    const { run, protocol, voters, options } = spec;
+    const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
+    this.#signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
+    this.#outbound = new OutboundPipeline({
+      self,
+      protocol,
+      voters,
+      random: this.#random,
+      signing: this.#signing,
+      schedule: (afterMs, then) => void context.clock.schedule(afterMs, then),
+      transmit: (name, to, target, message) => this.#transmit(name, to, target, message),
+      overflow: (name, to) => this.#overflow(name, to),
+    });
+    this.#inbound = new InboundPipeline({
+      runtime: context,
+      spec,
+      authorisation: this.#authorisation,
+      links: this.#links,
+      signing: this.#signing,
+      trace: (name, body) => this.#trace(name, body),
+      touched: (name, message, touches) => this.#traceTouches(name, message, touches),
+      lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
+      transitMs: (fullMs) => this.#transitMs(fullMs),
+      deliver: (name, from, arrived) => context.runForPeer(from, () => this.#deliver(name, from, arrived)),
+      onSnapshotDequeued: (name, from) => this.#snapshots.onDequeued(name, from),
+    });
+    this.#snapshots = new SnapshotExchange({
+      runtime: context,
+      spec,
+      links: this.#links,
+      signing: this.#signing,
+      instance: (name) => this.#instances.get(name),
+      trace: (name, body) => this.#trace(name, body),
+      transitMs: (fullMs) => this.#transitMs(fullMs),
+      onArrive: (name, from, snapshot) => this.#inbound.receiveSnapshot(name, from, snapshot),
+    });
+    this.#equivocationDetector = new EquivocationDetector({
+      runtime: context,
+      spec,
+      links: this.#links,
+      colluders: () => this.#outbound.colluders,
+      trace: (body) => this.#trace(serverInstance, body),
+      transitMs: (fullMs) => this.#transitMs(fullMs),
+    });
+    for (const name of spec.instances) this.#add(name);
+  }
+
+  /** Opens every instance's disk area and calls `ready` once all instances have started. */
+  start(ready: () => void): void {
+    this.#open([...this.#instances.values()], ready);
+  }
+
+  /**
+   * Starts any of the named instances that this node does not run yet, for example when a tab becomes a voter
+   * during a run.
+   */
+  extend(names: readonly InstanceName[]): void {
+    const missing = names.filter((name) => !this.#instances.has(name));
+    this.#open(
+      missing.map((name) => this.#add(name)),
+      () => undefined,
+    );
+  }
+
+  #open(instances: readonly Instance[], ready: () => void): void {
+    let waiting = instances.length;
+    for (const instance of instances) {
+      instance.start(() => {
+        reportSpeed(this, this.#context.clock);
+        for (const peer of this.#peersUp) {
+          if (!this.#links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
+        }
+        waiting -= 1;
+        if (waiting === 0) ready();
+      });
+    }
+  }
+
+  /** Stops the run. Pending requests fail with `stopped`. */
+  close(): void {
+    this.#closed = true;
+    this.#outbound.close();
+    this.#snapshots.close();
+    this.#equivocationDetector.close();
+    this.#inbound.close();
+    for (const instance of this.#instances.values()) instance.close();
+    for (const connectionRequests of this.#connectionRequests.values()) connectionRequests.close();
+    this.#requests.close();
+  }
+
+  /**
+   * Takes a checkpoint of the run, which must be paused. Returns null while I/O is pending, in which case the
+   * caller should retry shortly.
+   */
+  checkpoint(): RunCheckpoint | null {
+    const connectionRequests = [...this.#connectionRequests.values()];
+    if (!this.#pendingIo.isIdle || !connectionRequests.every(({ areAllAnswered }) => areAllAnswered))
+      return null;
+    const { run, protocol, voters, options } = this.spec;
+    return {
+      run,
+      protocol: protocol.name,
+      voters,
+      options,
+      random: this.#random,
+      clock: this.clock.checkpoint(this.#context.clock),
+      faults: this.#links.checkpoint(),
+      clockFaults: this.#clockFaults.checkpoint(),
+      peersUp: [...this.#peersUp],
+      instances: [...this.#instances].map(
+        ([name, instance]) =>
+          [name, instance.checkpoint(), this.#connectionRequests.get(name)?.checkpoint() ?? []] as const,
+      ),
+      arrivals: this.#inbound.checkpoint(),
+      snapshots: this.#snapshots.checkpoint(),
+      withheldSnapshots: [...this.#withheldSnapshots],
+      equivocationDetector: this.#equivocationDetector.checkpoint(),
+      requests: this.#requests.checkpoint(),
+      recentCommands: this.#recentCommands.checkpoint(),
+      words: this.#commandReporter.checkpoint(),
+      proposals: this.#proposalReporter.checkpoint(),
+    };
+  }
+
+  /** Resumes from a checkpoint instead of calling `start`. */
+  restore(checkpoint: RunCheckpoint): void {
+    Object.assign(this.#random, checkpoint.random);
+    this.clock.restore(checkpoint.clock, this.#context.clock);
+    this.#links.restore(checkpoint.faults);
+    this.#clockFaults.restore(checkpoint.clockFaults);
+    for (const peer of checkpoint.peersUp) this.#peersUp.add(peer);
+    this.#requests.restore(checkpoint.requests);
+    for (const [name, instance, connectionRequests] of checkpoint.instances) {
+      this.#connectionRequests.get(name)?.restore(connectionRequests);
+      this.#instances.get(name)?.restore(instance);
+    }
+    this.#inbound.restore(checkpoint.arrivals);
+    this.#snapshots.restore(checkpoint.snapshots);
+    for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
+      this.#snapshots.send(name, to, announcement, snapshot);
+    this.#equivocationDetector.restore(checkpoint.equivocationDetector);
+    this.#recentCommands.restore(checkpoint.recentCommands);
+    this.#commandReporter.restore(checkpoint.words);
+    this.#proposalReporter.restore(checkpoint.proposals);
+  }
+
+  instance(name: InstanceName): Instance | undefined {
+    return this.#instances.get(name);
+  }
+
+  instances(): ReadonlyMap<InstanceName, Instance> {
+    return this.#instances;
+  }
+
+  /** The latest commands that this incarnation has seen committed, newest last. */
+  get recentCommands(): readonly string[] {
+    return this.#recentCommands.texts();
+  }
+
+  /**
+   * The most common values among each sender's latest broadcast, with their counts. Empty if this node has no
+   * store.
+   */
+  get tally(): ValueTally {
+    const counts = this.#instances.get(serverInstance)?.tally() ?? [];
+    return counts
+      .slice(0, maxTallyEntries)
+      .map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
+  }
+
+  faultCounts(): { readonly [fault: string]: number } {
+    return this.#links.counts();
+  }
+
+  /**
+   * Submits a local user's request to the client `Process`, or to the server if the protocol has no client.
+   */
+  request(
+    kind: 'propose' | 'read',
+    operation: Uint8Array,
+    done: (answer: RequestResult) => void,
+  ): RequestId | null {
+    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+      target.request({ type: kind, request, operation }),
+    );
+  }
+
+  /** Submits an administrator's request to the client `Process`. A successful result is empty. */
+  control(action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
+    if (!this.spec.protocol.voters.canChange) {
+      done({ ok: false, error: 'unsupported' });
+      return null;
+    }
+    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+      target.request({ type: 'control', request, action }),
+    );
+  }
+
+  /** Attaches `done` to a request that was pending in the checkpoint from which this run was restored. */
+  reattachRequest(request: RequestId, done: (answer: RequestResult) => void): void {
+    this.#requests.reattach(request, done);
+  }
+
+  #requestTarget(): Instance | undefined {
+    return this.#instances.get(clientInstance) ?? this.#instances.get(serverInstance);
+  }
+
+  /** Returns the ids of the messages that `step` can deliver or drop next. */
+  waitingMessages(): readonly string[] {
+    return this.#inbound.nextMessageIds();
+  }
+
+  /**
+   * Delivers or drops one message, or fires one timer, regardless of its due time. Returns null on success.
+   */
+  step(step: ManualStep): StepError | null {
+    if (step.kind === 'fire') {
+      return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'nothing-waits';
+    }
+    return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
+  }
+
+  /** Calls `reached` once when this node's server reaches the milestone. Passing null cancels the watch. */
+  watchFor(until: PauseCondition | null, reached: () => void): void {
+    const server = this.#instances.get(serverInstance);
+    this.#milestone = null;
+    if (until === null || server === undefined) return;
+    const watch = new MilestoneDetector(until, this.#context.self, server.observe(), this.spec.protocol);
+    this.#milestone = { watch, reached };
+  }
+
+  /**
+   * Emits the unsigned claims received from other nodes, and the text of new entries and proposals, to the
+   * trace.
+   */
+  flushReports(): void {
+    this.#equivocationDetector.flushClaims();
+    const written = this.#commandReporter.takeEvent();
+    if (written !== null) this.#trace(serverInstance, written);
+    for (const proposed of this.#proposalReporter.takeEvents()) this.#trace(serverInstance, proposed);
+  }
+
+  #stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
+    if (this.#milestone === null || name !== serverInstance) return;
+    const [{ watch, reached }, server] = [this.#milestone, this.#instances.get(name)];
+    if (server === undefined || !watch.isReached(server.observe(), effects)) return;
+    this.#milestone = null;
+    reached();
+  }
+
+  setByzantine(spec: ByzantineSpec | null): void {
+    this.#outbound.setByzantine(spec);
+  }
+
+  setFaults(entries: readonly FaultEntry[]): void {
+    const before = new Map([...this.#peersUp].map((peer) => [peer, this.#links.isPartitionedFrom(peer)]));
+    const cutBefore = this.#cutLinks();
+    this.#links.replace(entries);
+    const links = this.#cutLinks();
+    if (this.#instances.has(serverInstance) && links.join() !== cutBefore.join())
+      this.#trace(serverInstance, { type: 'cuts', links });
+    this.#clockFaults.replace(entries);
+    this.#inbound.dropCutMessages();
+    this.#snapshots.dropCutFrames();
+    for (const [peer, wasCut] of before) {
+      const isCut = this.#links.isPartitionedFrom(peer);
+      if (isCut !== wasCut) this.#notifyPeerChange(peer, !isCut);
+    }
+  }
+
+  #cutLinks(): readonly (readonly [NodeId, NodeId])[] {
+    const { voters } = this.spec;
+    return voters.flatMap((from) =>
+      voters.filter((to) => to !== from && this.#links.isCut(from, to)).map((to) => [from, to] as const),
+    );
+  }
+
+  peer(peer: NodeId, up: boolean): void {
+    if (up) this.#peersUp.add(peer);
+    else {
+      this.#peersUp.delete(peer);
+      this.#snapshots.peerDown(peer);
+    }
+    if (!this.#links.isPartitionedFrom(peer)) this.#notifyPeerChange(peer, up);
+  }
+
+  /**
+   * Reports that the node resumed or changed speed, which ends a leader's lease. A clock that an injected fault has slowed beyond the protocol's
+   * drift bound is exempt: its lease is already unsafe, and a class must be able to pause and discuss the stale read before it happens.
+   */
+  timeScaleChanged(): void {
+    if (!this.#clockFaults.isSlowerThan(clockBoundOf(this.spec))) this.clockJumped(0);
+  }
+
+  clockJumped(byMs: number): void {
+    for (const instance of this.#instances.values()) instance.dispatch({ type: 'clockJumped', byMs });
+  }
+
+  /**
+   * Handles a decoded frame of this run. `bytes` is its encoded form. Propagates errors from the protocol's
+   * `parseMessage`.
+   */
+  receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
+    if (!this.#authorisation.permitsFrame(from, frame)) {
+      if (frame.kind === 'message')
+        this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'unauthorised');
+      return;
+    }
+    if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
+      return this.#snapshots.receive(from, frame, bytes.length);
+    if (frame.kind !== 'message') return this.#equivocationDetector.receive(from, frame, bytes.length);
+    if (this.#instances.get(frame.to)?.running === true) this.#inbound.receiveMessage(from, frame, bytes);
+    else this.#lost(frame.to, messageId(from, frame), from, this.#context.self, 'no-instance');
+  }
+
+  #createConnectionRequests(name: InstanceName): ConnectionRequests {
+    const { network } = this.#context.ports;
+    const connectionRequests = new ConnectionRequests(network, `${this.spec.run}/${name}`, (peer, up) => {
+      // The `Process` sees a link that is partitioned in both directions as down.
+      if (up && !this.#links.isPartitionedFrom(peer)) return;
+      this.#instances.get(name)?.dispatch({ type: 'connectFailed', peer });
+    });
+    this.#connectionRequests.set(name, connectionRequests);
+    return connectionRequests;
+  }
+
+  #add(name: InstanceName): Instance {
+    const context = this.#context;
+    const { protocol } = this.spec;
+    const { process } = getInstanceDefinition(protocol, name);
+    const toleratesByzantine = this.spec.protocol.faultModel.maxByzantineNodes !== undefined;
+    const connectionRequests = this.#createConnectionRequests(name);
+    const instance: Instance = new Instance(process, {
+      self: context.self,
+      run: this.spec.run,
+      name,
+      voters: this.spec.voters,
+      options: this.spec.options,
+      seed: nextUint32(this.#random),
+      clock: context.clock,
+      localClock: this.clock,
+      disk: context.ports.disk,
+      usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
+      tracing: context.tracing,
+      trace: (body) => this.#trace(name, body),
+      committed: (entries) => this.#recentCommands.commit(entries),
+      entryIn: name === serverInstance ? (protocol.entryIn ?? null) : null,
+      written: (entries) => this.#commandReporter.add(entries),
+      writes: (ops) => {
+        if (name === serverInstance) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+      },
+      send: (to, target, message) => this.#send(name, to, target, message),
+      overflow: (to) => this.#overflow(name, to),
+      sendSnapshot: (to, message, snapshot) => this.#sendSnapshot(name, to, message, snapshot),
+      connect: (peer, wanted) => {
+        if (wanted) connectionRequests.connect(peer);
+        else connectionRequests.disconnect(peer);
+      },
+      answer: (request, answer) => this.#requests.answer(request, answer),
+      notify: (notice) => context.onNotify(this.spec.run, notice),
+      expiry: {
+        trustsLeader: !toleratesByzantine,
+        claimsNeeded: toleratesByzantine ? byzantineFaultsTolerated(this.spec.voters.length) + 1 : 1,
+        claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
+        reattachClaim: (request, done) => this.reattachRequest(request, ({ ok }) => done(ok)),
+      },
+      isRemoved: (node) => this.#authorisation.isRemoved(node),
+      indicate: (output) => this.#indicate(name, output),
+      onStep:
+        context.onStep === null
+          ? null
+          : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
+      stepped: (effects) => this.#stepped(name, effects),
+      fail: context.fail,
+      detectSleep: context.detectSleep,
+      recordInputs: context.recordInputs,
+      decode: (frame) => parseFrameMessage(protocol, name, frame),
+    });
+    this.#instances.set(name, instance);
+    this.#inbound.open(name);
+    return instance;
+  }
+
+  #trace(instance: InstanceName, body: TraceBody): void {
+    const { run, protocol } = this.spec;
+    const proves = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
+    this.#context.trace(run, instance, proves ? { ...body, proves } : body);
+  }
+
+  #notifyPeerChange(peer: NodeId, up: boolean): void {
+    for (const [name, instance] of this.#instances) {
+      this.#trace(name, { type: 'peer', peer, up });
+      instance.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
+    }
+  }
+
+  /**
+   * Passes an instance's output to the instances that use it, or to the runtime's owner if there are none.
+   */
+  #indicate(name: InstanceName, output: unknown): void {
+    const { run, protocol } = this.spec;
+    if (this.#context.tracing) this.#traceDeliveries(name, output);
+    let isConsumed = false;
+    for (const [above, instance] of this.#instances) {
+      const read = protocol.instances[above]?.uses?.[name];
+      if (read === undefined) continue;
+      isConsumed = true;
+      instance.dispatchLocal(read(output, name));
+    }
+    if (!isConsumed) this.#context.onIndicate(run, name, output);
+  }
+
+  #traceDeliveries(name: InstanceName, output: unknown): void {
+    const traceDelivery = (delivery: Delivery, isRecovered: boolean): void => {
+      this.#trace(name, toDeliveryEvent(delivery, isRecovered));
+      this.#recentCommands.deliver(delivery);
+    };
+    if (isDelivery(output)) traceDelivery(output, false);
+    else if (isRecoveredDeliveries(output))
+      for (const delivery of output.deliveries) traceDelivery(delivery, true);
+  }
+
+  #send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    if (to === this.#context.self) {
+      this.#instances.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
+      return;
+    }
+    this.#outbound.send(name, to, target, message);
+  }
+
+  /**
+   * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
+   */
+  #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
+    const isCorrect = this.#outbound.colluders.length === 0 || name !== serverInstance;
+    if (isCorrect) return this.#snapshots.send(name, to, message, snapshot);
+    const outgoing = this.#outbound.mutateAnnouncement(name, to, message);
+    const transfer = { name, to, announcement: message, snapshot };
+    this.#withheldSnapshots.add(transfer);
+    this.#context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonedMs, () => {
+      this.#withheldSnapshots.delete(transfer);
+      if (this.#closed) return;
+      if (outgoing === null) this.#instances.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
+      else this.#snapshots.send(name, to, outgoing.message, snapshot);
+    });
+  }
+
+  #transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    const { self, recorder } = this.#context;
+    const frame: MessageFrame = {
+      kind: 'message',
+      run: this.spec.run,
+      from: name,
+      to: target,
+      message: recorder.nextMessageNumber(),
+      incarnation: this.#context.incarnation,
+      clock: recorder.tick(),
+      body: message,
+    };
+    const bytes = this.#context.encode(frame);
+    const id = messageId(self, frame);
+    if (this.#context.tracing) {
+      const info = this.spec.protocol.describe(message);
+      this.#trace(name, { type: 'sent', message: id, to, info, bytes: bytes.length });
+    }
+    const { copies, touched, lostTo } = this.#links.applyOnSend(to);
+    this.#traceTouches(name, id, touched);
+    if (lostTo === 'cut' || lostTo === 'drop') return this.#lost(name, id, self, to, lostTo);
+    for (let copy = 0; copy < copies; copy++) {
+      if (!this.#context.ports.network.send(to, bytes, 'protocol')) this.#lost(name, id, self, to, 'no-link');
+    }
+  }
+
+  /** Traces the loss of a message that overflowed an outgoing queue before it was given an id. */
+  #overflow(name: InstanceName, to: NodeId): void {
+    const { self, incarnation, recorder } = this.#context;
+    this.#lost(
+      name,
+      messageId(self, { incarnation, message: recorder.nextMessageNumber() }),
+      self,
+      to,
+      'overflow',
+    );
+  }
+
+  #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: LossReason): void {
+    this.#trace(name, { type: 'lost', message, from, to, reason });
+  }
+
+  #traceTouches(name: InstanceName, message: string, touches: readonly FaultHit[]): void {
+    for (const { by, fault } of touches) this.#trace(name, { type: 'touched', message, by, fault });
+  }
+
+  /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */
+  #transitMs(fullMs: number): number {
+    return fullMs * Math.max(0, 1 - this.#context.clock.timeScale);
+  }
+
+  #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
+    const { message } = arrived;
+    if (name === serverInstance) this.#equivocationDetector.observe(from, message);
+    if (arrived.snapshot !== null)
+      return this.#instances.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
+    if (this.#context.tracing) {
+      this.#trace(name, {
+        type: 'delivered',
+        message: arrived.id,
+        from,
+        info: this.spec.protocol.describe(message),
+      });
+    }
+    if (name === serverInstance) this.#outbound.observe(message);
+    this.#instances.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
+  }
+}
+
+export type CreateRun = (spec: RunSpec, context: RuntimeContext) => Run;
+
+export const createRun: CreateRun = (spec, context) => new Run(spec, context);

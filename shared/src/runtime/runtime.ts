@@ -1,0 +1,435 @@
+import type {
+  ClientNotification,
+  ControlAction,
+  InstanceName,
+  NodeId,
+  RequestId,
+  RunId,
+} from '../core/index.js';
+import type { ByzantineSpec, FaultEntry } from '../faults/index.js';
+import { type TraceBody, type TraceEvent, type TraceLimits, TraceRecorder } from '../trace/index.js';
+import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
+import type { RuntimeContext, RuntimePorts, StepObserver } from './context.js';
+import type { EquivocationProof } from './evidence/statements.js';
+import type { Instance } from './instance.js';
+import { clockStallThresholdMs, sleepThresholdMs, watchdogIntervalMs } from './limits.js';
+import { messageId } from './messages/message-id.js';
+import type { InputLimits, InputRecording } from './record/input-recording.js';
+import type { CreateRun, Run } from './run.js';
+import type { Membership, RunSpec } from './run-spec.js';
+import { type Cancel, ClusterClock } from './time/cluster-clock.js';
+import { reportSpeed } from './time/speed.js';
+import type { ManualStep, PauseCondition, StepError } from './time/stepping.js';
+import type { RequestResult } from './user-requests.js';
+
+export type RuntimeOptions = {
+  readonly self: NodeId;
+  /** The room code, which is included in every signed statement. */
+  readonly room?: string;
+  /** The incarnation number, which increases each time this node's runtime starts. */
+  readonly incarnation: number;
+  readonly seed: number;
+  readonly ports: RuntimePorts;
+  /** Creates a `Run`. Injected so that a page can load that code after joining its room. */
+  readonly createRun: CreateRun;
+  /** Returns Unix time in ms. Used only for trace timestamps. */
+  readonly wallMs: () => number;
+  /** Receives this node's trace events in batches. Null disables tracing. */
+  readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
+  /** Interval between trace flushes, in real ms. */
+  readonly traceEveryMs: number;
+  /** Rate limits for droppable trace events. Events over the limits are only counted. */
+  readonly traceLimits: TraceLimits;
+  /** Called when the node cannot continue. The owner of the runtime must treat this as a crash. */
+  readonly onFailure: (why: string, cause: Error) => void;
+  /** Called for a frame that is malformed, has another version, or is not a valid message of its protocol. */
+  readonly onViolation: (from: NodeId, error: Error) => void;
+  /** Called when a client `Process` has a notification for its user. */
+  readonly onNotify?: (run: RunId, notice: ClientNotification) => void;
+  /** Called with a `Process` output that no other instance on this node consumes. */
+  readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
+  /** Called when this node holds two conflicting statements from one signer. */
+  readonly onEvidence?: (run: RunId, contradiction: EquivocationProof) => void;
+  readonly onStep?: StepObserver;
+  /**
+   * If set, each instance records its latest events, within these limits, together with the state that
+   * preceded them.
+   */
+  readonly recordInputs?: InputLimits;
+  /** Returns whether another node may request a change of voters or leader. By default any node may. */
+  readonly isAdministrator?: (node: NodeId) => boolean;
+  /** Returns a run's current membership. If there is none, the initial voters are its only servers and any node may be a client. */
+  readonly membershipOf?: (run: RunId) => Membership | null;
+};
+
+export type RuntimeInternals = {
+  readonly context: RuntimeContext;
+  readonly runs: Map<RunId, Run>;
+  readonly peersUp: Set<NodeId>;
+  readonly hasPendingTrace: boolean;
+};
+
+/**
+ * Runs protocol processes. The runtime owns their timers, disk areas, links and trace, and applies speed
+ * changes, pauses and injected faults. It is independent of protocol and platform: the live node, the
+ * simulator and the tests each supply their own ports.
+ */
+export class Runtime {
+  readonly #options: RuntimeOptions;
+  readonly #clock: ClusterClock;
+  readonly #recorder: TraceRecorder;
+  readonly #context: RuntimeContext;
+  readonly #runs = new Map<RunId, Run>();
+  readonly #peersUp = new Set<NodeId>();
+  #lastSeenMs: number;
+  #lastDateMs: number;
+  #cancelWatchdog: Cancel | null = null;
+  #cancelTrace: Cancel | null = null;
+  #closed = false;
+  #traceEveryMs: number;
+
+  constructor(options: RuntimeOptions) {
+    this.#options = options;
+    const { self, incarnation, seed, ports, wallMs } = options;
+    this.#clock = new ClusterClock(ports.clock);
+    const nowMs = (): number => ports.clock.nowMs();
+    this.#recorder = new TraceRecorder({
+      node: self,
+      incarnation,
+      wallMs,
+      nowMs,
+      limits: options.traceLimits,
+    });
+    this.#lastSeenMs = ports.clock.nowMs();
+    this.#lastDateMs = ports.clock.dateMs();
+    this.#traceEveryMs = options.traceEveryMs;
+    this.#context = {
+      self,
+      room: options.room ?? '',
+      incarnation,
+      seed,
+      ports,
+      clock: this.#clock,
+      recorder: this.#recorder,
+      tracing: options.onTrace !== null,
+      trace: (run, instance, body) => this.#trace(run, instance, body),
+      encode: encodeFrame,
+      onNotify: (run, notice) => options.onNotify?.(run, notice),
+      onIndicate: (run, instance, output) => options.onIndicate?.(run, instance, output),
+      onEvidence: (run, contradiction) => options.onEvidence?.(run, contradiction),
+      onStep: options.onStep ?? null,
+      fail: (why, cause) => this.#fail(why, cause),
+      runForPeer: (from, work) => this.#runForPeer(from, work),
+      detectSleep: () => this.#detectSleep(),
+      recordInputs: options.recordInputs ?? null,
+      isAdministrator: options.isAdministrator ?? (() => true),
+      membershipOf: options.membershipOf ?? (() => null),
+    };
+  }
+
+  get self(): NodeId {
+    return this.#options.self;
+  }
+
+  get paused(): boolean {
+    return this.#clock.paused;
+  }
+
+  /** Starts this node's instances of a run from their state on disk. Calls `ready` once all have started. */
+  startRun(spec: RunSpec, ready: () => void = () => undefined): void {
+    if (this.#closed) return;
+    this.stopRun(spec.run);
+    this.#recorder.openRun(spec.run);
+    const run = this.#options.createRun(spec, this.#context);
+    this.#runs.set(spec.run, run);
+    if (this.#runs.size === 1) this.#resetWatchdog();
+    // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
+    // report it.
+    this.#traceTimeScale(spec.run);
+    for (const peer of this.#peersUp) run.peer(peer, true);
+    run.start(ready);
+  }
+
+  /** Starts additional instances in a run that is in progress. */
+  extendRun(id: RunId, names: readonly InstanceName[]): void {
+    this.#runs.get(id)?.extend(names);
+  }
+
+  /** Stops this node's instances of a run and keeps their disk areas. */
+  stopRun(id: RunId): void {
+    const run = this.#runs.get(id);
+    if (run === undefined) return;
+    this.#runs.delete(id);
+    for (const name of run.instances().keys()) this.#trace(id, name, { type: 'stopped' });
+    run.close();
+    if (this.#runs.size === 0) this.#cancelWatchdog?.();
+  }
+
+  /**
+   * The internal state that `takeCheckpoint` saves and `restoreRuntime` fills. `hasPendingTrace` is true while a trace
+   * flush is scheduled.
+   */
+  get internals(): RuntimeInternals {
+    const hasPendingTrace = this.#cancelTrace !== null;
+    return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasPendingTrace };
+  }
+
+  run(id: RunId): Run | undefined {
+    return this.#runs.get(id);
+  }
+
+  /** Returns an instance's recorded inputs, or null if recording is off or the instance is not running. */
+  inputs(id: RunId, name: InstanceName): InputRecording | null {
+    return this.#runs.get(id)?.instance(name)?.inputs() ?? null;
+  }
+
+  /**
+   * Submits a local user's request and calls `done` exactly once. Returns the request id, with which
+   * `Run#reattachRequest` can resume waiting after a checkpoint is restored.
+   */
+  request(
+    id: RunId,
+    kind: 'propose' | 'read',
+    operation: Uint8Array,
+    done: (answer: RequestResult) => void,
+  ): RequestId | null {
+    return this.#findRunOrFail(id, done)?.request(kind, operation, done) ?? null;
+  }
+
+  /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
+  control(id: RunId, action: ControlAction, done: (answer: RequestResult) => void): RequestId | null {
+    return this.#findRunOrFail(id, done)?.control(action, done) ?? null;
+  }
+
+  #findRunOrFail(id: RunId, done: (answer: RequestResult) => void): Run | undefined {
+    const run = this.#runs.get(id);
+    if (run === undefined) done({ ok: false, error: 'stopped' });
+    return run;
+  }
+
+  /**
+   * Handles a frame from the network. An invalid frame is reported through `onViolation` and has no other
+   * effect.
+   */
+  receive(from: NodeId, bytes: Uint8Array): void {
+    if (this.#closed) return;
+    this.#runForPeer(from, () => {
+      const frame = decodeFrame(bytes);
+      const run = this.#runs.get(frame.run);
+      if (run !== undefined) run.receive(from, frame, bytes);
+      else this.#dropStale(from, frame);
+    });
+  }
+
+  #runForPeer(from: NodeId, work: () => void): void {
+    try {
+      work();
+    } catch (error) {
+      this.#options.onViolation(from, error instanceof Error ? error : new Error(String(error)));
+    }
+  }
+
+  peerUp(peer: NodeId): void {
+    // A runtime restored from a checkpoint already knows its peers.
+    if (this.#peersUp.has(peer)) return;
+    this.#peersUp.add(peer);
+    for (const run of this.#runs.values()) run.peer(peer, true);
+  }
+
+  peerDown(peer: NodeId): void {
+    this.#peersUp.delete(peer);
+    for (const run of this.#runs.values()) run.peer(peer, false);
+  }
+
+  /**
+   * Makes this node Byzantine in a run, or correct again if `spec` is null. Throws a `RangeError` if the
+   * protocol does not support the behaviour.
+   */
+  setByzantine(id: RunId, spec: ByzantineSpec | null): void {
+    this.#runs.get(id)?.setByzantine(spec);
+  }
+
+  setFaults(id: RunId, entries: readonly FaultEntry[]): void {
+    this.#runs.get(id)?.setFaults(entries);
+  }
+
+  /**
+   * Sets the speed of cluster time: 1 is real time and 1/40 is forty times slower. While paused, no timer
+   * fires and no message is delivered.
+   */
+  setTimeScale(timeScale: number, paused: boolean): void {
+    const { timeScale: previousTimeScale, paused: wasPaused } = this.#clock;
+    const isChanged = timeScale !== previousTimeScale || paused !== wasPaused;
+    if (isChanged) this.#changeSpeed(timeScale, paused);
+    for (const run of this.#runs.keys()) this.#traceTimeScale(run);
+    if (paused !== wasPaused) this.#resetWatchdog();
+    if (!isChanged || paused) return;
+    for (const run of this.#runs.values()) run.timeScaleChanged();
+  }
+
+  /** The clock is stopped while the servers convert their deadlines, so that no time passes at a speed they have not been given yet. */
+  #changeSpeed(timeScale: number, paused: boolean): void {
+    // Sleep is not detected while the clock is stopped.
+    this.#detectSleep();
+    this.#clock.setPaused(true);
+    this.#clock.setTimeScale(timeScale);
+    for (const run of this.#runs.values()) reportSpeed(run, { timeScale, paused });
+    this.#clock.setPaused(paused);
+  }
+
+  /** Performs a single step in a paused run. Returns null on success. */
+  step(id: RunId, step: ManualStep): StepError | null {
+    if (!this.#clock.paused) return 'not-paused';
+    const run = this.#runs.get(id);
+    return run === undefined ? 'nothing-waits' : run.step(step);
+  }
+
+  /**
+   * Pauses this node as soon as its server reaches the milestone, then calls `reached` once. Passing null
+   * cancels the watch. Other nodes keep running until they are paused too.
+   */
+  pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
+    this.#runs.get(id)?.watchFor(until, () => {
+      this.setTimeScale(this.#clock.timeScale, true);
+      reached();
+    });
+  }
+
+  /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */
+  configureTrace(everyMs: number, limits: TraceLimits): void {
+    this.#traceEveryMs = everyMs;
+    this.#recorder.setLimits(limits);
+  }
+
+  /** Emits each instance's complete visible state to the trace, for readers that missed earlier events. */
+  emitKeyframes(): void {
+    for (const [id, run] of this.#runs) {
+      for (const [name, instance] of run.instances()) {
+        if (!instance.running) continue;
+        this.#trace(id, name, {
+          type: 'keyframe',
+          observation: instance.observe(),
+          digest: instance.digest,
+          timers: instance.timers(),
+          timeScale: this.#clock.timeScale,
+          paused: this.#clock.paused,
+        });
+      }
+    }
+  }
+
+  /** Stops everything immediately, like a crash. Writes in progress may still reach the disk. */
+  close(): void {
+    if (this.#closed) return;
+    this.#closed = true;
+    this.#cancelWatchdog?.();
+    this.#cancelTrace?.();
+    for (const run of this.#runs.values()) run.close();
+    this.#runs.clear();
+    this.#clock.close();
+  }
+
+  #fail(why: string, cause: Error): void {
+    if (this.#closed) return;
+    // The failure ends every run on this node, so it must appear in each run's trace.
+    const runs = this.#runs.size === 0 ? [''] : [...this.#runs.keys()];
+    for (const run of runs) this.#trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
+    this.close();
+    // Flush without observing state, because a `Process` that violated an invariant may be inconsistent.
+    while (this.#recorder.hasPendingEvents)
+      this.#options.onTrace?.(this.#recorder.flush(this.#clock.nowMs()));
+    this.#options.onFailure(why, cause);
+  }
+
+  /**
+   * Drops a frame of a run that has ended or has not started on this node. This is not a violation by the
+   * sender.
+   */
+  #dropStale(from: NodeId, frame: Frame): void {
+    if (frame.kind !== 'message') return;
+    const message = messageId(from, frame);
+    this.#trace(frame.run, frame.to, {
+      type: 'lost',
+      message,
+      from,
+      to: this.#options.self,
+      reason: 'stale-run',
+    });
+  }
+
+  /**
+   * Detects that the machine slept and notifies every `Process` before any other event. If the monotonic
+   * clock stopped during the sleep, a leader would keep using a lease that has expired for the other nodes,
+   * so the date is compared as well.
+   */
+  #detectSleep(): void {
+    const { clock } = this.#options.ports;
+    const [nowMs, dateMs] = [clock.nowMs(), clock.dateMs()];
+    const passedMs = nowMs - this.#lastSeenMs;
+    const unseenMs = Math.max(0, dateMs - this.#lastDateMs - passedMs);
+    this.#lastSeenMs = nowMs;
+    this.#lastDateMs = dateMs;
+    const { paused, timeScale } = this.#clock;
+    if (paused || this.#closed) return;
+    // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
+    if (passedMs * timeScale <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
+    const byMs = (passedMs + unseenMs) * timeScale;
+    for (const run of this.#runs.values()) run.clockJumped(byMs);
+  }
+
+  /** Restarts sleep detection, which is needed only while a run is active and not paused. */
+  #resetWatchdog(): void {
+    const { clock } = this.#options.ports;
+    [this.#lastSeenMs, this.#lastDateMs] = [clock.nowMs(), clock.dateMs()];
+    this.#cancelWatchdog?.();
+    if (this.#runs.size > 0 && !this.#clock.paused) this.#scheduleWatchdog();
+  }
+
+  #scheduleWatchdog(): void {
+    this.#cancelWatchdog = this.#options.ports.clock.schedule(watchdogIntervalMs, () => {
+      this.#detectSleep();
+      if (!this.#closed) this.#scheduleWatchdog();
+    });
+  }
+
+  #traceTimeScale(run: RunId): void {
+    const { timeScale, paused } = this.#clock;
+    this.#trace(run, '', { type: 'pace', timeScale, paused });
+  }
+
+  #trace(run: RunId, instance: InstanceName, body: TraceBody): void {
+    if (this.#options.onTrace === null) return;
+    this.#recorder.record(run, instance, this.#clock.nowMs(), body);
+    this.#scheduleFlush();
+  }
+
+  #scheduleFlush(): void {
+    if (this.#cancelTrace !== null || this.#closed) return;
+    this.#cancelTrace = this.#options.ports.clock.schedule(this.#traceEveryMs, () => this.#flushTrace());
+  }
+
+  /** Flushes the buffered trace events together with each instance's current state. */
+  #flushTrace(): void {
+    this.#cancelTrace = null;
+    const { onTrace } = this.#options;
+    if (onTrace === null) return;
+    try {
+      for (const [id, run] of this.#runs) {
+        run.flushReports();
+        for (const [name, instance] of run.instances()) this.#traceState(id, name, instance);
+      }
+    } catch (cause) {
+      return this.#fail(
+        'its state could not be observed',
+        cause instanceof Error ? cause : new Error(String(cause)),
+      );
+    }
+    onTrace(this.#recorder.flush(this.#clock.nowMs()));
+    if (this.#recorder.hasPendingEvents) this.#scheduleFlush();
+  }
+
+  #traceState(run: RunId, name: InstanceName, instance: Instance): void {
+    const stateEvent = instance.running ? instance.takeStateChange() : null;
+    if (stateEvent !== null) this.#recorder.record(run, name, this.#clock.nowMs(), stateEvent);
+  }
+}

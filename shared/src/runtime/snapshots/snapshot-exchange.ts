@@ -1,0 +1,347 @@
+import {
+  assert,
+  type InstanceName,
+  type NodeId,
+  nextUint32,
+  type RandomState,
+  seedRandom,
+  serverInstance,
+  type TimerPosition,
+} from '../../core/index.js';
+import type { TraceBody } from '../../trace/index.js';
+import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import type { RuntimeContext } from '../context.js';
+import type { Instance } from '../instance.js';
+import type { LocalSnapshot } from '../instance-context.js';
+import {
+  maxBulkBytes,
+  maxBulkFrames,
+  minSnapshotSlots,
+  slowMotionBulkTransitMs,
+  snapshotAbandonedMs,
+  snapshotRetryMs,
+} from '../limits.js';
+import type { FaultyLinks } from '../links/faulty-links.js';
+import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
+import type { MessageSigner } from '../messages/signing.js';
+import type { RunSpec } from '../run-spec.js';
+import type { Cancel } from '../time/cluster-clock.js';
+import {
+  type ReceiverCheckpoint,
+  type SenderCheckpoint,
+  SnapshotReceiver,
+  SnapshotSender,
+} from './snapshot-transfer.js';
+
+/** A chunk or acknowledgement of a snapshot transfer. */
+export type BulkFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
+type ChunkFrame = Extract<BulkFrame, { kind: 'snapshotChunk' }>;
+/** A snapshot to be sent to another node, with the message that announces it. */
+export type OutgoingSnapshot = {
+  readonly name: InstanceName;
+  readonly to: NodeId;
+  readonly announcement: unknown;
+  readonly snapshot: LocalSnapshot;
+};
+type Outgoing = { readonly outgoingSnapshot: OutgoingSnapshot; readonly sending: SnapshotSender };
+/** A transfer that did not complete. The receiver may still hold part of it. */
+type UnfinishedTransfer = { readonly transfer: number; readonly serial: number };
+
+/** A completely received snapshot, with the message that announced it. */
+export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
+
+export type SnapshotExchangeCheckpoint = {
+  readonly inbox: InboxCheckpoint;
+  readonly receivers: readonly (readonly [name: InstanceName, receiver: ReceiverCheckpoint])[];
+  readonly transfers: readonly (readonly [
+    transfer: number,
+    outgoingSnapshot: OutgoingSnapshot,
+    sending: SenderCheckpoint,
+  ])[];
+  readonly unfinished: readonly (readonly [key: string, unfinished: UnfinishedTransfer])[];
+  /** Transfers that start when the cluster resumes. */
+  readonly waiting: readonly (readonly [outgoingSnapshot: OutgoingSnapshot, at: TimerPosition])[];
+  readonly nextTransfer: number;
+  readonly forgets: TimerPosition | null;
+};
+
+/** The services that a `SnapshotExchange` needs from its run. */
+export type SnapshotExchangeContext = {
+  readonly runtime: RuntimeContext;
+  readonly spec: RunSpec;
+  readonly links: FaultyLinks;
+  readonly signing: MessageSigner;
+  readonly instance: (name: InstanceName) => Instance | undefined;
+  readonly trace: (name: InstanceName, body: TraceBody) => void;
+  /** Returns the part of `fullMs` that slow motion adds as transit time, in cluster ms. */
+  readonly transitMs: (fullMs: number) => number;
+  /** Queues a complete snapshot behind its sender's messages. Returns false if the inbox is full. */
+  readonly onArrive: (name: InstanceName, from: NodeId, snapshot: ArrivedSnapshot) => boolean;
+};
+
+/** Sends and receives the snapshots of one run's instances in chunks, separately from protocol messages. */
+export class SnapshotExchange {
+  readonly #context: SnapshotExchangeContext;
+  /** Incoming chunks and acknowledgements, with announcements already parsed. */
+  readonly #inbox: Inbox<BulkFrame>;
+  readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
+  readonly #transfers = new Map<number, Outgoing>();
+  /** The last unfinished transfer, by instance and receiver. */
+  readonly #unfinished = new Map<string, UnfinishedTransfer>();
+  /**
+   * Starts at a different value in each incarnation, so that a receiver cannot mistake a new transfer for one
+   * from before a restart.
+   */
+  #nextTransfer: number;
+  #cancelCleanup: Cancel | null = null;
+  /** Transfers whose announcement was signed while the cluster was paused. */
+  readonly #waiting = new Map<OutgoingSnapshot, Cancel>();
+  #closed = false;
+
+  constructor(context: SnapshotExchangeContext) {
+    this.#context = context;
+    const { runtime, spec } = context;
+    const random: RandomState = seedRandom(runtime.seed, `${runtime.incarnation} ${spec.run} transfer`);
+    this.#nextTransfer = nextUint32(random);
+    this.#inbox = new Inbox(
+      runtime.clock,
+      { messages: maxBulkFrames, bytes: maxBulkBytes },
+      {
+        deliver: (from, frame) => this.#deliver(from, frame),
+        // Only the announcement is signed, and it is verified when the snapshot is complete.
+        refuse: () => undefined,
+      },
+    );
+  }
+
+  /** Starts sending a snapshot, replacing any transfer in progress to the same instance on that node. */
+  send(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
+    const { runtime, signing } = this.#context;
+    signing.sign(message, (announcement) => {
+      if (this.#closed) return;
+      const outgoingSnapshot = { name, to, announcement, snapshot };
+      if (!runtime.clock.paused) return this.#begin(outgoingSnapshot);
+      this.#waiting.set(
+        outgoingSnapshot,
+        runtime.clock.schedule(0, () => this.#beginDeferred(outgoingSnapshot)),
+      );
+    });
+  }
+
+  checkpoint(): SnapshotExchangeCheckpoint {
+    const { clock } = this.#context.runtime;
+    return {
+      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+      receivers: [...this.#receivers].map(([name, receiver]) => [name, receiver.checkpoint()] as const),
+      transfers: [...this.#transfers].map(
+        ([transfer, { outgoingSnapshot, sending }]) =>
+          [transfer, outgoingSnapshot, sending.checkpoint()] as const,
+      ),
+      unfinished: [...this.#unfinished],
+      waiting: [...this.#waiting].flatMap(([outgoingSnapshot, cancel]) => {
+        const at = clock.positionOf(cancel);
+        return at === null ? [] : [[outgoingSnapshot, at] as const];
+      }),
+      nextTransfer: this.#nextTransfer,
+      forgets: clock.positionOf(this.#cancelCleanup),
+    };
+  }
+
+  restore({
+    inbox,
+    receivers,
+    transfers,
+    unfinished,
+    waiting,
+    nextTransfer,
+    forgets,
+  }: SnapshotExchangeCheckpoint): void {
+    const { clock } = this.#context.runtime;
+    this.#inbox.restore(inbox, ({ frame }) => this.#parse(decodeFrame(frame)));
+    for (const [name, receiver] of receivers) this.#receiver(name).restore(receiver);
+    for (const [transfer, outgoingSnapshot, sending] of transfers)
+      this.#startSender(transfer, outgoingSnapshot, sending);
+    for (const [key, last] of unfinished) this.#unfinished.set(key, last);
+    for (const [outgoingSnapshot, at] of waiting)
+      this.#waiting.set(
+        outgoingSnapshot,
+        clock.scheduleAt(at, () => this.#beginDeferred(outgoingSnapshot)),
+      );
+    this.#nextTransfer = nextTransfer;
+    this.#cancelCleanup = forgets && clock.scheduleAt(forgets, () => this.#cleanUp());
+  }
+
+  /**
+   * Queues a received frame. Propagates errors from the protocol's `parseMessage`. Pause, slow motion and
+   * delay faults apply as for messages, but the injected delay is capped at the retry interval. Otherwise a
+   * delay longer than all retries would block snapshots permanently.
+   */
+  receive(from: NodeId, frame: BulkFrame, bytes: number): void {
+    const { links, transitMs } = this.#context;
+    const parsed = this.#parse(frame);
+    const delayMs = Math.min(links.delay(from).delayMs, snapshotRetryMs);
+    // If the inbox is full, the sender retransmits later.
+    this.#inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+  }
+
+  #parse(frame: Frame): BulkFrame {
+    assert(
+      frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck',
+      'the frame belongs to a snapshot transfer',
+    );
+    if (frame.kind === 'snapshotAck') return frame;
+    const { protocol } = this.#context.spec;
+    const announcement = frame.offset === 0 ? protocol.parseMessage(frame.announcement, frame.to) : null;
+    return { ...frame, announcement };
+  }
+
+  /** Called when a complete snapshot leaves the message inbox, whether delivered or dropped. */
+  onDequeued(name: InstanceName, from: NodeId): void {
+    this.#receivers.get(name)?.delivered(from);
+  }
+
+  /** Drops the waiting frames on links that are now cut. */
+  dropCutFrames(): void {
+    const { runtime, links } = this.#context;
+    for (const peer of this.#inbox.senders()) if (links.isCut(peer, runtime.self)) this.#inbox.drop(peer);
+  }
+
+  /**
+   * Handles the loss of a link. A partial snapshot from that peer is kept for a while, so that the transfer
+   * can resume.
+   */
+  peerDown(peer: NodeId): void {
+    this.#inbox.drop(peer);
+    for (const receiver of this.#receivers.values()) receiver.markDisconnected(peer);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#cancelCleanup?.();
+    for (const { sending } of this.#transfers.values()) sending.close();
+    this.#inbox.close();
+  }
+
+  /**
+   * Starts a transfer and cancels any older one to the same receiver, which keeps only one per sender.
+   * Resending the same snapshot reuses the transfer number, so the receiver answers the first chunk with the
+   * offset to resume from.
+   */
+  #begin(outgoingSnapshot: OutgoingSnapshot): void {
+    const { name, to, snapshot } = outgoingSnapshot;
+    const { serial, index, data } = snapshot;
+    const key = keyOf(outgoingSnapshot);
+    for (const [older, outgoing] of this.#transfers) {
+      if (keyOf(outgoing.outgoingSnapshot) !== key) continue;
+      outgoing.sending.close();
+      this.#transfers.delete(older);
+      this.#unfinished.set(key, { transfer: older, serial: outgoing.outgoingSnapshot.snapshot.serial });
+    }
+    const unfinished = this.#unfinished.get(key);
+    this.#unfinished.delete(key);
+    const transfer = unfinished?.serial === serial ? unfinished.transfer : this.#nextTransfer++;
+    this.#context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
+    this.#startSender(transfer, outgoingSnapshot);
+  }
+
+  #beginDeferred(outgoingSnapshot: OutgoingSnapshot): void {
+    this.#waiting.delete(outgoingSnapshot);
+    if (!this.#closed) this.#begin(outgoingSnapshot);
+  }
+
+  /** Starts a transfer, or resumes one from a checkpoint. */
+  #startSender(
+    transfer: number,
+    outgoingSnapshot: OutgoingSnapshot,
+    checkpoint: SenderCheckpoint | null = null,
+  ): void {
+    const { runtime, spec } = this.#context;
+    const { name, to, announcement, snapshot } = outgoingSnapshot;
+    const options = {
+      clock: runtime.clock,
+      address: { run: spec.run, to: name },
+      transfer,
+      data: snapshot.data,
+      announcement,
+      send: (frame: ChunkFrame) => this.#transmit(to, frame),
+      done: (ok: boolean) => this.#ended(transfer, outgoingSnapshot, ok),
+    };
+    this.#transfers.set(transfer, { outgoingSnapshot, sending: new SnapshotSender(options, checkpoint) });
+  }
+
+  #ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {
+    const { trace, instance } = this.#context;
+    const { name, to, snapshot } = outgoingSnapshot;
+    const { serial, index, data } = snapshot;
+    this.#transfers.delete(transfer);
+    if (ok) trace(name, { type: 'snapshot', phase: 'sent', index, peer: to, bytes: data.length });
+    else this.#unfinished.set(keyOf(outgoingSnapshot), { transfer, serial });
+    instance(name)?.dispatch({ type: 'snapshotSent', to, ok });
+  }
+
+  #deliver(from: NodeId, frame: BulkFrame): void {
+    const { runtime, links } = this.#context;
+    if (links.isCut(from, runtime.self)) return;
+    if (frame.kind === 'snapshotChunk') return this.#receiveChunk(from, frame);
+    const outgoing = this.#transfers.get(frame.transfer);
+    if (outgoing?.outgoingSnapshot.to === from) outgoing.sending.handleAck(frame);
+  }
+
+  #receiveChunk(from: NodeId, frame: ChunkFrame): void {
+    const { runtime, trace, onArrive } = this.#context;
+    const instance = this.#context.instance(frame.to);
+    if (instance?.running !== true) return;
+    const receiver = this.#receiver(frame.to);
+    // Only the server has a store.
+    if (frame.to !== serverInstance) return this.#transmit(from, receiver.refuse(frame));
+    const { ack, whole } = receiver.handleChunk(from, frame, runtime.clock.nowMs());
+    this.#transmit(from, ack);
+    this.#scheduleCleanup();
+    if (whole === null) return;
+    const { announcement: message, data } = whole;
+    trace(frame.to, { type: 'snapshot', phase: 'receiving', index: 0, peer: from, bytes: data.length });
+    if (!onArrive(frame.to, from, { message, data })) receiver.delivered(from);
+  }
+
+  /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
+  #scheduleCleanup(): void {
+    const { clock } = this.#context.runtime;
+    this.#cancelCleanup ??= clock.schedule(snapshotAbandonedMs, () => this.#cleanUp());
+  }
+
+  #cleanUp(): void {
+    const { clock } = this.#context.runtime;
+    this.#cancelCleanup = null;
+    const onDequeued = [...this.#receivers.values()].filter((receiver) =>
+      receiver.removeAbandoned(clock.nowMs()),
+    );
+    if (onDequeued.length > 0) this.#scheduleCleanup();
+  }
+
+  #receiver(name: InstanceName): SnapshotReceiver {
+    let receiver = this.#receivers.get(name);
+    if (receiver === undefined) {
+      const { spec, instance } = this.#context;
+      const { protocol, voters, options } = spec;
+      // Keep one slot free even if every Byzantine node occupies one.
+      const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
+      const isVoter = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
+      receiver = new SnapshotReceiver(Math.max(minSnapshotSlots, maxByzantine + 1), isVoter);
+      this.#receivers.set(name, receiver);
+    }
+    return receiver;
+  }
+
+  /** Sends a frame subject to injected faults. These frames are too numerous to trace. */
+  #transmit(to: NodeId, frame: BulkFrame): void {
+    const { runtime, links } = this.#context;
+    const { copies } = links.applyOnSend(to);
+    const bytes = runtime.encode(frame);
+    for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');
+  }
+}
+
+/** Identifies a destination, to which only one transfer runs at a time. */
+function keyOf({ name, to }: OutgoingSnapshot): string {
+  return `${name} ${to}`;
+}

@@ -1,0 +1,215 @@
+import { describe, expect, it } from 'vitest';
+import { Scheduler } from '../../sim/scheduler.js';
+import type { Frame } from '../../wire/index.js';
+import {
+  maxSnapshotBytes,
+  maxSnapshotRetries,
+  partialSnapshotRetentionMs,
+  snapshotAbandonedMs,
+  snapshotChunkBytes,
+  snapshotRetryMs,
+} from '../limits.js';
+import { ClusterClock } from '../time/cluster-clock.js';
+import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
+
+type Chunk = Extract<Frame, { kind: 'snapshotChunk' }>;
+const address = { run: 'run1', to: 'server' } as const;
+
+describe('SnapshotSender', () => {
+  /** Starts sending two chunks plus one byte, and records the chunks sent and the result. */
+  function sending(size = 2 * snapshotChunkBytes + 1) {
+    const scheduler = new Scheduler();
+    const chunks: Chunk[] = [];
+    const ends: boolean[] = [];
+    const transfer = new SnapshotSender({
+      clock: new ClusterClock(scheduler.clock(() => true)),
+      address,
+      transfer: 7,
+      data: Uint8Array.from({ length: size }, (_, i) => i % 251),
+      announcement: 'here',
+      send: (chunk) => chunks.push(chunk),
+      done: (ok) => ends.push(ok),
+    });
+    const acknowledge = (received: number, ok = true): void =>
+      transfer.handleAck({ kind: 'snapshotAck', ...address, transfer: 7, received, ok });
+    const run = (forMs: number): void => {
+      const untilMs = scheduler.nowMs + forMs;
+      scheduler.schedule(forMs, () => undefined);
+      while (scheduler.runNext(untilMs));
+    };
+    return { transfer, chunks, ends, acknowledge, run, offsets: () => chunks.map(({ offset }) => offset) };
+  }
+
+  it('sends one chunk at a time, the first with the announcement, and finishes on the last acknowledgement', () => {
+    const { chunks, ends, acknowledge, run } = sending();
+    for (const received of [1, 2]) acknowledge(received * snapshotChunkBytes);
+    expect(chunks.map(({ offset, data, announcement }) => [offset, data.length, announcement])).toEqual([
+      [0, snapshotChunkBytes, 'here'],
+      [snapshotChunkBytes, snapshotChunkBytes, null],
+      [2 * snapshotChunkBytes, 1, null],
+    ]);
+    expect(ends).toEqual([]);
+    acknowledge(2 * snapshotChunkBytes + 1);
+    run(90 * snapshotRetryMs);
+    expect([chunks.length, ends]).toEqual([3, [true]]);
+  });
+
+  it('ignores acknowledgements that show no progress or exceed the size', () => {
+    const { acknowledge, offsets } = sending();
+    acknowledge(0);
+    acknowledge(snapshotChunkBytes);
+    acknowledge(snapshotChunkBytes);
+    acknowledge(2 * snapshotChunkBytes + 2);
+    expect(offsets()).toEqual([0, snapshotChunkBytes]);
+  });
+
+  it('fails when the receiver rejects the transfer', () => {
+    const { ends, acknowledge, run, offsets } = sending();
+    acknowledge(0, false);
+    run(90 * snapshotRetryMs);
+    expect([ends, offsets()]).toEqual([[false], [0]]);
+  });
+
+  it('retries an unacknowledged chunk up to the limit, which resets on progress', () => {
+    const { ends, acknowledge, run, offsets } = sending();
+    run(snapshotRetryMs - 1);
+    expect(offsets()).toEqual([0]);
+    run(1 + (maxSnapshotRetries - 1) * snapshotRetryMs);
+    expect(offsets()).toEqual(Array(maxSnapshotRetries + 1).fill(0));
+    acknowledge(snapshotChunkBytes);
+    run(maxSnapshotRetries * snapshotRetryMs);
+    expect(offsets()).toHaveLength(2 * (maxSnapshotRetries + 1));
+    expect(ends).toEqual([]);
+    run(snapshotRetryMs);
+    expect([ends, offsets().length]).toEqual([[false], 2 * (maxSnapshotRetries + 1)]);
+  });
+
+  it('restarts a limited number of times when the receiver has lost the transfer', () => {
+    const { ends, acknowledge, offsets } = sending();
+    for (let i = 0; i <= maxSnapshotRetries; i++) {
+      expect(ends).toEqual([]);
+      acknowledge(snapshotChunkBytes);
+      acknowledge(0);
+    }
+    expect(ends).toEqual([false]);
+    expect(offsets().filter((offset) => offset === 0)).toHaveLength(1 + maxSnapshotRetries);
+  });
+
+  it('sends nothing after it is closed', () => {
+    const { transfer, ends, run, offsets } = sending();
+    transfer.close();
+    run(90 * snapshotRetryMs);
+    expect([ends, offsets()]).toEqual([[], [0]]);
+  });
+});
+
+describe('SnapshotReceiver', () => {
+  const size = 2 * snapshotChunkBytes + 1;
+  /**
+   * Returns the chunk at `offset` of a snapshot of two chunks plus one byte. Each byte holds its chunk's
+   * number.
+   */
+  const chunk = (offset: number, fields: Partial<Chunk> = {}): Chunk => ({
+    kind: 'snapshotChunk',
+    ...address,
+    transfer: 1,
+    offset,
+    total: size,
+    data: new Uint8Array(Math.min(snapshotChunkBytes, size - offset)).fill(offset / snapshotChunkBytes),
+    announcement: offset === 0 ? 'first' : null,
+    ...fields,
+  });
+  const small = (transfer: number): Chunk => chunk(0, { transfer, total: 1, data: Uint8Array.of(1) });
+  /** Returns the number of bytes acknowledged, or null if the chunk is rejected. */
+  const received = (receiver: SnapshotReceiver, from: string, frame: Chunk, nowMs = 0): number | null => {
+    const { ack } = receiver.handleChunk(from, frame, nowMs);
+    return ack.ok ? ack.received : null;
+  };
+  const voters = (node: string): boolean => node.startsWith('v');
+
+  it('reassembles chunks in order and answers duplicate or early ones with the expected offset', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    const [second, third] = [snapshotChunkBytes, 2 * snapshotChunkBytes];
+    expect([0, 0, third, second].map((offset) => received(receiver, 'v1', chunk(offset)))).toEqual([
+      ...[second, second, second],
+      third,
+    ]);
+    const { ack, whole } = receiver.handleChunk('v1', chunk(third), 0);
+    expect(ack).toEqual({ kind: 'snapshotAck', ...address, transfer: 1, received: size, ok: true });
+    expect(whole?.announcement).toBe('first');
+    expect(whole?.data.length).toBe(size);
+    expect([0, second, third].map((at) => whole?.data[at])).toEqual([0, 1, 2]);
+    expect(receiver.handleChunk('v1', chunk(third), 0).whole).toBeNull();
+  });
+
+  it('uses the latest announcement', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    for (const announcement of ['older', 'newer']) receiver.handleChunk('v1', chunk(0, { announcement }), 0);
+    receiver.handleChunk('v1', chunk(snapshotChunkBytes), 0);
+    expect(receiver.handleChunk('v1', chunk(2 * snapshotChunkBytes), 0).whole?.announcement).toBe('newer');
+  });
+
+  it('rejects an oversized snapshot and a chunk that changes the total size', () => {
+    const receiver = new SnapshotReceiver(9, voters);
+    expect(received(receiver, 'v1', chunk(0, { total: maxSnapshotBytes }))).toBe(snapshotChunkBytes);
+    expect(received(receiver, 'v2', chunk(0, { total: maxSnapshotBytes + 1 }))).toBeNull();
+    expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBeNull();
+  });
+
+  it('discards a transfer without progress after a timeout, which is longer if its link is down', () => {
+    const at = (nowMs: number, ...isCutOff: readonly true[]): number | null => {
+      const receiver = new SnapshotReceiver(1, voters);
+      receiver.handleChunk('v1', chunk(0), 1_000);
+      // A duplicate chunk does not count as progress.
+      receiver.handleChunk('v1', chunk(0), 2_000);
+      if (isCutOff.length > 0) receiver.markDisconnected('v1');
+      return received(receiver, 'v1', chunk(snapshotChunkBytes), 1_000 + nowMs);
+    };
+    expect([at(snapshotAbandonedMs - 1), at(snapshotAbandonedMs)]).toEqual([2 * snapshotChunkBytes, 0]);
+    expect([at(partialSnapshotRetentionMs - 1, true), at(partialSnapshotRetentionMs, true)]).toEqual([
+      2 * snapshotChunkBytes,
+      0,
+    ]);
+  });
+
+  it("keeps a complete snapshot until it is delivered and defers the sender's next one", () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    expect(receiver.handleChunk('v1', small(1), 0).whole).not.toBeNull();
+    expect(receiver.removeAbandoned(9 * partialSnapshotRetentionMs)).toBe(true);
+    expect(received(receiver, 'v1', small(2), 0)).toBe(0);
+    expect(received(receiver, 'v2', small(1), 0)).toBeNull();
+    receiver.delivered('v1');
+    expect(received(receiver, 'v2', small(1), 0)).toBe(1);
+    expect(received(receiver, 'v1', small(2), 0)).toBeNull();
+    receiver.delivered('v2');
+    expect(receiver.removeAbandoned(snapshotAbandonedMs)).toBe(false);
+  });
+
+  it('reserves a slot only on the first chunk and never evicts a complete snapshot', () => {
+    const receiver = new SnapshotReceiver(1, voters);
+    expect(received(receiver, 'v1', chunk(snapshotChunkBytes))).toBe(0);
+    expect(received(receiver, 'v2', small(1))).toBe(1);
+    receiver.markDisconnected('v2');
+    expect(received(receiver, 'v1', small(1))).toBeNull();
+  });
+
+  it("evicts a disconnected transfer first, then a non-voter's in favour of a voter's", () => {
+    const begun = ['v1', 'x1', 'v2'];
+    const survives = (node: string, newcomer: string, cutOff: readonly string[]): boolean => {
+      const receiver = new SnapshotReceiver(begun.length, voters);
+      for (const each of begun) receiver.handleChunk(each, chunk(0), 0);
+      for (const each of cutOff) receiver.markDisconnected(each);
+      receiver.handleChunk(newcomer, chunk(0), 0);
+      return received(receiver, node, chunk(snapshotChunkBytes)) === 2 * snapshotChunkBytes;
+    };
+    /** Returns which of the three started transfers can continue after another one starts. */
+    const survivors = (newcomer: string, ...cutOff: readonly string[]): string[] =>
+      begun.filter((node) => survives(node, newcomer, cutOff));
+    expect([survivors('v3'), survivors('v3', 'v2'), survivors('x2'), survivors('x2', 'v1')]).toEqual([
+      ['v1', 'v2'],
+      ['v1', 'x1'],
+      ['v1', 'x1', 'v2'],
+      ['x1', 'v2'],
+    ]);
+  });
+});

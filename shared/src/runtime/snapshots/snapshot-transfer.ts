@@ -1,0 +1,268 @@
+import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
+import type { Frame } from '../../wire/index.js';
+import {
+  maxSnapshotBytes,
+  maxSnapshotRetries,
+  partialSnapshotRetentionMs,
+  snapshotAbandonedMs,
+  snapshotChunkBytes,
+  snapshotRetryMs,
+} from '../limits.js';
+import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+
+type Address = { readonly run: string; readonly to: string };
+type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
+type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
+
+/** The progress of a `SnapshotSender`. `repeats` is the queue position of its retry timer. */
+export type SenderCheckpoint = {
+  readonly offset: number;
+  readonly retries: number;
+  readonly restarts: number;
+  readonly repeats: TimerPosition;
+};
+
+export type SnapshotSenderOptions = {
+  readonly clock: ClusterClock;
+  readonly address: Address;
+  readonly transfer: number;
+  readonly data: Uint8Array;
+  /** The protocol's message. It is sent with the first chunk and delivered when the snapshot is complete. */
+  readonly announcement: unknown;
+  readonly send: (frame: ChunkFrame) => void;
+  readonly done: (ok: boolean) => void;
+};
+
+/**
+ * Sends one snapshot chunk by chunk. Retransmits each chunk until it is acknowledged, and continues from the
+ * offset that the receiver reports.
+ */
+export class SnapshotSender {
+  readonly #options: SnapshotSenderOptions;
+  #offset = 0;
+  #retries = 0;
+  #restarts = 0;
+  #cancel: Cancel | null = null;
+
+  /** Starts the transfer, or resumes it from a checkpoint. */
+  constructor(options: SnapshotSenderOptions, checkpoint: SenderCheckpoint | null = null) {
+    this.#options = options;
+    if (checkpoint === null) this.#sendChunk();
+    else {
+      this.#offset = checkpoint.offset;
+      this.#retries = checkpoint.retries;
+      this.#restarts = checkpoint.restarts;
+      this.#cancel = options.clock.scheduleAt(checkpoint.repeats, () => this.#retry());
+    }
+  }
+
+  checkpoint(): SenderCheckpoint {
+    const repeats = this.#options.clock.positionOf(this.#cancel);
+    assert(repeats !== null, 'an active transfer has a retry timer');
+    return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, repeats };
+  }
+
+  handleAck({ ok, received }: AckFrame): void {
+    if (!ok) return this.#finish(false);
+    // The receiver has nothing: it restarted, or discarded the transfer while the link was down. Start again.
+    if (received === 0 && this.#offset > 0) {
+      this.#offset = 0;
+      this.#restarts += 1;
+      if (this.#restarts > maxSnapshotRetries) this.#finish(false);
+      else this.#sendChunk();
+      return;
+    }
+    // Ignore an acknowledgement without progress. Answering each duplicate with a chunk would multiply the
+    // traffic.
+    if (received <= this.#offset || received > this.#options.data.length) return;
+    this.#retries = 0;
+    this.#offset = received;
+    if (received === this.#options.data.length) this.#finish(true);
+    else this.#sendChunk();
+  }
+
+  close(): void {
+    this.#cancel?.();
+    this.#cancel = null;
+  }
+
+  #finish(ok: boolean): void {
+    this.close();
+    this.#options.done(ok);
+  }
+
+  #sendChunk(): void {
+    this.close();
+    const { address, transfer, data, announcement, clock, send } = this.#options;
+    const chunk = data.subarray(this.#offset, this.#offset + snapshotChunkBytes);
+    send({
+      kind: 'snapshotChunk',
+      ...address,
+      transfer,
+      offset: this.#offset,
+      total: data.length,
+      data: chunk,
+      announcement: this.#offset === 0 ? announcement : null,
+    });
+    this.#cancel = clock.schedule(snapshotRetryMs, () => this.#retry());
+  }
+
+  #retry(): void {
+    this.#retries += 1;
+    if (this.#retries > maxSnapshotRetries) this.#finish(false);
+    else this.#sendChunk();
+  }
+}
+
+export type ReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTransfer])[];
+
+type IncomingTransfer = {
+  readonly transfer: number;
+  /** The latest announcement. A resumed transfer may be announced in another epoch. */
+  announcement: unknown;
+  readonly total: number;
+  /**
+   * Emptied once the snapshot is complete. The remaining fields serve only to acknowledge retransmitted
+   * chunks.
+   */
+  chunks: Uint8Array[];
+  received: number;
+  /** Whether the snapshot is complete and waiting in the message inbox. */
+  isWaiting: boolean;
+  /** When the last new chunk arrived, in cluster ms. */
+  lastChunkAtMs: number;
+  /** Whether the link to the sender has gone down since the last chunk. */
+  isCutOff: boolean;
+};
+
+export type CompleteSnapshot = { readonly announcement: unknown; readonly data: Uint8Array };
+export type ChunkResult = { readonly ack: AckFrame; readonly whole: CompleteSnapshot | null };
+
+/**
+ * Reassembles incoming snapshots, at most one per sender. A newer transfer replaces the sender's older one. A
+ * transfer whose link went down is kept for a while, so that the sender can resume it under the same number.
+ */
+export class SnapshotReceiver {
+  readonly #from = new Map<NodeId, IncomingTransfer>();
+  readonly #slots: number;
+  readonly #isVoter: (node: NodeId) => boolean;
+
+  /**
+   * `slots` is the number of snapshots held at once, including those awaiting delivery. Transfers from voters
+   * take priority over others.
+   */
+  constructor(slots: number, isVoter: (node: NodeId) => boolean) {
+    this.#slots = slots;
+    this.#isVoter = isVoter;
+  }
+
+  checkpoint(): ReceiverCheckpoint {
+    return [...this.#from];
+  }
+
+  restore(checkpoint: ReceiverCheckpoint): void {
+    for (const [from, receiving] of checkpoint) this.#from.set(from, receiving);
+  }
+
+  /**
+   * Handles a chunk. Returns the acknowledgement to send and, if the chunk completed it, the snapshot. Call
+   * `delivered` once that snapshot has left the inbox. An out-of-order chunk is acknowledged with the offset
+   * to continue from.
+   */
+  handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ChunkResult {
+    this.removeAbandoned(nowMs);
+    let receiving = this.#from.get(from);
+    if (receiving?.transfer !== frame.transfer) {
+      // The previous snapshot is still waiting. The sender retransmits until it has been delivered.
+      if (receiving?.isWaiting) return { ack: this.refuse(frame, true), whole: null };
+      const { transfer, announcement, total, offset } = frame;
+      const isAccepted = total > 0 && total <= maxSnapshotBytes && this.#reserveSlot(from);
+      if (offset !== 0 || !isAccepted) return { ack: this.refuse(frame, isAccepted), whole: null };
+      const begun = { chunks: [], received: 0, isWaiting: false, isCutOff: false };
+      receiving = { transfer, announcement, total, lastChunkAtMs: nowMs, ...begun };
+      this.#from.set(from, receiving);
+    }
+    const { total, received } = receiving;
+    receiving.isCutOff = false;
+    if (frame.offset === 0) receiving.announcement = frame.announcement;
+    // Require full chunks, because one-byte chunks would take a hundred times their size in memory.
+    const size = Math.min(snapshotChunkBytes, total - frame.offset);
+    const fits = frame.total === total && size > 0 && frame.data.length === size;
+    if (!fits || frame.offset !== received) return { ack: this.#ack(frame, received, fits), whole: null };
+    receiving.lastChunkAtMs = nowMs;
+    // Copy the data, which is a view into a larger buffer.
+    receiving.chunks.push(frame.data.slice());
+    receiving.received += frame.data.length;
+    const ack = this.#ack(frame, receiving.received, true);
+    if (receiving.received < total) return { ack, whole: null };
+    const data = concat(receiving.chunks, total);
+    receiving.chunks = [];
+    receiving.isWaiting = true;
+    return { ack, whole: { announcement: receiving.announcement, data } };
+  }
+
+  /** Marks the sender's complete snapshot as delivered or dropped. */
+  delivered(from: NodeId): void {
+    const receiving = this.#from.get(from);
+    if (receiving !== undefined) receiving.isWaiting = false;
+  }
+
+  /** Marks the link to `from` as down, so that its partial snapshot is evicted first. */
+  markDisconnected(from: NodeId): void {
+    const receiving = this.#from.get(from);
+    if (receiving !== undefined) receiving.isCutOff = true;
+  }
+
+  /**
+   * Removes transfers that have timed out, whether abandoned or finished. Returns whether any remain, in
+   * which case it must be called again.
+   */
+  removeAbandoned(nowMs: number): boolean {
+    for (const [from, { isCutOff, isWaiting, lastChunkAtMs }] of this.#from) {
+      const timeoutMs = isCutOff ? partialSnapshotRetentionMs : snapshotAbandonedMs;
+      if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.#from.delete(from);
+    }
+    return this.#from.size > 0;
+  }
+
+  /** Returns an acknowledgement of zero bytes. With `ok` false it also rejects the transfer. */
+  refuse(frame: ChunkFrame, ok = false): AckFrame {
+    return this.#ack(frame, 0, ok);
+  }
+
+  /**
+   * Returns whether `from` may start a transfer, evicting another if all slots are taken: first one whose
+   * link is down, then, if `from` is a voter, one from a non-voter. Otherwise former voters could block the
+   * leader's snapshot.
+   */
+  #reserveSlot(from: NodeId): boolean {
+    const others = [...this.#from].filter(
+      ([other, receiving]) => other !== from && (receiving.isWaiting || isIncomplete(receiving)),
+    );
+    if (others.length < this.#slots) return true;
+    const begun = others.filter(([, receiving]) => isIncomplete(receiving));
+    const [evicted] =
+      begun.find(([, { isCutOff }]) => isCutOff) ??
+      (this.#isVoter(from) ? begun.find(([other]) => !this.#isVoter(other)) : undefined) ??
+      [];
+    return evicted !== undefined && this.#from.delete(evicted);
+  }
+
+  #ack(frame: ChunkFrame, received: number, ok: boolean): AckFrame {
+    return { kind: 'snapshotAck', run: frame.run, to: frame.to, transfer: frame.transfer, received, ok };
+  }
+}
+
+function isIncomplete({ received, total }: IncomingTransfer): boolean {
+  return received < total;
+}
+
+function concat(chunks: readonly Uint8Array[], total: number): Uint8Array {
+  const data = new Uint8Array(total);
+  let offset = 0;
+  for (const chunk of chunks) {
+    data.set(chunk, offset);
+    offset += chunk.length;
+  }
+  return data;
+}

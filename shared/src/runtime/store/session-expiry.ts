@@ -1,0 +1,139 @@
+import type { LeadershipStatus, NodeId, RequestId, TimerPosition } from '../../core/index.js';
+import { encodeExpiryClaim, type Store, storeLimits } from '../../store/index.js';
+import type { Cancel, ClusterClock } from '../time/cluster-clock.js';
+
+/** Number of checks for idle sessions within the shortest session timeout. */
+const checksPerTimeout = 10;
+
+type IdleSession = {
+  readonly lastUse: number;
+  readonly sinceMs: number;
+  isClaimed: boolean;
+  /**
+   * The request that submitted the expiry claim. Null before the claim, or if it was rejected immediately.
+   */
+  request: RequestId | null;
+};
+
+/**
+ * The checkpoint of `SessionExpiry`: each session's idle state, and the position of the next check in the
+ * timer queue.
+ */
+export type SessionExpiryCheckpoint = {
+  readonly epoch: number;
+  readonly silent: readonly (readonly [session: number, IdleSession])[];
+  readonly looks: TimerPosition | null;
+};
+
+export type SessionExpiryContext = {
+  readonly self: NodeId;
+  readonly clock: ClusterClock;
+  readonly expiring: Store['expirableSessions'];
+  readonly isRemoved: (client: NodeId) => boolean;
+  readonly standing: () => LeadershipStatus;
+  /**
+   * False under Byzantine fault tolerance, where every server measures idle time and several must make the
+   * same claim.
+   */
+  readonly trustsLeader: boolean;
+  /** Submits an expiry claim to the cluster. `done` receives whether it was committed. */
+  readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
+  /** Attaches `done` to a claim that was pending in a restored checkpoint. */
+  readonly reattachClaim: (request: RequestId, done: (ok: boolean) => void) => void;
+};
+
+/**
+ * Measures on this node's clock how long sessions with ephemeral entries or watches have been idle, and
+ * submits a claim when one times out. The store expires the session on applying that claim, unless the
+ * session was used in between, so the store never depends on a clock. A new leader gives every session its
+ * full timeout again, because clients may have been unable to reach a leader.
+ */
+export class SessionExpiry {
+  readonly #context: SessionExpiryContext;
+  #epoch = -1;
+  #idleSessions = new Map<number, IdleSession>();
+  #cancel: Cancel | null = null;
+  /** When the next check is due; infinite if none is scheduled. */
+  #dueMs = Number.POSITIVE_INFINITY;
+
+  constructor(context: SessionExpiryContext) {
+    this.#context = context;
+  }
+
+  /** Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever the store changes. */
+  scheduleCheck(): void {
+    const { clock } = this.#context;
+    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
+    const dueMs = clock.nowMs() + afterMs;
+    if (dueMs >= this.#dueMs) return;
+    this.#cancel?.();
+    this.#dueMs = dueMs;
+    this.#cancel = clock.schedule(afterMs, () => this.#onCheckTimer());
+  }
+
+  checkpoint(): SessionExpiryCheckpoint {
+    const looks = this.#context.clock.positionOf(this.#cancel);
+    return { epoch: this.#epoch, silent: [...this.#idleSessions], looks };
+  }
+
+  restore({ epoch, silent, looks }: SessionExpiryCheckpoint): void {
+    const { clock, reattachClaim } = this.#context;
+    this.#epoch = epoch;
+    this.#idleSessions = new Map(silent);
+    for (const one of this.#idleSessions.values())
+      if (one.request !== null) reattachClaim(one.request, (ok) => this.#onClaimResult(one, ok));
+    this.#cancel = looks && clock.scheduleAt(looks, () => this.#onCheckTimer());
+    this.#dueMs = looks?.[0] ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
+  reset(): void {
+    this.#idleSessions.clear();
+  }
+
+  close(): void {
+    this.#cancel?.();
+  }
+
+  /** Returns the sessions that can expire. Those of a removed tab get the shortest timeout, whichever one it asked for. */
+  #sessions(): ReturnType<Store['expirableSessions']> {
+    const { expiring, isRemoved } = this.#context;
+    const sessionMs = storeLimits.sessionMs.min;
+    return expiring().map((session) => (isRemoved(session.client) ? { ...session, sessionMs } : session));
+  }
+
+  #onCheckTimer(): void {
+    this.#cancel = null;
+    this.#dueMs = Number.POSITIVE_INFINITY;
+    this.#check();
+    this.scheduleCheck();
+  }
+
+  #check(): void {
+    const { self, clock, standing, trustsLeader } = this.#context;
+    const { epoch, leader } = standing();
+    if (epoch !== this.#epoch || (trustsLeader && leader !== self)) this.reset();
+    this.#epoch = epoch;
+    if (trustsLeader && leader !== self) return;
+    const now = clock.nowMs();
+    const before = this.#idleSessions;
+    this.#idleSessions = new Map();
+    for (const { session, lastUse, sessionMs } of this.#sessions()) {
+      const known = before.get(session);
+      const silent =
+        known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
+      this.#idleSessions.set(session, silent);
+      if (!silent.isClaimed && now - silent.sinceMs >= sessionMs) this.#claim(session, silent);
+    }
+  }
+
+  #claim(session: number, silent: IdleSession): void {
+    silent.isClaimed = true;
+    const claim = encodeExpiryClaim({ session, lastUse: silent.lastUse });
+    silent.request = this.#context.claim(claim, (ok) => this.#onClaimResult(silent, ok));
+  }
+
+  #onClaimResult(silent: IdleSession, ok: boolean): void {
+    silent.isClaimed = ok;
+  }
+}

@@ -1,0 +1,90 @@
+import { type ApplyResult, assert, type Index } from '../../core/index.js';
+import { createStore, type Store } from '../../store/index.js';
+
+/** A log entry as it appears in a `commit` effect. */
+export type StoreEntry = { readonly index: Index; readonly command: Uint8Array | null };
+
+/** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
+export type StoresCheckpoint = {
+  readonly committed: Uint8Array | null;
+  readonly tentative: Uint8Array | null;
+};
+
+/**
+ * An instance's committed store, and a second store that also includes tentatively executed entries. The
+ * second is created on first use and then kept up to date. A rollback discards it.
+ */
+export class TentativeStores {
+  /** Creates an empty store configured for this run. */
+  readonly create: () => Store;
+  #committed: Store;
+  #tentative: Store | null = null;
+
+  constructor(claimsToExpire = 1) {
+    this.create = () => createStore(claimsToExpire);
+    this.#committed = this.create();
+  }
+
+  get committed(): Store {
+    return this.#committed;
+  }
+
+  checkpoint(): StoresCheckpoint {
+    const snapshotOf = (store: Store | null): Uint8Array | null =>
+      store === null || store.appliedIndex === 0 ? null : store.snapshot();
+    return { committed: snapshotOf(this.#committed), tentative: snapshotOf(this.#tentative) };
+  }
+
+  restore({ committed, tentative }: StoresCheckpoint): void {
+    if (committed !== null) this.#committed.restore(committed);
+    if (tentative === null) return;
+    this.#tentative = this.create();
+    this.#tentative.restore(tentative);
+  }
+
+  /** Applies committed entries. They must match any tentatively executed entries at the same indices. */
+  commit(entries: readonly StoreEntry[]): ApplyResult[] {
+    const outcomes = applyAll(this.#committed, entries);
+    const tentative = this.#tentative;
+    if (tentative === null) return outcomes;
+    applyAll(
+      tentative,
+      entries.filter(({ index }) => index > tentative.appliedIndex),
+    );
+    const isCaughtUp = tentative.appliedIndex === this.#committed.appliedIndex;
+    assert(
+      !isCaughtUp || tentative.digest() === this.#committed.digest(),
+      'committed entries match the tentative ones unless those were rolled back',
+    );
+    return outcomes;
+  }
+
+  /** Executes entries tentatively. */
+  execute(entries: readonly StoreEntry[]): { readonly outcomes: ApplyResult[]; readonly digest: string } {
+    if (this.#tentative === null) {
+      this.#tentative = this.create();
+      if (this.#committed.appliedIndex > 0) this.#tentative.restore(this.#committed.snapshot());
+    }
+    const outcomes = applyAll(this.#tentative, entries);
+    return { outcomes, digest: this.#tentative.digest() };
+  }
+
+  /** Undoes all tentative execution. */
+  rollback(): void {
+    this.#tentative = null;
+  }
+
+  /** Replaces the committed store and undoes all tentative execution. */
+  replace(store: Store): void {
+    this.#committed = store;
+    this.#tentative = null;
+  }
+}
+
+function applyAll(store: Store, entries: readonly StoreEntry[]): ApplyResult[] {
+  return entries.map(({ index, command }) => {
+    const result = store.apply(index, command);
+    const clientsToNotify = store.takeClientsToNotify();
+    return clientsToNotify.length === 0 ? { index, result } : { index, result, clientsToNotify };
+  });
+}

@@ -1,0 +1,55 @@
+import type { ClockAssumptions, NodeId } from '../../core/index.js';
+import { anyNode, clockRateRange, type FaultEntry } from '../../faults/index.js';
+import type { ClusterClock } from './cluster-clock.js';
+
+/** The ids of the clock faults already applied, and the resulting clock rate. */
+export type ClockFaultsCheckpoint = { readonly done: readonly string[] | null; readonly rate: number };
+
+/** Applies injected clock faults to one node's local clock. Its processes are not notified. */
+export class ClockFaults {
+  readonly #self: NodeId;
+  readonly #clock: ClusterClock;
+  /**
+   * Ids of the faults already applied. Each moves the clock once per incarnation, and removing it does not
+   * move the clock back. Null until this incarnation receives its first fault list.
+   */
+  #applied: ReadonlySet<string> | null = null;
+  #rate = 1;
+
+  constructor(self: NodeId, clock: ClusterClock) {
+    this.#self = self;
+    this.#clock = clock;
+  }
+
+  /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
+  isSlowerThan(bound: ClockAssumptions | null): boolean {
+    return bound !== null && this.#rate < 1 / (1 + bound.driftPercent / 100);
+  }
+
+  checkpoint(): ClockFaultsCheckpoint {
+    return { done: this.#applied && [...this.#applied], rate: this.#rate };
+  }
+
+  /** Does not change the clock, whose own checkpoint already includes the rate. */
+  restore({ done, rate }: ClockFaultsCheckpoint): void {
+    this.#applied = done && new Set(done);
+    this.#rate = rate;
+  }
+
+  replace(entries: readonly FaultEntry[]): void {
+    let rate = 1;
+    const done = new Set<string>();
+    for (const { id, fault } of entries) {
+      if (fault.kind !== 'clock' || (fault.node !== this.#self && fault.node !== anyNode)) continue;
+      rate *= fault.rate;
+      if (fault.clockOffsetMs !== 0 && this.#applied?.has(id) === false)
+        this.#clock.move(fault.clockOffsetMs);
+      done.add(id);
+    }
+    this.#applied = done;
+    // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
+    rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
+    if (rate !== this.#rate) this.#clock.setTimeScale(rate);
+    this.#rate = rate;
+  }
+}

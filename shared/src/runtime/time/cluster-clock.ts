@@ -1,0 +1,206 @@
+import { type TimerPosition, TimerQueue } from '../../core/index.js';
+import type { Clock } from '../ports.js';
+
+/** Cancels a scheduled callback. Does nothing if it has already run. */
+export type Cancel = () => void;
+
+/**
+ * The checkpoint of a `ClusterClock`. `realMs` refers to the parent clock, and is 0 if the parent is the
+ * machine's clock, which differs between machines. `wakes` is the clock's position in its parent's timer
+ * queue and the local time at which it is due.
+ */
+export type ClockCheckpoint = {
+  readonly clusterMs: number;
+  readonly realMs: number;
+  readonly shownMs: number;
+  readonly timeScale: number;
+  readonly paused: boolean;
+  readonly wakes: { readonly forMs: number; readonly at: TimerPosition } | null;
+};
+
+/** Tolerance for floating-point error in times: far above the rounding error and far too small to notice. */
+const roundingMs = 1e-6;
+
+/**
+ * A clock that follows a parent clock at an adjustable speed and can be paused or moved. Each runtime has one
+ * for cluster time, which follows the machine's clock and schedules messages. Each run has another on top of
+ * it for its processes and timers, to which clock faults apply.
+ */
+export class ClusterClock {
+  readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;
+  readonly #timers = new TimerQueue();
+  #anchorClusterMs: number;
+  #anchorRealMs: number;
+  /**
+   * The lowest time that the clock may return. After being set back, the clock stops until it has caught up.
+   */
+  #floorMs: number;
+  #timeScale = 1;
+  #paused = false;
+  #armed: { readonly dueMs: number; readonly cancel: Cancel } | null = null;
+  #running = false;
+  #closed = false;
+
+  constructor(clock: Pick<Clock, 'nowMs' | 'schedule'>, startMs = 0) {
+    this.#clock = clock;
+    this.#anchorClusterMs = startMs;
+    this.#floorMs = startMs;
+    this.#anchorRealMs = clock.nowMs();
+  }
+
+  get timeScale(): number {
+    return this.#timeScale;
+  }
+
+  get paused(): boolean {
+    return this.#paused;
+  }
+
+  nowMs(): number {
+    return Math.max(this.#floorMs, this.#computedMs());
+  }
+
+  /** Converts a time on this clock to the parent clock's time, at the current speed. */
+  toParentMs(ms: number): number {
+    return this.#anchorRealMs + (ms - this.#anchorClusterMs) / this.#timeScale;
+  }
+
+  /**
+   * Sets the speed: 1 is real time and 1/40 is forty times slower. Throws a `RangeError` unless it is above
+   * 0. Use `setPaused` to stop the clock.
+   */
+  setTimeScale(timeScale: number): void {
+    if (!(timeScale > 0 && Number.isFinite(timeScale)))
+      throw new RangeError(`invalid speed ${timeScale}: use a number above 0, or pause`);
+    this.#change(() => {
+      this.#timeScale = timeScale;
+    });
+  }
+
+  setPaused(paused: boolean): void {
+    this.#change(() => {
+      this.#paused = paused;
+    });
+  }
+
+  /** Moves the clock forwards or backwards, like a step adjustment of a system clock. */
+  move(byMs: number): void {
+    this.#change(() => {
+      this.#anchorClusterMs += byMs;
+    });
+  }
+
+  /**
+   * Schedules a callback after `afterMs` on this clock. Callbacks run in order of due time, and ties in
+   * scheduling order.
+   */
+  schedule(afterMs: number, callback: () => void): Cancel {
+    if (this.#closed) return () => undefined;
+    const cancel = this.#timers.add(this.nowMs() + Math.max(0, afterMs), callback);
+    if (!this.#running) this.#arm();
+    return cancel;
+  }
+
+  /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
+  positionOf(cancel: Cancel | null): TimerPosition | null {
+    return this.#timers.positionOf(cancel);
+  }
+
+  /** Schedules a callback at a queue position that was saved in a checkpoint. */
+  scheduleAt(position: TimerPosition, callback: () => void): Cancel {
+    const cancel = this.#timers.addAt(position, callback);
+    this.#arm();
+    return cancel;
+  }
+
+  /**
+   * Returns the clock's state without its callbacks, which their owners save. Pass `parent` if the parent is
+   * also a `ClusterClock`.
+   */
+  checkpoint(parent: ClusterClock | null = null): ClockCheckpoint {
+    const wakesAt = parent?.positionOf(this.#armed?.cancel ?? null) ?? null;
+    return {
+      clusterMs: this.#anchorClusterMs,
+      realMs: parent === null ? 0 : this.#anchorRealMs,
+      shownMs: this.#floorMs,
+      timeScale: this.#timeScale,
+      paused: this.#paused,
+      wakes: wakesAt && { forMs: this.#armed?.dueMs ?? 0, at: wakesAt },
+    };
+  }
+
+  /** Restores the clock's state. Must be called before anything is scheduled. */
+  restore(
+    { clusterMs, realMs, shownMs, timeScale, paused, wakes }: ClockCheckpoint,
+    parent: ClusterClock | null = null,
+  ): void {
+    this.#anchorClusterMs = clusterMs;
+    this.#floorMs = shownMs;
+    this.#timeScale = timeScale;
+    this.#paused = paused;
+    this.#anchorRealMs = parent === null ? this.#clock.nowMs() : realMs;
+    if (parent !== null && wakes !== null)
+      this.#armed = { dueMs: wakes.forMs, cancel: parent.scheduleAt(wakes.at, () => this.#fire()) };
+  }
+
+  /** Cancels all timers and ignores any scheduled later. */
+  close(): void {
+    this.#closed = true;
+    this.#timers.clear();
+    this.#disarm();
+  }
+
+  #computedMs(): number {
+    if (this.#paused) return this.#anchorClusterMs;
+    return this.#anchorClusterMs + (this.#clock.nowMs() - this.#anchorRealMs) * this.#timeScale;
+  }
+
+  #change(apply: () => void): void {
+    this.#floorMs = this.nowMs();
+    this.#anchorClusterMs = this.#computedMs();
+    this.#anchorRealMs = this.#clock.nowMs();
+    apply();
+    this.#disarm();
+    if (!this.#running) this.#arm();
+  }
+
+  #disarm(): void {
+    this.#armed?.cancel();
+    this.#armed = null;
+  }
+
+  #arm(): void {
+    const dueMs = this.#timers.firstDueMs;
+    if (dueMs === undefined || this.#paused) return this.#disarm();
+    // Keep an earlier parent timer, so that a timer that is reset constantly, like an election timeout, does
+    // not create one each time.
+    if (this.#armed !== null && this.#armed.dueMs <= dueMs) return;
+    this.#disarm();
+    const afterMs = dueMs <= this.#floorMs ? 0 : Math.max(0, dueMs - this.#computedMs()) / this.#timeScale;
+    this.#armed = { dueMs, cancel: this.#clock.schedule(afterMs, () => this.#fire()) };
+  }
+
+  #fire(): void {
+    this.#armed = null;
+    this.#running = true;
+    try {
+      // Rounding may leave the clock just before a due time, so allow a small tolerance.
+      const untilMs = this.nowMs() + roundingMs;
+      while (!this.#paused) {
+        const dueMs = this.#timers.firstDueMs;
+        const callback = this.#timers.takeDue(untilMs);
+        if (dueMs === undefined || callback === undefined) break;
+        // Advance the clock to the due time. Otherwise a callback that checks the time would reschedule
+        // itself endlessly.
+        if (dueMs > this.nowMs()) {
+          this.#anchorClusterMs = dueMs;
+          this.#anchorRealMs = this.#clock.nowMs();
+        }
+        callback();
+      }
+    } finally {
+      this.#running = false;
+      this.#arm();
+    }
+  }
+}

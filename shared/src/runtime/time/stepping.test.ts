@@ -1,0 +1,213 @@
+import { describe, expect, it } from 'vitest';
+import type { Observation, ProtocolKind } from '../../core/index.js';
+import { harnessRun, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import { encodeOperation } from '../../store/index.js';
+import { type Milestone, MilestoneDetector } from './stepping.js';
+
+const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
+
+function paused(): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 }).start();
+  for (const node of harness.nodes) node.runtime.setTimeScale(1, true);
+  return harness;
+}
+
+/** Returns the ids of the messages waiting at the second node, in arrival order. */
+function waiting(harness: RuntimeHarness): string[] {
+  harness.run(20);
+  return harness
+    .node(2)
+    .traced('arrived')
+    .map(({ message }) => message);
+}
+
+describe('stepping a paused cluster', () => {
+  it('delivers only the chosen message', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    const [, second] = waiting(harness);
+    expect(harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message: second ?? '' })).toBeNull();
+    harness.run(1_000);
+    expect(harness.node(2).texts()).toEqual(['b']);
+  });
+
+  it('drops only the chosen message and traces the loss', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    const [message = ''] = waiting(harness);
+    expect(harness.node(2).runtime.step(harnessRun, { kind: 'lose', message })).toBeNull();
+    harness.node(2).runtime.setTimeScale(1, false);
+    harness.run(1_000);
+    expect(harness.node(2).texts()).toEqual(['b']);
+    expect(harness.node(2).traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
+  });
+
+  it('never lets a message overtake an earlier one from the same sender', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'b' });
+    const [first, second] = waiting(harness);
+    const deliver = (message = '') => harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message });
+    expect(deliver(second)).toBe('not-first');
+    expect(deliver(first)).toBeNull();
+    expect(deliver(second)).toBeNull();
+    expect(deliver(second)).toBe('nothing-waits');
+    expect(harness.node(2).texts()).toEqual(['a', 'b']);
+  });
+
+  it('fires the chosen timer exactly once', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([
+      { type: 'setTimer', timer: 's', afterMs: 10 },
+      { type: 'setTimer', timer: 't', afterMs: 5_000 },
+    ]);
+    harness.node(1).runtime.setTimeScale(1, true);
+    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBeNull();
+    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('nothing-waits');
+    harness.run(9_000);
+    expect(harness.node(1).eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
+  });
+
+  it('rejects a step while running or for an unknown run', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
+    expect(harness.node(1).runtime.step(harnessRun, fire('t'))).toBe('not-paused');
+    harness.node(1).runtime.setTimeScale(1, true);
+    expect(harness.node(1).runtime.step('another', fire('t'))).toBe('nothing-waits');
+    expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
+  });
+
+  it('delivers the remaining messages in order on resume', () => {
+    const harness = paused();
+    for (const text of ['a', 'b', 'c']) harness.node(2).injectMessage('n1', { type: 'say', text });
+    const [first] = waiting(harness);
+    harness.node(2).runtime.step(harnessRun, { kind: 'deliver', message: first ?? '' });
+    for (const node of harness.nodes) node.runtime.setTimeScale(1, false);
+    harness.run(100);
+    expect(harness.node(2).texts()).toEqual(['a', 'b', 'c']);
+  });
+});
+
+describe('pausing at a milestone', () => {
+  const observation = (change: Partial<Observation>): Observation => ({
+    role: 'toy',
+    leader: null,
+    firstIndex: 1,
+    lastIndex: 9,
+    appliedIndex: 3,
+    logEpochs: [],
+    detail: {},
+    epoch: 1,
+    commitIndex: 3,
+    ...change,
+  });
+
+  const detectorFor = (milestone: Milestone, now: Observation, kind: ProtocolKind = 'log') =>
+    new MilestoneDetector({ milestone, committed: 0 }, 'a', now, { kind });
+
+  it('reaches commit when a node newly learns the chosen value', () => {
+    const watch = detectorFor('commit', observation({}), 'decision');
+    expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(false);
+    expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
+  });
+
+  it('reaches vote on each new vote, granted or refused', () => {
+    const now = observation({ votes: { a: 'yes' } });
+    const watch = detectorFor('vote', now);
+    expect(watch.isReached(now)).toBe(false);
+    expect(watch.isReached(observation({ commitIndex: 9, leader: 'b' }))).toBe(false);
+    expect(watch.isReached(observation({ votes: { a: 'yes', b: 'no' } }))).toBe(true);
+    expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(true);
+  });
+
+  it('reaches vote on the deciding vote, when the node leads or its proposal is chosen', () => {
+    const candidate = observation({ votes: { a: 'yes' } });
+    for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
+      const watch = detectorFor('vote', candidate);
+      expect(watch.isReached(after)).toBe(true);
+      expect(watch.isReached(after)).toBe(false);
+    }
+  });
+
+  it('detects a new candidacy but not a pre-vote', () => {
+    const watch = detectorFor('stand', observation({ votes: { b: 'yes' } }));
+    expect(watch.isReached(observation({ epoch: 2, role: 'pre-candidate', votes: {} }))).toBe(false);
+    expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: {} }))).toBe(true);
+    expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: { b: 'yes' } }))).toBe(false);
+    expect(watch.isReached(observation({ epoch: 3, role: 'candidate', votes: {} }))).toBe(true);
+  });
+
+  it('reaches lead once this node has established a new epoch', () => {
+    const watch = detectorFor('lead', observation({ leader: 'b' }));
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2, votesNeeded: 3 }))).toBe(false);
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2 }))).toBe(true);
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2, commitIndex: 9 }))).toBe(false);
+  });
+
+  it('does not reach vote when votes are reordered or a round ends undecided', () => {
+    const candidate = observation({ votes: { a: 'yes', b: 'no' } });
+    const watch = detectorFor('vote', candidate);
+    expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
+    expect(watch.isReached(observation({ votes: {} }))).toBe(false);
+    expect(detectorFor('vote', candidate).isReached(observation({ votes: { a: 'yes', b: 'yes' } }))).toBe(
+      true,
+    );
+  });
+
+  // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
+  const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
+
+  it('pauses the node in the step that reaches the milestone', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
+    const { runtime } = harness.node(1);
+    runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
+    harness.node(1).performEffects([{ type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] }]);
+    expect(runtime.paused).toBe(true);
+  });
+
+  it('pauses only the node that reached the milestone, and only once', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start(choosing);
+    const [one, other] = harness.nodes.map(({ runtime }) => runtime);
+    let reached = 0;
+    for (const runtime of [one, other]) {
+      runtime?.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => {
+        reached += 1;
+      });
+    }
+    harness.run(100);
+    expect(one?.paused).toBe(false);
+    one?.request(
+      harnessRun,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 1 }),
+      () => undefined,
+    );
+    expect(one?.paused).toBe(true);
+    expect(other?.paused).toBe(false);
+    one?.setTimeScale(1, false);
+    one?.request(
+      harnessRun,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 2 }),
+      () => undefined,
+    );
+    expect(one?.paused).toBe(false);
+    expect(reached).toBe(1);
+  });
+
+  it('can be cancelled', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
+    const { runtime } = harness.node(1);
+    runtime.pauseAt(harnessRun, { milestone: 'commit', committed: 0 }, () => undefined);
+    runtime.pauseAt(harnessRun, null, () => undefined);
+    runtime.request(
+      harnessRun,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 1 }),
+      () => undefined,
+    );
+    expect(runtime.paused).toBe(false);
+  });
+});

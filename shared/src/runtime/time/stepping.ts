@@ -1,0 +1,121 @@
+import type {
+  Effect,
+  Epoch,
+  Index,
+  InstanceName,
+  NodeId,
+  Observation,
+  ProtocolKind,
+} from '../../core/index.js';
+import { describeEntry } from '../../store/index.js';
+import type { MessageId } from '../../trace/index.js';
+
+/** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
+export type ManualStep =
+  | { readonly kind: 'deliver' | 'lose'; readonly message: MessageId }
+  | { readonly kind: 'fire'; readonly instance: InstanceName; readonly timer: string };
+
+/**
+ * The reason why a step failed: the cluster is not paused, no such message or timer is waiting, or an earlier
+ * message from the same sender must be handled first.
+ */
+export type StepError = 'not-paused' | 'nothing-waits' | 'not-first';
+
+export const milestones = ['stand', 'vote', 'lead', 'commit'] as const;
+/**
+ * An event at which a running cluster can pause: the next candidacy (`stand`), vote, new leader or committed
+ * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
+ * pre-votes do not count.
+ */
+export type Milestone = (typeof milestones)[number];
+
+/**
+ * The milestone at which to pause. `committed` is the highest index already committed on any node, so that
+ * committing it again, as a new leader does, is ignored.
+ */
+export type PauseCondition = { readonly milestone: Milestone; readonly committed: Index };
+
+/** Detects from a server's observations when it reaches a milestone. */
+export class MilestoneDetector {
+  readonly #milestone: Milestone;
+  readonly #self: NodeId;
+  readonly #kind: ProtocolKind;
+  readonly #committed: Index;
+  #commitIndex: number;
+  #votes: string;
+  #candidateEpoch: Epoch | null;
+  #leaderEpoch: Epoch | null;
+
+  constructor(
+    { milestone, committed }: PauseCondition,
+    self: NodeId,
+    observation: Observation,
+    { kind }: { readonly kind: ProtocolKind },
+  ) {
+    this.#kind = kind;
+    this.#committed = committed;
+    this.#milestone = milestone;
+    this.#self = self;
+    this.#commitIndex = observation.commitIndex;
+    this.#votes = votesText(observation);
+    this.#candidateEpoch = candidateEpochOf(observation);
+    this.#leaderEpoch = this.#leaderEpochOf(observation);
+  }
+
+  /** Called after each step with its effects. Returns true if the step reached the milestone. */
+  isReached(observation: Observation, effects: readonly Effect<unknown>[] = []): boolean {
+    switch (this.#milestone) {
+      case 'commit':
+        if (this.#kind !== 'log') return observation.commitIndex > this.#commitIndex;
+        return effects.some((effect) => commitsUserCommand(effect, this.#committed));
+      case 'stand': {
+        const before = this.#candidateEpoch;
+        this.#candidateEpoch = candidateEpochOf(observation);
+        return this.#candidateEpoch !== null && this.#candidateEpoch !== before;
+      }
+      case 'lead': {
+        const before = this.#leaderEpoch;
+        this.#leaderEpoch = this.#leaderEpochOf(observation);
+        return this.#leaderEpoch !== null && this.#leaderEpoch !== before;
+      }
+      case 'vote':
+        return this.#hasNewVote(observation);
+    }
+  }
+
+  #leaderEpochOf({ leader, epoch, votesNeeded }: Observation): Epoch | null {
+    return leader === this.#self && votesNeeded === undefined ? epoch : null;
+  }
+
+  #hasNewVote(observation: Observation): boolean {
+    const votes = votesText(observation);
+    const isNew = votes !== this.#votes && votes !== '';
+    // The deciding vote is never observed: by then the node leads, or its proposal is chosen.
+    const isDecided = observation.leader === null && observation.commitIndex > this.#commitIndex;
+    const isLast = this.#votes !== '' && votes === '' && (observation.leader === this.#self || isDecided);
+    this.#votes = votes;
+    this.#commitIndex = observation.commitIndex;
+    return isNew || isLast;
+  }
+}
+
+/**
+ * Returns whether the effect commits a user's command. Entries that open an epoch or a session do not count.
+ */
+function commitsUserCommand(effect: Effect<unknown>, after: Index): boolean {
+  if (effect.type !== 'commit' || effect.isTentative === true) return false;
+  return effect.entries.some(
+    ({ index, command }) => index > after && command !== null && describeEntry(command) !== null,
+  );
+}
+
+/** Returns the epoch in which the node is a candidate, or null. A pre-candidate does not count. */
+function candidateEpochOf({ votes, role, epoch }: Observation): Epoch | null {
+  return votes === undefined || role === 'pre-candidate' ? null : epoch;
+}
+
+function votesText({ votes, epoch, role }: Observation): string {
+  if (role === 'pre-candidate') return '';
+  const given = Object.entries(votes ?? {}).map(([node, vote]) => `${node} ${vote}`);
+  return given.length === 0 ? '' : `${epoch} ${given.sort().join()}`;
+}

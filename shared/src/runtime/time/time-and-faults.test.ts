@@ -1,0 +1,496 @@
+import { describe, expect, it } from 'vitest';
+import { type FaultInput, parseFault } from '../../faults/index.js';
+import { findProtocol } from '../../registry.js';
+import { type HarnessNode, harnessRun, messageFrame, RuntimeHarness } from '../../sim/testing/index.js';
+import { parseTraceEvent } from '../../trace/schema.js';
+import { maxInboxBytes, sleepThresholdMs, slowMotionTransitMs } from '../limits.js';
+
+function setFaults(node: HarnessNode, ...faults: FaultInput[]): void {
+  node.runtime.setFaults(
+    harnessRun,
+    faults.map((fault, i) => ({ id: `f${i + 1}`, fault: parseFault(fault) })),
+  );
+}
+
+function setAll(harness: RuntimeHarness, ...faults: FaultInput[]): void {
+  for (const node of harness.nodes) setFaults(node, ...faults);
+}
+
+const counts = (node: HarnessNode): unknown => node.runtime.run(harnessRun)?.faultCounts();
+const setSpeed = (harness: RuntimeHarness, setSpeed: number, paused = false): void => {
+  for (const node of harness.nodes) node.runtime.setTimeScale(setSpeed, paused);
+};
+
+describe('cluster speed', () => {
+  it('adds no transit time at normal speed', () => {
+    const harness = new RuntimeHarness({ nodes: 2, transitMs: 2 }).start();
+    harness.node(1).sendText(harness.node(2), 'a');
+    const sentAtMs = harness.scheduler.nowMs;
+    harness.run(50);
+    expect(harness.node(2).eventsOfType('deliver')[0]?.now).toBe(sentAtMs + 2);
+    expect(harness.node(2).traced('arrived')).toEqual([]);
+    expect(harness.node(2).traced('delivered')).toHaveLength(1);
+  });
+
+  it('delays a message in slow motion and traces both its arrival and its delivery', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setSpeed(harness, 1 / 40);
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.run(970);
+    expect(harness.node(2).texts()).toEqual([]);
+    harness.run(30);
+    expect(harness.node(2).texts()).toEqual(['a']);
+    const [arrived] = harness.node(2).traced('arrived');
+    const [delivered] = harness.node(2).traced('delivered');
+    expect(delivered?.message).toBe(arrived?.message);
+    expect(delivered?.atMs).toBeCloseTo(arrived?.dueAtMs ?? 0, 5);
+    expect((arrived?.dueAtMs ?? 0) - (arrived?.atMs ?? 0)).toBeCloseTo(slowMotionTransitMs * (39 / 40), 5);
+  });
+
+  it('does not subtract transit time from injected delays above normal speed', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setSpeed(harness, 2);
+    setAll(harness, { kind: 'delay', from: 'n1', to: 'n2', ms: 20 });
+    harness.node(1).sendText(harness.node(2), 'a');
+    harness.run(8);
+    expect(harness.node(2).texts()).toEqual([]);
+    harness.run(8);
+    expect(harness.node(2).texts()).toEqual(['a']);
+  });
+
+  it('sends clockJumped to every process when the speed changes', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    for (let i = 0; i < 2; i++) {
+      setSpeed(harness, 1 / 2);
+      expect(harness.node(1).eventsOfType('clockJumped')).toMatchObject([{ byMs: 0 }]);
+    }
+    expect(harness.node(1).eventsOfType('clockJumped', 'client')).toHaveLength(1);
+  });
+});
+
+describe('pausing', () => {
+  it("holds timers and messages, and preserves a timer's remaining time", () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 30 }]);
+    harness.run(20);
+    setSpeed(harness, 1, true);
+    harness.node(1).injectMessage('n2', { type: 'say', text: 'held' });
+    harness.run(5_000);
+    expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
+    expect(harness.node(1).texts()).toEqual([]);
+    setSpeed(harness, 1, false);
+    harness.run(9);
+    expect(harness.node(1).texts()).toEqual(['held']);
+    expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
+    harness.run(1);
+    expect(harness.node(1).eventsOfType('timeout')).toHaveLength(1);
+  });
+
+  it('runs no process steps until resumed, then sends clockJumped', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const steps = harness.node(1).steps.length;
+    setSpeed(harness, 1, true);
+    setSpeed(harness, 1 / 4, true);
+    harness.sleep(5_000);
+    harness.run(5_000);
+    expect(harness.node(1).steps.length).toBe(steps);
+    setSpeed(harness, 1 / 4, false);
+    expect(
+      harness
+        .node(1)
+        .steps.slice(steps)
+        .map(({ event }) => event.type),
+    ).toEqual(['clockJumped', 'clockJumped']);
+  });
+
+  it('delivers held messages in arrival order on resume', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setSpeed(harness, 1, true);
+    for (const text of ['a', 'b', 'c']) harness.node(1).injectMessage('n2', { type: 'say', text });
+    harness.run(100);
+    setSpeed(harness, 1);
+    harness.run(10);
+    expect(harness.node(1).texts()).toEqual(['a', 'b', 'c']);
+  });
+});
+
+describe('the inbox', () => {
+  it('limits one peer to half its capacity and accepts messages again once drained', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    const text = 'x'.repeat(200 * 1024);
+    const half = Math.floor(maxInboxBytes / 2 / messageFrame({ type: 'say', text }).length);
+    const say = (count: number): void => {
+      for (let i = 0; i < count; i++) harness.node(1).injectMessage('n2', { type: 'say', text });
+    };
+    setSpeed(harness, 1, true);
+    say(half + 3);
+    harness.node(1).injectMessage('n2', { type: 'say', text: 'small' });
+    harness.run(20);
+    expect(harness.node(1).traced('lost')).toMatchObject([1, 2, 3].map(() => ({ reason: 'overflow' })));
+    setSpeed(harness, 1, false);
+    harness.run(20);
+    expect(harness.node(1).texts()).toHaveLength(half + 1);
+    expect(harness.node(1).texts().at(-1)).toBe('small');
+    setSpeed(harness, 1, true);
+    say(half);
+    harness.run(20);
+    expect(harness.node(1).traced('lost')).toHaveLength(3);
+  });
+});
+
+describe("local users' requests", () => {
+  it('wait while paused and are dispatched in order on resume', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    setSpeed(harness, 1, true);
+    node.request('propose', Uint8Array.of(1));
+    node.request('propose', Uint8Array.of(2));
+    harness.run(500);
+    expect(node.eventsOfType('propose', 'client')).toEqual([]);
+    setSpeed(harness, 1);
+    harness.run(1);
+    expect(node.eventsOfType('propose', 'client').map(({ operation }) => operation[0])).toEqual([1, 2]);
+  });
+
+  it('also wait for the resume if made before the disk was open', () => {
+    const harness = new RuntimeHarness({ nodes: 1 });
+    const node = harness.node(1);
+    node.boot();
+    harness.startRun(node);
+    node.request('propose', Uint8Array.of(1));
+    setSpeed(harness, 1, true);
+    harness.run(500);
+    expect(node.eventsOfType('propose', 'client')).toEqual([]);
+    setSpeed(harness, 1);
+    harness.run(1);
+    expect(node.eventsOfType('propose', 'client')).toHaveLength(1);
+  });
+});
+
+describe('sleep detection', () => {
+  it('sends clockJumped before any timer or message', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    node.performEffects([{ type: 'setTimer', timer: 't', afterMs: 20 }]);
+    const steps = node.steps.length;
+    harness.sleep(sleepThresholdMs + 500);
+    harness.run(25);
+    const events = node.steps.slice(steps).filter(({ instance }) => instance === 'server');
+    expect(events.map(({ event }) => event.type)).toEqual(['clockJumped', 'timeout']);
+    const jump = node.eventsOfType('clockJumped')[0];
+    expect(jump?.byMs).toBeGreaterThan(sleepThresholdMs);
+  });
+
+  it('detects sleep during which the monotonic clock stopped', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    harness.node(1).performEffects([{ type: 'persist', write: 1, ops: [] }]);
+    const steps = harness.node(1).steps.length;
+    harness.sleepWithStoppedClock(400);
+    harness.node(1).injectMessage('n2', { type: 'say', text: 'a read' });
+    harness.run(1_000);
+    const events = harness
+      .node(1)
+      .steps.slice(steps)
+      .map(({ event }) => event.type);
+    // One clockJumped each for the server and the client.
+    expect(events).toEqual(['clockJumped', 'clockJumped', 'deliver', 'persisted']);
+    expect(harness.node(1).eventsOfType('clockJumped')[0]?.byMs).toBeGreaterThanOrEqual(400);
+  });
+
+  it('still dispatches start first if the machine slept while the disk was opening', () => {
+    const harness = new RuntimeHarness({ nodes: 1 });
+    const node = harness.node(1);
+    node.boot();
+    harness.startRun(node);
+    harness.sleep(sleepThresholdMs + 500);
+    harness.run(25);
+    const events = node.steps.filter(({ instance }) => instance === 'server');
+    expect(events.map(({ event }) => event.type)).toEqual(['start']);
+  });
+
+  it.each([
+    ['one second of cluster time', 1, sleepThresholdMs, 'sleep'],
+    ['one second of cluster time in slow motion', 1 / 2, 2 * sleepThresholdMs, 'sleep'],
+    ['the rounding tolerance, if the monotonic clock stopped', 1, 250, 'sleepWithStoppedClock'],
+  ] as const)('reports sleep only for a gap longer than %s', (_what, speed, ms, how) => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    const node = harness.node(1);
+    setSpeed(harness, speed);
+    const jumpsAfter = (awayMs: number): (number | undefined)[] => {
+      node.injectMessage('n2', { type: 'say', text: 'before' });
+      node.steps = [];
+      harness[how](awayMs);
+      node.injectMessage('n2', { type: 'say', text: 'after' });
+      return node.eventsOfType('clockJumped').map(({ byMs }) => byMs);
+    };
+    expect([jumpsAfter(ms), jumpsAfter(ms + 1)]).toEqual([[], [(ms + 1) * speed]]);
+  });
+
+  it('ignores a short stall', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.sleep(sleepThresholdMs - 300);
+    harness.run(300);
+    harness.sleepWithStoppedClock(200);
+    harness.run(300);
+    expect(harness.node(1).eventsOfType('clockJumped')).toEqual([]);
+  });
+});
+
+describe('a cut link', () => {
+  it('blocks one direction only and leaves the link up', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness, { kind: 'cut', from: 'n1', to: 'n2' });
+    harness.node(1).sendText(harness.node(2), 'stopped');
+    harness.node(2).sendText(harness.node(1), 'passes');
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual([]);
+    expect(harness.node(1).texts()).toEqual(['passes']);
+    expect(harness.node(1).eventsOfType('peerDown')).toEqual([]);
+    expect(counts(harness.node(1))).toEqual({ f1: 1 });
+    expect(harness.node(1).traced('lost')).toMatchObject([{ reason: 'cut', to: 'n2' }]);
+  });
+
+  it('is traced once when it starts and once when it ends', () => {
+    const harness = new RuntimeHarness({ nodes: 3 }).start();
+    const [node] = harness.nodes;
+    if (node === undefined) throw new Error('the harness has three nodes');
+    const tracedCuts = (): unknown =>
+      node.traced('cuts').map(({ links }) => links.map((link) => link.join('>')));
+    setFaults(node, { kind: 'drop', from: 'n1', to: 'n2' });
+    harness.run(20);
+    expect(tracedCuts()).toEqual([]);
+    setFaults(node, { kind: 'cut', from: '*', to: 'n2' });
+    setFaults(node, { kind: 'cut', from: 'n1', to: 'n2' }, { kind: 'cut', from: 'n3', to: 'n2' });
+    setFaults(node);
+    harness.run(20);
+    expect(tracedCuts()).toEqual([['n1>n2', 'n3>n2'], []]);
+  });
+
+  it('appears as peerDown if both directions are cut, and as peerUp when healed', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness, { kind: 'cut', from: 'n1', to: 'n2' }, { kind: 'cut', from: 'n2', to: 'n1' });
+    expect(harness.node(1).eventsOfType('peerDown')).toMatchObject([{ peer: 'n2' }]);
+    setAll(harness, { kind: 'cut', from: '*', to: '*' });
+    expect(harness.node(1).eventsOfType('peerDown')).toHaveLength(1);
+    setAll(harness);
+    expect(
+      harness
+        .node(1)
+        .eventsOfType('peerUp')
+        .map(({ peer }) => peer),
+    ).toEqual(['n2', 'n2']);
+  });
+
+  it('defers peerUp for a link that comes up during the cut', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    const node = harness.node(1);
+    node.runtime.peerDown('n2');
+    setAll(harness, { kind: 'cut', from: '*', to: '*' });
+    node.runtime.peerUp('n2');
+    expect(node.eventsOfType('peerUp')).toHaveLength(1);
+    setAll(harness);
+    expect(node.eventsOfType('peerUp')).toHaveLength(2);
+  });
+
+  it('drops messages waiting in the inbox, even if healed before they are due', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setSpeed(harness, 1, true);
+    harness.node(1).injectMessage('n2', { type: 'say', text: 'under way' });
+    harness.node(1).injectMessage('n3', { type: 'say', text: 'from elsewhere' });
+    setAll(harness, { kind: 'cut', from: 'n2', to: 'n1' });
+    setAll(harness);
+    setSpeed(harness, 1);
+    harness.run(50);
+    expect(harness.node(1).texts()).toEqual(['from elsewhere']);
+    expect(harness.node(1).traced('lost')).toMatchObject([{ reason: 'cut', from: 'n2' }]);
+    expect(harness.node(1).traced('touched')).toMatchObject([{ by: 'cut', fault: 'f1' }]);
+  });
+});
+
+it('stopping a run discards the messages in its inbox', () => {
+  const harness = new RuntimeHarness({ nodes: 1 }).start();
+  setSpeed(harness, 1, true);
+  harness.node(1).injectMessage('n2', { type: 'say', text: 'late' });
+  harness.node(1).runtime.stopRun(harnessRun);
+  setSpeed(harness, 1);
+  harness.run(50);
+  expect(harness.node(1).traced('delivered')).toEqual([]);
+});
+
+describe('injected link faults', () => {
+  const send = (harness: RuntimeHarness, count: number): void => {
+    for (let i = 0; i < count; i++) harness.node(1).sendText(harness.node(2), `${i}`);
+    harness.run(100);
+  };
+
+  it('drop messages at about the configured rate, deterministically for a seed', () => {
+    const received = (): string[] => {
+      const harness = new RuntimeHarness({ nodes: 2 }).start();
+      setAll(harness, { kind: 'drop', from: 'n1', to: '*', rate: 0.3 });
+      send(harness, 1_000);
+      expect(counts(harness.node(1))).toEqual({ f1: 1_000 - harness.node(2).texts().length });
+      return harness.node(2).texts();
+    };
+    const texts = received();
+    expect(texts.length).toBeGreaterThan(620);
+    expect(texts.length).toBeLessThan(780);
+    expect(received()).toEqual(texts);
+  });
+
+  it('duplicate a message under the same message id', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness, { kind: 'duplicate', from: 'n1', to: 'n2' });
+    send(harness, 1);
+    expect(harness.node(2).texts()).toEqual(['0', '0']);
+    expect(
+      new Set(
+        harness
+          .node(2)
+          .traced('delivered')
+          .map(({ message }) => message),
+      ).size,
+    ).toBe(1);
+    expect(harness.node(1).traced('touched')).toMatchObject([{ by: 'duplicate', fault: 'f1' }]);
+  });
+
+  it('delay messages without reordering those of one peer', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness, { kind: 'delay', from: 'n1', to: 'n2', ms: 40, rate: 0.5 });
+    const sentAtMs = harness.scheduler.nowMs;
+    send(harness, 50);
+    expect(harness.node(2).texts()).toEqual(Array.from({ length: 50 }, (_, i) => `${i}`));
+    expect(harness.node(2).eventsOfType('deliver').at(-1)?.now).toBe(sentAtMs + 1 + 40);
+    expect(counts(harness.node(1))).toEqual({});
+    expect(Object.keys(counts(harness.node(2)) as object)).toEqual(['f1']);
+  });
+
+  it('affect only their own link and end when removed', () => {
+    const harness = new RuntimeHarness({ nodes: 3 }).start();
+    setAll(harness, { kind: 'drop', from: 'n1', to: 'n2' });
+    harness.node(1).sendText(harness.node(2), 'lost');
+    harness.node(1).sendText(harness.node(3), 'elsewhere');
+    harness.run(10);
+    setAll(harness);
+    harness.node(1).sendText(harness.node(2), 'later');
+    harness.run(10);
+    expect(harness.node(2).texts()).toEqual(['later']);
+    expect(harness.node(3).texts()).toEqual(['elsewhere']);
+  });
+});
+
+describe('a Raft cluster', () => {
+  it('keeps its leader through speed changes and a pause', () => {
+    const protocol = findProtocol('raft');
+    if (protocol === null) throw new Error('raft is not in the registry');
+    const harness = new RuntimeHarness({ nodes: 3 });
+    for (const node of harness.nodes) {
+      node.boot();
+      harness.startRun(node, { protocol, options: protocol.parseOptions({}) });
+    }
+    harness.run(3_000);
+    const epochs = (): (string | number | undefined)[][] =>
+      harness.nodes.map((node) => {
+        const shown = node.runtime.run(harnessRun)?.instance('server')?.observe();
+        return [shown?.role, shown?.epoch];
+      });
+    const before = epochs();
+    expect(before.filter(([role]) => role === 'leader')).toHaveLength(1);
+    setSpeed(harness, 1 / 40);
+    harness.run(20_000);
+    setSpeed(harness, 1 / 40, true);
+    harness.run(20_000);
+    setSpeed(harness, 1);
+    harness.run(3_000);
+    expect(epochs()).toEqual(before);
+  });
+});
+
+describe('clock faults', () => {
+  const timed = (harness: RuntimeHarness): number =>
+    harness.node(1).eventsOfType('timeout')[0]?.now ?? Number.NaN;
+
+  it("change the clock's rate without notifying the process", () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness, { kind: 'clock', node: 'n1', rate: 2 });
+    for (const node of harness.nodes) node.performEffects([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
+    harness.run(60);
+    expect(harness.nodes.map((node) => node.eventsOfType('timeout').length)).toEqual([1, 0]);
+    expect(harness.node(1).eventsOfType('clockJumped')).toEqual([]);
+  });
+
+  it.each([
+    { rate: 0.01, count: 50, limit: 0.001 },
+    { rate: 0.001, count: 128, limit: 0.001 },
+    { rate: 10, count: 3, limit: 10 },
+  ])(
+    'runs at rate $limit and emits valid events under $count faults of rate $rate',
+    ({ rate, count, limit }) => {
+      const harness = new RuntimeHarness({ nodes: 1 }).start();
+      const node = harness.node(1);
+      node.performEffects([{ type: 'setTimer', timer: 'earlier', afterMs: 5_000 }]);
+      harness.run(20);
+      setFaults(node, ...Array.from({ length: count }, () => ({ kind: 'clock', node: 'n1', rate }) as const));
+      node.performEffects([{ type: 'setTimer', timer: 'later', afterMs: 1_000 }]);
+      harness.run(20);
+      expect(node.trace.map(parseTraceEvent).filter(({ kind }) => kind !== 'event')).toEqual([]);
+      const timer = node.traced('state').findLast(({ instance }) => instance === 'server')?.timers['later'];
+      expect(timer && timer.dueAtMs - timer.setAtMs).toBeCloseTo(1_000 / limit);
+    },
+  );
+
+  it('hides a resume only from a server with leases whose clock is slower than the drift bound', () => {
+    const protocol = findProtocol('raft');
+    if (protocol === null) throw new Error('raft is not in the registry');
+    const resumesSeen = (leaseReads: boolean): number[] => {
+      const harness = new RuntimeHarness({ nodes: 3 });
+      for (const node of harness.nodes) {
+        node.boot();
+        harness.startRun(node, {
+          protocol,
+          options: protocol.parseOptions({ leaseReads, clockDriftPercent: 100 }),
+        });
+      }
+      harness.run(20);
+      setAll(harness, { kind: 'clock', node: 'n1', rate: 0.49 }, { kind: 'clock', node: 'n2', rate: 0.5 });
+      setSpeed(harness, 1, true);
+      setSpeed(harness, 1, false);
+      return harness.nodes.map((node) => node.eventsOfType('clockJumped').length);
+    };
+    expect(resumesSeen(true)).toEqual([0, 1, 1]);
+    expect(resumesSeen(false)).toEqual([1, 1, 1]);
+  });
+
+  it('move the clock once per fault and do not undo the move when removed', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 100 }]);
+    const setAtMs = harness.scheduler.nowMs;
+    // Faults in an incarnation's first list predate it and do not move the clock.
+    setFaults(
+      harness.node(1),
+      { kind: 'delay', from: '*', to: '*' },
+      { kind: 'clock', node: 'n1', clockOffsetMs: -9_000 },
+    );
+    setFaults(harness.node(1), { kind: 'clock', node: 'n1', clockOffsetMs: -500 });
+    setFaults(harness.node(1), { kind: 'clock', node: 'n1', clockOffsetMs: -500 });
+    harness.run(300);
+    setFaults(harness.node(1));
+    harness.run(290);
+    expect(timed(harness)).toBeNaN();
+    harness.run(15);
+    // By the node's own clock, the timer fired on time.
+    expect(timed(harness) - setAtMs).toBeCloseTo(100, 5);
+  });
+
+  it('do not affect message delays, which use cluster time', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start();
+    setAll(harness);
+    setAll(
+      harness,
+      { kind: 'clock', node: 'n2', clockOffsetMs: -5_000 },
+      { kind: 'delay', from: 'n1', to: 'n2', ms: 20 },
+    );
+    harness.node(1).sendText(harness.node(2), 'a');
+    harness.run(30);
+    expect(harness.node(2).texts()).toEqual(['a']);
+  });
+});

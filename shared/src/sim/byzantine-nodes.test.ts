@@ -1,0 +1,198 @@
+import process from 'node:process';
+import { describe, expect, test } from 'vitest';
+import type { AnyProtocol } from '../core/index.js';
+import { byzantineStrategies } from '../faults/index.js';
+import { runnableProtocols } from '../manifest.js';
+import { findProtocol } from '../registry.js';
+import type { ByzantineNodes } from './byzantine-nodes.js';
+import { standaloneDetector } from './detector/standalone.js';
+import { faultKinds } from './fault-kinds.js';
+import { runSeed, type SeedReport } from './run-seed.js';
+import { smallPbftOptions } from './testing/index.js';
+
+function known(name: string): AnyProtocol {
+  const protocol = findProtocol(name);
+  if (protocol === null) throw new Error(`there is no ${name}`);
+  return protocol;
+}
+
+const found = known('pbft');
+const protocol = {
+  ...found,
+  faultModel: { ...found.faultModel, sampleOptions: () => found.parseOptions(smallPbftOptions) },
+};
+const steps = 1_200;
+
+function byzantineNodesWith(
+  strategy: (typeof byzantineStrategies)[number],
+  ...colluders: readonly string[]
+): ByzantineNodes {
+  return new Map(colluders.map((node) => [node, { strategies: [strategy], plan: 3, colluders }]));
+}
+
+function run(nodes: number, seed: number, byzantineNodes: ByzantineNodes, isFaultFree = true): SeedReport {
+  const harmless = faultKinds.filter((kind) => !['lost-disks', 'left-down', 'liars'].includes(kind));
+  return runSeed({
+    protocol,
+    nodes,
+    seed,
+    steps,
+    faults: new Set(isFaultFree ? [] : harmless),
+    byzantineNodes,
+  });
+}
+
+describe('PBFT with f Byzantine nodes', () => {
+  test.each(byzantineStrategies)('stays safe, linearizable and live under the strategy %s', (strategy) => {
+    // Try both the primary of the first view and a backup.
+    for (const byzantineNode of ['node1', 'node3']) {
+      const { verdict, why, acknowledged } = run(4, 1, byzantineNodesWith(strategy, byzantineNode));
+      expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+      expect(acknowledged).toBeGreaterThan(0);
+    }
+  });
+
+  test('tolerates a node that combines several strategies', () => {
+    const strategies = ['equivocating', 'vote-for-all', 'replay', 'delaying'] as const;
+    const byzantineNodes = new Map([['node1', { strategies, plan: 3, colluders: ['node1'] }]]);
+    const { verdict, why } = run(4, 1, byzantineNodes);
+    expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+  });
+
+  test('tolerates two colluding nodes out of seven together with other faults', () => {
+    for (const seed of [1, 2]) {
+      const { verdict, why } = run(7, seed, byzantineNodesWith('colluding', 'node1', 'node4'), false);
+      expect({ verdict, why }).toEqual({ verdict: 'clean', why: '' });
+    }
+  });
+
+  test('is deterministic for a seed', () => {
+    const hash = (): string => run(4, 9, byzantineNodesWith('random', 'node2'), false).hash;
+    expect(hash()).toBe(hash());
+  });
+});
+
+describe('PBFT with f + 1 colluding nodes', () => {
+  test('reports disagreement between correct replicas as an expected violation', () => {
+    const { verdict, rule, violation } = run(4, 1, byzantineNodesWith('colluding', 'node1', 'node2'));
+    expect(verdict).toBe('too-many-byzantine');
+    expect(['one-prepared', 'committed-survives', 'agreement']).toContain(rule);
+    expect(['node3', 'node4']).toContain(violation?.node);
+  });
+
+  test('is violated in a later view if the first primary is correct', () => {
+    const { rule, why } = run(4, 1, byzantineNodesWith('colluding', 'node2', 'node3'));
+    expect(rule).toBe('one-prepared');
+    expect(why).toMatch(/in view [1-9]/);
+  });
+});
+
+describe('PBFT with f + 1 colluding nodes sampled from the seed', () => {
+  const isFull = process.env['QUORATE_FULL'] === '1';
+
+  test.each(
+    isFull
+      ? [
+          [4, 30],
+          [7, 20],
+          [10, 10],
+        ]
+      : [
+          [4, 10],
+          [7, 3],
+        ],
+  )(
+    'makes correct replicas of a %i-node cluster diverge in nine of ten seeds, as expected',
+    (nodes, count) => {
+      const reports = Array.from({ length: count }, (_, i) =>
+        runSeed({
+          protocol: found,
+          nodes,
+          seed: i + 1,
+          steps: 4_000,
+          faults: new Set(),
+          byzantineNodes: 'beyond',
+        }),
+      );
+      expect(new Set(reports.map(({ verdict }) => verdict))).toEqual(new Set(['too-many-byzantine']));
+      expect(reports.map(({ byzantineNodes }) => Object.keys(byzantineNodes).length)).toEqual(
+        reports.map(() => Math.floor((nodes - 1) / 3) + 1),
+      );
+      const diverged = reports.filter(({ violatedInvariants: violated }) =>
+        violated.some((rule) => rule === 'agreement' || rule === 'equal-stores'),
+      );
+      expect(diverged.length).toBeGreaterThanOrEqual(Math.floor(count * 0.9));
+      expect(diverged.every(({ rule, violatedInvariants: violated }) => rule === violated[0])).toBe(true);
+    },
+  );
+
+  test('throws for a protocol without a message mutator', () => {
+    const options = { protocol: standaloneDetector, nodes: 4, seed: 1, steps, faults: new Set(faultKinds) };
+    expect(() => runSeed({ ...options, byzantineNodes: 'beyond' })).toThrow(
+      'does not support Byzantine nodes',
+    );
+  });
+});
+
+describe('a protocol without Byzantine fault tolerance', () => {
+  const seeds = [1, 2, 3, 4, 5, 6];
+
+  test.each([
+    ['raft', 'equivocating', 'node1'],
+    ['raft', 'lie-to-clients', 'node1'],
+    ['raft', 'corrupt-digest', 'node1'],
+    // Among equal histories, ZAB elects the highest id.
+    ['zab', 'equivocating', 'node3'],
+    ['zab', 'lie-to-clients', 'node3'],
+    ['zab', 'corrupt-digest', 'node3'],
+    ['paxos', 'equivocating', 'node1'],
+    ['best-effort', 'equivocating', 'node1'],
+    ['reliable', 'equivocating', 'node1'],
+    ['reliable', 'forge-votes', 'node1'],
+    ['gossip', 'equivocating', 'node1'],
+    ['gossip', 'forge-votes', 'node1'],
+  ] as const)(
+    '%s: one %s node causes a violation, which is reported as expected',
+    (name, strategy, byzantineNode) => {
+      const hasViolation = seeds.some((seed) => {
+        const byzantineNodes = byzantineNodesWith(strategy, byzantineNode);
+        const report = runSeed({
+          protocol: known(name),
+          nodes: 3,
+          seed,
+          steps,
+          faults: new Set(),
+          byzantineNodes,
+        });
+        expect(report.verdict).toBe('too-many-byzantine');
+        return report.rule !== null;
+      });
+      expect(hasViolation).toBe(true);
+    },
+  );
+
+  test('a Paxos acceptor that grants every request lets two values be chosen', () => {
+    const byzantineNodes = byzantineNodesWith('vote-for-all', 'node2');
+    const report = runSeed({
+      protocol: known('paxos'),
+      nodes: 3,
+      seed: 71,
+      steps,
+      faults: new Set(),
+      byzantineNodes,
+    });
+    expect(report).toMatchObject({ verdict: 'too-many-byzantine', rule: 'one-value-chosen' });
+  });
+
+  test.each(runnableProtocols().filter((name) => known(name).faultModel.maxByzantineNodes === undefined))(
+    '%s: samples no Byzantine nodes',
+    (name) => {
+      for (const seed of seeds) {
+        const faults = new Set(faultKinds);
+        expect(runSeed({ protocol: known(name), nodes: 3, seed, steps: 50, faults }).byzantineNodes).toEqual(
+          {},
+        );
+      }
+    },
+  );
+});

@@ -1,0 +1,94 @@
+import {
+  type AnyProtocol,
+  type NodeId,
+  nextChance,
+  nextInt,
+  nextUint32,
+  pick,
+  seedRandom,
+  shuffled,
+} from '../core/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, supportedStrategies } from '../faults/index.js';
+import type { FaultBudget } from './budget.js';
+
+/** The Byzantine nodes of a run and their behaviour. */
+export type ByzantineNodes = ReadonlyMap<NodeId, ByzantineSpec>;
+export const noByzantineNodes: ByzantineNodes = new Map();
+
+/** Fraction of seeds with one more Byzantine node than the protocol tolerates, all colluding. */
+const overBudgetChance = 0.02;
+/** Fraction of the remaining seeds that have any Byzantine node. */
+const byzantineChance = 0.5;
+/** Fraction of Byzantine nodes that combine two strategies. */
+const secondStrategyChance = 0.25;
+
+/**
+ * Samples the nodes that are Byzantine for the whole run, including after healing. Together with permanently
+ * lost nodes they stay within the protocol's fault model, except in a few seeds that have one more and
+ * guarantee nothing. They share one plan, which matters when they collude.
+ */
+export function sampleByzantineNodes(
+  seed: number,
+  { mutator, faultModel }: AnyProtocol,
+  options: unknown,
+  voters: readonly NodeId[],
+  { gone }: FaultBudget,
+): ByzantineNodes {
+  if (mutator === undefined || faultModel.maxByzantineNodes === undefined) return noByzantineNodes;
+  const random = seedRandom(seed, 'liars');
+  const tolerated = faultModel.maxByzantineNodes(voters.length, options);
+  const isOverBudget = nextChance(random, overBudgetChance) && gone.length === 0;
+  const most = tolerated - gone.length;
+  if (!isOverBudget && (!nextChance(random, byzantineChance) || most < 1)) return noByzantineNodes;
+  const staying = voters.filter((voter) => !gone.some(({ node }) => node === voter));
+  const colluders = shuffled(random, staying).slice(
+    0,
+    isOverBudget ? tolerated + 1 : nextInt(random, 1, most),
+  );
+  const plan = nextUint32(random);
+  const allCollude = isOverBudget || nextChance(random, 0.25);
+  const strategies = supportedStrategies(mutator);
+  const behaviours = colluders.map((): readonly ByzantineStrategy[] => [
+    allCollude ? 'colluding' : pick(random, strategies),
+  ]);
+  const both = behaviours.map((own) =>
+    nextChance(random, secondStrategyChance) ? [...own, pick(random, strategies)] : own,
+  );
+  return new Map(
+    colluders.map((node, i) => [node, { strategies: [...new Set(both[i])], plan, colluders }] as const),
+  );
+}
+
+/**
+ * Samples f + 1 colluding nodes, one more than the protocol tolerates with default options. Prefers nodes
+ * that are not lost permanently.
+ */
+export function sampleExcessByzantineNodes(
+  seed: number,
+  { faultModel, parseOptions }: AnyProtocol,
+  voters: readonly NodeId[],
+  { gone }: FaultBudget,
+): ByzantineNodes {
+  const random = seedRandom(seed, 'liars');
+  const isLost = (voter: NodeId): boolean => gone.some(({ node }) => node === voter);
+  const order = shuffled(random, voters);
+  const able = [...order.filter((voter) => !isLost(voter)), ...order.filter(isLost)];
+  const colluders = able.slice(0, (faultModel.maxByzantineNodes?.(voters.length, parseOptions({})) ?? 0) + 1);
+  const plan = nextUint32(random);
+  return new Map(colluders.map((node) => [node, { strategies: ['colluding'], plan, colluders }] as const));
+}
+
+/**
+ * Returns whether Byzantine and lost nodes together exceed the protocol's fault model, in which case
+ * violations are not bugs.
+ */
+export function exceedsByzantineBound(
+  { faultModel }: AnyProtocol,
+  options: unknown,
+  voters: readonly NodeId[],
+  byzantineNodes: ByzantineNodes,
+  goneCount: number,
+): boolean {
+  if (byzantineNodes.size === 0) return false;
+  return byzantineNodes.size + goneCount > (faultModel.maxByzantineNodes?.(voters.length, options) ?? 0);
+}

@@ -1,0 +1,31 @@
+import process from 'node:process';
+import { describe, expect, it } from 'vitest';
+import { runnableProtocols } from '../manifest.js';
+import { findProtocol } from '../registry.js';
+import { faultKinds } from './fault-kinds.js';
+import { runSeed } from './run-seed.js';
+
+/** For more and longer runs, use `npm run sim -- --images`. */
+const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 4;
+const steps = 300;
+/** Stable periods take most of a short run's time and exercise nothing extra in a runtime. */
+const faults = new Set(faultKinds.filter((kind) => kind !== 'lulls'));
+
+describe('runtimes restored from checkpoints mid-run', () => {
+  it.each(runnableProtocols())(
+    'behave and trace exactly like the originals: %s',
+    (name) => {
+      const protocol = findProtocol(name);
+      if (protocol === null) throw new Error(`there is no ${name}`);
+      let checkpoints = 0;
+      for (let seed = 1; seed <= seeds; seed++) {
+        const report = runSeed({ protocol, nodes: 3, seed, steps, faults, checkpoints: true });
+        expect([seed, report.rule, report.why]).toEqual([seed, null, '']);
+        checkpoints += report.checkpoints;
+      }
+      // Some nodes are down at that time, or their disks take longer than the pause.
+      expect(checkpoints).toBeGreaterThan(seeds);
+    },
+    300_000,
+  );
+});

@@ -1,0 +1,50 @@
+import { nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
+import { sampleLogUniform } from './sampling.js';
+import type { SimulatedCluster } from './world.js';
+
+/** The range of times at which checkpoints are taken, unless a random step limit is reached first. */
+const fromMs = 5;
+const untilMs = 20_000;
+/**
+ * Possible lengths of the pause before a checkpoint, in ms. Some disks and links need longer to become idle.
+ */
+const pausesMs = [20, 100, 1_500] as const;
+/** Checkpoints are taken this long before the pause ends, in ms. */
+const beforeEndMs = 0.5;
+
+/**
+ * Runs the simulation to a random point, pauses all nodes, and takes a checkpoint of each idle runtime. If
+ * `shouldRestore` is set, replaces those runtimes with restored ones. Returns the number of checkpoints.
+ */
+export function takeCheckpoints(
+  world: SimulatedCluster,
+  seed: number,
+  maxSteps: number,
+  shouldRestore: boolean,
+): number {
+  const random: RandomState = seedRandom(seed, 'images');
+  world.run(sampleLogUniform(random, fromMs, untilMs), nextInt(random, 1, maxSteps));
+  const endMs = world.scheduler.nowMs + pick(random, pausesMs);
+  for (const node of world.nodes) node.pause(endMs);
+  runTo(world, endMs - beforeEndMs);
+  let count = 0;
+  for (const node of world.nodes) {
+    const checkpoint = node.checkpoint();
+    if (checkpoint === null) continue;
+    count += 1;
+    if (shouldRestore) node.restoreFromCheckpoint(checkpoint);
+  }
+  world.hash.add(`images ${world.scheduler.nowMs} ${count}`);
+  // The restored runtimes have opened their disks by then.
+  runTo(world, endMs - beforeEndMs / 2);
+  return count;
+}
+
+/**
+ * Runs to exactly this time, so that reopening a disk cannot shift the time relative to a simulation that
+ * does not restore.
+ */
+function runTo(world: SimulatedCluster, atMs: number): void {
+  world.scheduler.schedule(atMs - world.scheduler.nowMs, () => undefined);
+  world.run(atMs, Number.POSITIVE_INFINITY);
+}

@@ -1,0 +1,38 @@
+import type { AnyProtocol, Protocol } from '../../core/index.js';
+import {
+  DetectorChecker,
+  type DetectorMessage,
+  type DetectorOptions,
+  type DetectorState,
+  describeDetectorMessage,
+  detector,
+  parseDetectorMessage,
+  parseDetectorOptions,
+  sampleDetectorOptions,
+} from '../../detector/index.js';
+
+const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
+  // A placeholder name. This protocol is not in the registry, and the name is never shown.
+  name: 'best-effort',
+  // It takes no requests and has no store.
+  kind: 'broadcast',
+  instances: { server: { process: detector, runsAt: 'all' } },
+  voters: {
+    min: 1,
+    max: 256,
+    canChange: false,
+  },
+  parseOptions: parseDetectorOptions,
+  parseMessage: parseDetectorMessage,
+  senderOf: () => 'participant',
+  describe: describeDetectorMessage,
+  faultModel: {
+    sampleOptions: sampleDetectorOptions,
+  },
+  invariants: {
+    createChecker: () => new DetectorChecker(),
+  },
+};
+
+/** The failure detector alone, wrapped as a protocol so that it can be simulated. */
+export const standaloneDetector: AnyProtocol = standalone;

@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { expectedMessageCounts, measureCost } from './cost.js';
+
+/** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
+const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
+
+/** Expected message delays for a client on the leader's node and on another node. */
+const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhere: number] } = {
+  raft: [2, 4],
+  'multi-paxos': [2, 4],
+  zab: [2, 4],
+  paxos: [4, 4],
+  pbft: [4, 5],
+};
+
+describe.each(Object.keys(expectedMessageCounts))('the cost of a command under %s', (protocol) => {
+  test.each([4, 5])('matches the paper and the documentation with %i nodes', async (nodes) => {
+    const atLeader = await measureCost(protocol, nodes, 'leader');
+    const elsewhere = await measureCost(protocol, nodes, 'other');
+    expect(atLeader.messages).toBe(expectedMessageCounts[protocol]?.(nodes));
+    expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
+    const { messages, bytes, messagesAfter, writes } = atLeader;
+    const row = [
+      protocol,
+      nodes,
+      atLeader.delays,
+      elsewhere.delays,
+      messages,
+      messages,
+      bytes,
+      messagesAfter,
+      writes,
+    ];
+    expect(page).toContain(`\n| ${row.join(' | ')} |\n`);
+  });
+});

@@ -1,0 +1,103 @@
+import { assert, type NodeId } from '../../core/index.js';
+import type { DriverAnswer } from '../../scenario/index.js';
+import { openQuietCluster, takeCounts } from './quiet-cluster.js';
+import type { VirtualDriver } from './virtual-driver.js';
+
+/** The cost of one command, summed over all nodes. Only messages between different nodes count. */
+export type CommandCost = {
+  /** Number of sequential message delays from the request to its answer. */
+  readonly delays: number;
+  /** Number and (below) total size of the messages sent before the answer. */
+  readonly messages: number;
+  readonly bytes: number;
+  /** Number of messages sent afterwards, through which the other nodes learn of the commit. */
+  readonly messagesAfter: number;
+  /** Number of separate durable writes. */
+  readonly writes: number;
+};
+
+/**
+ * The number of messages before the answer, according to each protocol's paper. For Paxos this covers both
+ * phases, with each acceptor notifying every learner.
+ */
+export const expectedMessageCounts: { readonly [protocol: string]: (nodes: number) => number } = {
+  raft: (n) => 2 * (n - 1),
+  'multi-paxos': (n) => 2 * (n - 1),
+  zab: (n) => 2 * (n - 1),
+  paxos: (n) => (n - 1) * (n + 3),
+  pbft: (n) => (n - 1) * (2 * n + 1),
+};
+const commands = 9;
+const messageMs = 1;
+/** Maximum wait for an answer, and the time allowed for follow-up messages, in ms. */
+const [answerMs, settleMs] = [200_000, 30];
+
+/**
+ * Measures the cost of a single command in virtual time, submitted at the leader's node or at another.
+ * Messages take 1 ms and writes take none, so the latency equals the number of message delays.
+ */
+export async function measureCost(
+  protocol: string,
+  nodes: number,
+  client: 'leader' | 'other',
+): Promise<CommandCost> {
+  const costs: CommandCost[] = [];
+  let cluster = await openCluster(protocol, nodes, client, 1);
+  // Single-decree Paxos decides only once, so it needs a new cluster for each command.
+  for (let i = 1; i <= commands; i += 1) {
+    costs.push(await cluster.run());
+    if (protocol === 'paxos') cluster = await openCluster(protocol, nodes, client, i + 1);
+  }
+  const median = (of: (cost: CommandCost) => number): number =>
+    costs.map(of).sort((a, b) => a - b)[(commands - 1) / 2] ?? Number.NaN;
+  return {
+    delays: median(({ delays }) => delays),
+    messages: median(({ messages }) => messages),
+    bytes: median(({ bytes }) => bytes),
+    messagesAfter: median(({ messagesAfter }) => messagesAfter),
+    writes: median(({ writes }) => writes),
+  };
+}
+
+async function openCluster(
+  protocol: string,
+  nodes: number,
+  client: 'leader' | 'other',
+  seed: number,
+): Promise<{ readonly run: () => Promise<CommandCost> }> {
+  const { driver, ids } = await openQuietCluster(protocol, nodes, seed);
+  const at = ids[client === 'leader' ? 0 : 1];
+  assert(at !== undefined, 'a cluster has more than one node');
+  if (protocol === 'paxos') return { run: () => costOf(driver, at, 'propose') };
+  // The first command opens a session.
+  await costOf(driver, at, 'put');
+  return { run: () => costOf(driver, at, 'put') };
+}
+
+async function costOf(driver: VirtualDriver, client: NodeId, what: 'put' | 'propose'): Promise<CommandCost> {
+  takeCounts(driver);
+  const beganMs = driver.nowMs;
+  let answer: DriverAnswer | null = null;
+  const done = (given: DriverAnswer): void => {
+    answer = given;
+  };
+  if (what === 'put') driver.request(client, { op: 'put', path: '/x', value: 'one' }, done);
+  else driver.submitValue(client, 'propose', 'one', done);
+  await driver.run(beganMs + answerMs, () => answer !== null);
+  const answeredMs = driver.nowMs;
+  await driver.run(answeredMs + settleMs, () => false);
+  const { sent, answers, writes } = takeCounts(driver);
+  // Messages sent together with the reply to a remote client only inform other nodes, so they count as after
+  // the answer.
+  const before = sent.filter(
+    ({ wallMs, message }) =>
+      wallMs < answeredMs - (answers.size === 0 || answers.has(message) ? 0 : messageMs),
+  );
+  return {
+    delays: answeredMs - beganMs,
+    messages: before.length,
+    bytes: before.reduce((sum, { bytes }) => sum + bytes, 0),
+    messagesAfter: sent.length - before.length,
+    writes,
+  };
+}

@@ -1,0 +1,113 @@
+import type { AnyProtocol, MessageInfo, NodeId } from '../../core/index.js';
+import { DriverError, type HeldMessage, type MessageFilter } from '../../scenario/index.js';
+import { decodeFrame, type Frame } from '../../wire/index.js';
+import type { Scheduler } from '../scheduler.js';
+
+/** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
+const transitMs = 1;
+/** Maximum number of held messages: minutes of heartbeats in the largest cluster. */
+const maxHeldMessages = 20_000;
+
+type RoutedMessage = HeldMessage & { readonly frame: Uint8Array };
+type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
+
+/** Delivers frames between a scenario's nodes in order, and holds those that match a `hold` rule. */
+export class MessageRouter {
+  readonly #scheduler: Scheduler;
+  readonly #protocol: AnyProtocol;
+  readonly #deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
+  readonly #kinds = new Set<string>();
+  /** The newest matching rule decides whether a message is held. */
+  #rules: HoldRule[] = [];
+  #held: RoutedMessage[] = [];
+  #inTransit = 0;
+
+  constructor(
+    scheduler: Scheduler,
+    protocol: AnyProtocol,
+    deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void,
+  ) {
+    this.#scheduler = scheduler;
+    this.#protocol = protocol;
+    this.#deliver = deliver;
+  }
+
+  /** Number of messages in transit, excluding held ones. */
+  get inTransit(): number {
+    return this.#inTransit;
+  }
+
+  /** The kinds of all messages sent so far. */
+  get kinds(): ReadonlySet<string> {
+    return this.#kinds;
+  }
+
+  send(from: NodeId, to: NodeId, frame: Uint8Array): void {
+    const message: RoutedMessage = { from, to, info: this.#describe(decodeFrame(frame)), frame };
+    this.#kinds.add(message.info.kind);
+    const rule = this.#rules.findLast(({ filter }) => matches(filter, message));
+    if (rule?.holds !== true) return this.#carry(message);
+    if (this.#held.length >= maxHeldMessages) {
+      throw new DriverError(
+        `more than ${maxHeldMessages} messages are held: hold fewer kinds, or run for less time`,
+      );
+    }
+    this.#held.push(message);
+  }
+
+  hold(filter: MessageFilter): void {
+    this.#rules.push({ holds: true, filter });
+  }
+
+  /** Stops holding matching messages and sends those that were held. */
+  release(filter: MessageFilter): void {
+    if (filter.kinds.length === 0 && filter.from === null && filter.to === null) this.#rules = [];
+    else this.#rules.push({ holds: false, filter });
+    const messages = this.#held.filter((message) => matches(filter, message));
+    this.#held = this.#held.filter((message) => !matches(filter, message));
+    for (const message of messages) this.#carry(message);
+  }
+
+  /**
+   * Delivers, copies or drops the matching held messages, or only the oldest if `first` is set. Throws a
+   * `DriverError` if none match.
+   */
+  handle(how: 'deliver' | 'copy' | 'drop', filter: MessageFilter, first: boolean): readonly HeldMessage[] {
+    const fitting = this.#held.filter((message) => matches(filter, message));
+    const messages = first ? fitting.slice(0, 1) : fitting;
+    if (messages.length === 0) throw new DriverError(`no such message is held: ${this.#describeHeld()}`);
+    if (how !== 'copy') this.#held = this.#held.filter((message) => !messages.includes(message));
+    if (how !== 'drop') for (const { from, to, frame } of messages) this.#deliver(from, to, frame);
+    return messages;
+  }
+
+  #carry({ from, to, frame }: RoutedMessage): void {
+    this.#inTransit += 1;
+    this.#scheduler.schedule(transitMs, () => {
+      this.#inTransit -= 1;
+      this.#deliver(from, to, frame);
+    });
+  }
+
+  #describe(frame: Frame): MessageInfo {
+    if (frame.kind === 'message')
+      return this.#protocol.describe(this.#protocol.parseMessage(frame.body, frame.to));
+    const kind = frame.kind === 'snapshotChunk' ? 'SnapshotChunk' : 'SnapshotAck';
+    return { kind, epoch: 0, entries: 0, summary: {} };
+  }
+
+  #describeHeld(): string {
+    const routes = new Set(this.#held.map(({ from, to, info }) => `${info.kind} from ${from} to ${to}`));
+    if (routes.size === 0) return 'none is held at all; write hold before the messages are sent';
+    const listed = [...routes].slice(0, 12).join(', ');
+    return `there are ${listed}${routes.size > 12 ? ' and others' : ''}`;
+  }
+}
+
+function matches({ kinds, from, to }: MessageFilter, message: HeldMessage): boolean {
+  return (
+    (kinds.length === 0 || kinds.includes(message.info.kind)) &&
+    (from === null || from.includes(message.from)) &&
+    (to === null || to.includes(message.to))
+  );
+}

@@ -1,0 +1,90 @@
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import process from 'node:process';
+import { describe, expect, test } from 'vitest';
+import {
+  describeDifference,
+  formatStep,
+  parseScript,
+  parseStep,
+  rewriteScript,
+  runScenario,
+  ScenarioError,
+} from '../../scenario/index.js';
+import { VirtualDriver } from './virtual-driver.js';
+
+const root = path.join(import.meta.dirname, '../..');
+/**
+ * `QUORATE_REWRITE=1` updates the transcripts in the files. Failing scenarios are left unchanged and still
+ * fail.
+ */
+const rewrites = process.env['QUORATE_REWRITE'] === '1';
+
+const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.scenario'))
+  .sort();
+/** Transcripts are always compared, so a sample is enough for the determinism check. */
+const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
+
+async function runSource(source: string) {
+  const script = parseScript(source);
+  const steps = script.map(({ step }) => step);
+  return { script, result: await runScenario(steps, new VirtualDriver()) };
+}
+
+describe('scenario files', () => {
+  test.each(files)('%s matches its transcript', async (file) => {
+    const source = readFileSync(path.join(root, file), 'utf8');
+    const { script, result } = await runSource(source);
+    if (rewrites && result.failure === null) {
+      writeFileSync(path.join(root, file), rewriteScript(source, result));
+    } else {
+      expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
+    }
+  });
+
+  test.each(repeated)('%s gives an identical transcript when run twice', async (file) => {
+    const source = readFileSync(path.join(root, file), 'utf8');
+    const [first, second] = [await runSource(source), await runSource(source)];
+    expect(rewriteScript(source, second.result)).toBe(rewriteScript(source, first.result));
+  });
+
+  test('are found in the source tree', () => {
+    expect(files.length).toBeGreaterThan(0);
+  });
+});
+
+describe('docs/scenarios.md', () => {
+  const page = readFileSync(path.join(root, '../../docs/scenarios.md'), 'utf8');
+  const example = /```scenario\n([^`]*)```/.exec(page)?.[1] ?? '';
+  const rows = page.split('\n').filter((row) => row.startsWith('| `'));
+  const examples = rows.map((row) => /`([^`]+)` \|$/.exec(row)?.[1]?.replace('\\|', '|') ?? row);
+
+  test('has an example scenario that matches its transcript', async () => {
+    const { script, result } = await runSource(example);
+    expect(describeDifference(script, result) ?? 'as it is written').toBe('as it is written');
+  });
+
+  test.each(examples)('has an example command that parses: %s', (example) => {
+    expect(formatStep(parseStep(example))).toBeTypeOf('string');
+  });
+
+  test('has a row for every command', () => {
+    const named = rows.flatMap((row) =>
+      [...(row.split('|')[1] ?? '').matchAll(/`(\w+)/g)].map((match) => match[1]),
+    );
+    const known = /write (.*), quietly and/.exec(errorOf('explode'))?.[1]?.split(', ') ?? [];
+    expect(known.length).toBeGreaterThan(20);
+    expect(named).toEqual(expect.arrayContaining(known));
+  });
+});
+
+function errorOf(command: string): string {
+  try {
+    parseStep(command);
+  } catch (error) {
+    if (error instanceof ScenarioError) return error.why;
+    throw error;
+  }
+  throw new Error(`${command} was parsed without an error`);
+}

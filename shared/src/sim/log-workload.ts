@@ -1,0 +1,156 @@
+import { checkLinearizability } from '../check/index.js';
+import type { RandomState, Violation } from '../core/index.js';
+import type { FaultAction } from './actions.js';
+import { type Expectation, expectationOf, type FaultBudget } from './budget.js';
+import { exceedsClockBound } from './clocks.js';
+import type { VirtualNode } from './node.js';
+import type { SessionClients } from './session-clients.js';
+import { type ClientLoad, StoreClients } from './store-clients.js';
+import { type SeedOutcome, violated, type Workload } from './workload-types.js';
+import type { SimulatedCluster } from './world.js';
+
+/** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
+const healingMs = 30_000;
+/** How long a cluster without a quorum is observed to confirm that it answers no write. */
+const watchingMs = 5_000;
+
+/**
+ * The workload for replicated-log protocols. Checks that a healed cluster answers its clients and that their
+ * history is linearizable.
+ */
+export class LogWorkload implements Workload {
+  readonly #world: SimulatedCluster;
+  readonly #clients: StoreClients;
+  readonly #owners: SessionClients | null;
+
+  /** `owners` adds clients that use watches and ephemeral entries. */
+  constructor(
+    world: SimulatedCluster,
+    load: ClientLoad,
+    random: RandomState,
+    owners: SessionClients | null = null,
+  ) {
+    this.#world = world;
+    this.#clients = new StoreClients(world, load, random);
+    this.#owners = owners;
+  }
+
+  get operations(): number {
+    return this.#clients.lines.length;
+  }
+
+  get acknowledged(): number {
+    return this.#clients.acknowledged;
+  }
+
+  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
+    this.#clients.writeAndRead(node, isWanted, answered);
+  }
+
+  stop(): void {
+    this.#clients.stop();
+    this.#owners?.stop();
+  }
+
+  /** An invariant violation before or during healing takes precedence over other outcomes. */
+  check(budget: FaultBudget, done: readonly FaultAction[]): SeedOutcome {
+    const world = this.#world;
+    const goneCount = world.nodes.length - world.remaining.length;
+    const expected = expectationOf(budget, goneCount);
+    const { answered, readBack } = this.#probeAfterHealing(expected);
+    const open = expected === 'progress' && readBack ? this.#awaitLiveness() : null;
+    if (readBack) this.#owners?.checkSessionsSurvive();
+    if (world.violationOutcome !== null) return world.violationOutcome;
+    if (expected === 'progress' && !readBack) {
+      const who = `${answered} of ${world.remaining.length} nodes`;
+      return violated(
+        'progress',
+        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
+      );
+    }
+    if (expected === 'too-few-nodes' && answered > 0) {
+      return violated(
+        'no-quorum',
+        `a write was answered with ${goneCount} of ${world.nodes.length} nodes gone`,
+      );
+    }
+    if (open !== null) {
+      const { rule, node, why } = open;
+      return violated(rule, `${rule} at ${node}, ${healingMs} ms after clients had their answers: ${why}`);
+    }
+    return this.#checkHistory(expected, budget, done);
+  }
+
+  /**
+   * Waits for the liveness properties, because a node may still lag after clients have their answers. Returns
+   * the one that is not met in time, or null.
+   */
+  #awaitLiveness(): Violation | null {
+    const world = this.#world;
+    world.run(
+      world.scheduler.nowMs + healingMs,
+      Number.POSITIVE_INFINITY,
+      () => world.atQuiescence() === null,
+    );
+    return world.atQuiescence();
+  }
+
+  #checkHistory(
+    expected: Expectation,
+    { clockBound }: FaultBudget,
+    done: readonly FaultAction[],
+  ): SeedOutcome {
+    const exceedsBound =
+      clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
+    const { lines } = this.#clients;
+    // Reads that may be stale were already checked when they were answered.
+    const checked =
+      this.#world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
+    const history = checkLinearizability(checked, { order: 'lines' });
+    if (history.verdict === 'linearizable') {
+      if (exceedsBound) return { verdict: 'beyond-clock-bound', rule: null, why: '' };
+      return { verdict: expected === 'progress' ? 'clean' : expected, rule: null, why: '' };
+    }
+    const why = `history of ${history.key}: ${history.why}`;
+    if (history.verdict === 'violated') {
+      return exceedsBound
+        ? { verdict: 'beyond-clock-bound', rule: 'linearizability', why }
+        : violated('linearizability', why);
+    }
+    return { verdict: 'undecided', rule: null, why };
+  }
+
+  /**
+   * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
+   * nodes answered the write, and whether all reads were answered.
+   */
+  #probeAfterHealing(expected: Expectation): { readonly answered: number; readonly readBack: boolean } {
+    const world = this.#world;
+    const { remaining } = world;
+    let answered = 0;
+    let readBack = false;
+    for (const node of remaining) {
+      this.#clients.writeOnce(node, () => {
+        answered += 1;
+        if (answered < remaining.length) return;
+        this.#clients.readBack(remaining, () => {
+          const [node] = remaining;
+          const owners = this.#owners;
+          if (owners === null || node === undefined) readBack = true;
+          else
+            this.#clients.listUntil(
+              node,
+              '/owned',
+              (paths) => owners.isSettled(paths),
+              () => {
+                readBack = true;
+              },
+            );
+        });
+      });
+    }
+    const forMs = expected === 'progress' ? healingMs : watchingMs;
+    world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, () => readBack);
+    return { answered, readBack };
+  }
+}

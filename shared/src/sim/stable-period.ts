@@ -1,0 +1,286 @@
+import {
+  type AnyProtocol,
+  crashesTolerated,
+  type LinkAssumptions,
+  type NodeId,
+  nextChance,
+  pick,
+  type RandomState,
+  seedRandom,
+  shuffled,
+} from '../core/index.js';
+import { type NetworkConditions, perfectNetwork } from './network.js';
+import type { VirtualNode } from './node.js';
+import type { DirectedLink } from './partitions.js';
+import { sampleUniform } from './sampling.js';
+import type { Workload } from './workload-types.js';
+import type { SimulatedCluster } from './world.js';
+
+/** Time within which every member must get its answers. Enough for many elections with any options. */
+const answerWithinMs = 30_000;
+/**
+ * Longer deadline for a cluster that is working off a backlog at more than one entry per second, not counting
+ * entries that open an epoch.
+ */
+const backlogWithinMs = 150_000;
+/** Deadline for broadcast protocols, some of which retry only after a minute or more. */
+const arriveWithinMs = 300_000;
+const pollIntervalMs = 20;
+/** Time after which leadership is assumed to be stable. */
+const settledMs = 3_000;
+/** Idle traffic is counted in windows of this length until it is low enough. */
+const countingWindowMs = 300;
+const quietWithinMs = 10_000;
+/** Messages allowed per link and window in addition to four per heartbeat, to cover votes and retries. */
+const maxIdleMessages = 60;
+
+/** The link assumptions used for a protocol that declares none. */
+const defaultLinkBound: LinkAssumptions = {
+  roundTripMs: 4 * perfectNetwork.delayMaxMs,
+  heartbeatMs: 10,
+  toleratesPartialConnectivity: true,
+};
+
+export type StablePeriodOptions = {
+  readonly world: SimulatedCluster;
+  readonly workload: Workload;
+  readonly protocol: AnyProtocol;
+  readonly protocolOptions: unknown;
+  /** The voters, unless a node reports a different configuration. */
+  readonly voters: readonly NodeId[];
+  readonly diskLatencyMaxMs: number;
+  readonly seed: number;
+  /** Whether the workload has stopped. If so, the period also checks that the nodes become quiescent. */
+  readonly isLast: boolean;
+  readonly ended: () => void;
+};
+
+/**
+ * A period in which liveness is checked. A quorum of correct nodes is up and fully connected, while other
+ * links may be cut, even one way, and crashed nodes stay down. Every member must answer a write and a read
+ * (invariant `progress`). In the last period, idle nodes must also become quiescent (invariant `rest`).
+ */
+export class StablePeriod {
+  readonly #options: StablePeriodOptions;
+  readonly #members: ReadonlySet<NodeId>;
+  readonly #answered = new Set<NodeId>();
+  readonly #begunMs: number;
+  readonly #progressAtStart: number;
+  readonly #conditionsBefore: NetworkConditions;
+  #isOver = false;
+
+  /** Starts a stable period, or returns null if too few correct nodes remain. */
+  static begin(options: StablePeriodOptions): StablePeriod | null {
+    const random = seedRandom(options.seed, 'lull');
+    const members = sampleMembers(options, random);
+    return members === null ? null : new StablePeriod(options, random, members);
+  }
+
+  private constructor(options: StablePeriodOptions, random: RandomState, members: ReadonlySet<NodeId>) {
+    this.#options = options;
+    this.#members = members;
+    const { world, workload } = options;
+    const { network, scheduler, nodes } = world;
+    const bound = boundOf(options);
+    const cuts = sampleCuts(random, nodes, members, bound);
+    world.noteStablePeriod([...members], cuts);
+    this.#begunMs = scheduler.nowMs;
+    this.#progressAtStart = this.#progress;
+    this.#conditionsBefore = network.conditions;
+    // Divide by four: link quality can double the delay, in each of the two directions.
+    const longestMs = Math.max(perfectNetwork.delayMaxMs, (bound.roundTripMs - options.diskLatencyMaxMs) / 4);
+    network.conditions = {
+      ...perfectNetwork,
+      delayMaxMs: sampleUniform(random, perfectNetwork.delayMaxMs, longestMs),
+      isOrdered: true,
+    };
+    const isCut = new Set(cuts.map(([from, to]) => `${from} ${to}`));
+    network.overrideCuts((from, to) => isCut.has(`${from} ${to}`));
+    for (const node of this.#nodes()) {
+      node.heal();
+      workload.probe(
+        node,
+        () => !this.#isOver,
+        () => this.#answered.add(node.id),
+      );
+    }
+    this.#schedulePoll();
+  }
+
+  #nodes(): readonly VirtualNode[] {
+    return this.#options.world.nodes.filter(({ id }) => this.#members.has(id));
+  }
+
+  /** The highest applied index minus the epoch, so that constant leader changes do not count as progress. */
+  get #progress(): number {
+    const { world } = this.#options;
+    const done = this.#nodes().map(({ id }) => {
+      const { appliedIndex = 0, epoch = 0 } = world.observed(id) ?? {};
+      return appliedIndex - epoch;
+    });
+    return Math.max(...done);
+  }
+
+  #memberList(): string {
+    return [...this.#members].join(', ');
+  }
+
+  #schedulePoll(): void {
+    this.#options.world.scheduler.schedule(pollIntervalMs, () => this.#poll());
+  }
+
+  #poll(): void {
+    const { world, isLast, protocol } = this.#options;
+    const waitedMs = world.scheduler.nowMs - this.#begunMs;
+    // A reconfiguration may have made crashed nodes voters.
+    if (!hasQuorums(this.#options, this.#members)) return this.#end();
+    const waiting = this.#nodes().filter(({ id }) => !this.#answered.has(id));
+    const isPast = waitedMs >= settledMs && waiting.length < this.#members.size;
+    const [first] = isPast ? waiting.filter(({ id }) => !this.#isCutOffFromWorkingLeader(id)) : waiting;
+    if (first === undefined) return isLast ? this.#awaitArrivals() : this.#end();
+    const isBusy = this.#progress - this.#progressAtStart > waitedMs / 1_000;
+    const withinMs =
+      protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
+    if (waitedMs < withinMs) return this.#schedulePoll();
+    world.reportViolation({
+      rule: 'progress',
+      node: first.id,
+      why: `no answer within ${Math.round(waitedMs)} ms, although ${this.#memberList()} were up and connected throughout`,
+    });
+    // A run with too many Byzantine nodes continues after a violation.
+    this.#end();
+  }
+
+  /**
+   * Returns whether the leader has a quorum of its own but cannot reach this member, which then need not be
+   * answered.
+   */
+  #isCutOffFromWorkingLeader(member: NodeId): boolean {
+    const { network, nodes, leader } = this.#options.world;
+    if (leader === null || network.isConnected(member, leader.id)) return false;
+    const led = nodes.filter(({ id, up }) => up && network.isConnected(id, leader.id)).map(({ id }) => id);
+    // Use the leader's configuration, because other nodes may not know the current voters yet.
+    return hasQuorums(this.#options, new Set(led), [leader]);
+  }
+
+  /** Waits until accepted broadcasts have reached every node to which the protocol guarantees delivery. */
+  #awaitArrivals(): void {
+    const { world, protocol } = this.#options;
+    const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.#nodes()) : null;
+    if (missed === null) return this.#awaitQuiescence();
+    if (world.scheduler.nowMs - this.#begunMs < arriveWithinMs) {
+      world.scheduler.schedule(countingWindowMs, () => this.#awaitArrivals());
+      return;
+    }
+    world.reportViolation({
+      ...missed,
+      why: `${missed.why}, although ${this.#memberList()} were connected throughout`,
+    });
+    this.#end();
+  }
+
+  /**
+   * Checks that traffic dies down. Uses a perfect network, on which an endless exchange is fastest and
+   * easiest to detect.
+   */
+  #awaitQuiescence(): void {
+    const { network, scheduler } = this.#options.world;
+    network.conditions = perfectNetwork;
+    const untilMs = scheduler.nowMs + quietWithinMs;
+    const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.#options).heartbeatMs;
+    const count = (before: ReadonlyMap<string, number>): void => {
+      scheduler.schedule(countingWindowMs, () => {
+        const sent = this.#sent();
+        const busy = [...sent].find(([link, frames]) => frames - (before.get(link) ?? 0) > maxFrames);
+        if (busy === undefined) return this.#end();
+        if (scheduler.nowMs < untilMs) return count(sent);
+        const [link, frames] = busy;
+        const why = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
+        this.#options.world.reportViolation({ rule: 'rest', node: link.split(' ')[0] ?? link, why });
+        this.#end();
+      });
+    };
+    count(this.#sent());
+  }
+
+  /** Returns the number of frames sent so far on each link between correct nodes. */
+  #sent(): ReadonlyMap<string, number> {
+    const { network, correctNodes: correct } = this.#options.world;
+    return new Map(
+      correct.flatMap(({ id: from }) =>
+        correct.map(({ id: to }) => [`${from} to ${to}`, network.sent(from, to)] as const),
+      ),
+    );
+  }
+
+  #end(): void {
+    const { world, ended } = this.#options;
+    this.#isOver = true;
+    world.network.conditions = this.#conditionsBefore;
+    world.network.overrideCuts(null);
+    ended();
+  }
+}
+
+function boundOf({ protocol, protocolOptions, isLast }: StablePeriodOptions): LinkAssumptions {
+  const bound = { ...defaultLinkBound, ...protocol.faultModel.links?.(protocolOptions) };
+  // Broadcast protocols guarantee nothing about messages that an outside node may or may not relay.
+  return isLast && protocol.kind === 'broadcast' ? { ...bound, toleratesPartialConnectivity: false } : bound;
+}
+
+/**
+ * Returns whether `nodes` form a quorum in the configuration of every one of `observers` (by default all
+ * nodes).
+ */
+function hasQuorums(
+  { world, protocol, protocolOptions, voters }: StablePeriodOptions,
+  nodes: ReadonlySet<NodeId>,
+  observers: readonly VirtualNode[] = world.nodes,
+): boolean {
+  return observers.every(({ id }) => {
+    const seen = world.observed(id);
+    return [seen?.voters ?? voters, seen?.incoming ?? []].every((group) => {
+      const { length } = group;
+      if (length === 0) return true;
+      const tolerated = protocol.faultModel.maxCrashes?.(length, protocolOptions) ?? crashesTolerated(length);
+      return group.filter((voter) => nodes.has(voter)).length >= length - tolerated;
+    });
+  });
+}
+
+/**
+ * Samples a quorum of correct nodes, sometimes with extra members. Broadcast protocols usually get extras,
+ * because their quorum is a single node.
+ */
+function sampleMembers(options: StablePeriodOptions, random: RandomState): ReadonlySet<NodeId> | null {
+  const { remaining, correctNodes: correct } = options.world;
+  const members = new Set<NodeId>();
+  const moreChance = options.protocol.kind === 'broadcast' ? 0.8 : 0.2;
+  for (const node of shuffled(random, remaining)) {
+    if (hasQuorums(options, members) && !nextChance(random, moreChance)) break;
+    if (correct.includes(node)) members.add(node.id);
+  }
+  return members.size > 0 && hasQuorums(options, members) ? members : null;
+}
+
+/**
+ * Samples directed cuts among the links that do not join two members, sometimes only among those of one
+ * member.
+ */
+function sampleCuts(
+  random: RandomState,
+  nodes: readonly VirtualNode[],
+  members: ReadonlySet<NodeId>,
+  { toleratesPartialConnectivity }: LinkAssumptions,
+): readonly DirectedLink[] {
+  const chance = toleratesPartialConnectivity ? pick(random, [0.2, 0.5, 0.8, 1]) : 1;
+  // Elections tend to go wrong when one node reaches the others but not the leader.
+  const single = toleratesPartialConnectivity && nextChance(random, 0.4) ? pick(random, [...members]) : null;
+  return nodes.flatMap(({ id: from }) =>
+    nodes.flatMap(({ id: to }): readonly DirectedLink[] => {
+      const isOther = single !== null && from !== single && to !== single;
+      const isSpared = from === to || isOther || (members.has(from) && members.has(to));
+      return !isSpared && nextChance(random, chance) ? [[from, to]] : [];
+    }),
+  );
+}

@@ -1,0 +1,512 @@
+import fc from 'fast-check';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { encodeValue } from '../wire/index.js';
+import { maxEphemeralEntries, maxWatchBytes, watchOverheadBytes } from './bounds.js';
+import {
+  CommandError,
+  type CommandResult,
+  createStore,
+  decodeAnswer,
+  decodeResult,
+  encodeEnvelope,
+  encodeExpiryClaim,
+  encodeOpenSession,
+  encodeOperation,
+  isOwnCommand,
+  isWatch,
+  type Store,
+  type StoreAnswer,
+  sessionRenewal,
+  storeLimits,
+} from './index.js';
+import { SessionResources } from './session-resources.js';
+
+/** A test client that acknowledges every event it receives. */
+class Client {
+  readonly name: string;
+  readonly session: number;
+  readonly #store: () => Store;
+  #sequence = 0;
+  lastEventSeen = 0;
+  events: (readonly [watch: number, index: number])[] = [];
+
+  constructor(name: string, store: () => Store, nonce = 'nonce') {
+    this.name = name;
+    this.#store = store;
+    const opened = this.#apply(encodeOpenSession(name, nonce));
+    this.session = opened.kind === 'opened' ? opened.session : 0;
+  }
+
+  do(operation: Uint8Array): StoreAnswer {
+    this.#sequence += 1;
+    const answer = this.#apply(this.#envelope(this.#sequence, operation));
+    return this.#recordEvents(answer);
+  }
+
+  run(command: unknown): CommandResult {
+    const answer = this.do(encodeOperation(command));
+    if (answer.kind !== 'result') throw new Error(`no result: ${JSON.stringify(answer)}`);
+    return decodeResult(answer.result);
+  }
+
+  read(operation: Uint8Array): StoreAnswer {
+    return this.#recordEvents(decodeAnswer(this.#store().query(this.#envelope(1, operation))));
+  }
+
+  #envelope(sequence: number, operation: Uint8Array): Uint8Array {
+    const { name: client, session, lastEventSeen } = this;
+    return encodeEnvelope({ client, session, sequence, firstUnanswered: sequence, lastEventSeen, operation });
+  }
+
+  #apply(command: Uint8Array): StoreAnswer {
+    const store = this.#store();
+    return decodeAnswer(store.apply(store.appliedIndex + 1, command));
+  }
+
+  #recordEvents(answer: StoreAnswer): StoreAnswer {
+    if (answer.kind !== 'result') return answer;
+    for (const [number, watch, index] of answer.update?.events ?? []) {
+      if (number <= this.lastEventSeen) continue;
+      this.lastEventSeen = number;
+      this.events.push([watch, index]);
+    }
+    return answer;
+  }
+}
+
+let store: Store;
+let ann: Client;
+let bob: Client;
+
+beforeEach(() => {
+  store = createStore();
+  ann = new Client('ann', () => store);
+  bob = new Client('bob', () => store);
+});
+
+const create = (path: string, more: object = {}) => ({ op: 'create', path, value: 0, ...more });
+const watch = (path: string, of = 'value', more: object = {}) => ({ op: 'watch', path, of, ...more });
+const put = (path: string) => ({ op: 'put', path, value: 1 });
+const remove = (path: string) => ({ op: 'delete', path });
+const list = (path: string): unknown => ann.run({ op: 'list', path });
+const indexOf = (result: CommandResult): number => ('index' in result ? result.index : 0);
+
+/** Submits a server's claim that a session has been idle since its last command. */
+function claim({ session }: Client, server = bob): void {
+  const expirable = store.expirableSessions().find((each) => each.session === session);
+  server.do(encodeExpiryClaim({ session, lastUse: expirable?.lastUse ?? 1 }));
+}
+
+describe('create', () => {
+  it('fails if the path already has a value', () => {
+    expect(ann.run(create('/a'))).toMatchObject({ ok: true, path: '/a', version: 1 });
+    expect(ann.run(create('/a'))).toMatchObject({ ok: false, reason: 'exists', value: 0, version: 1 });
+  });
+
+  it('fails if the existing value is null', () => {
+    ann.run(create('/lock', { value: null }));
+    expect(bob.run(create('/lock'))).toMatchObject({ ok: false, reason: 'exists' });
+  });
+
+  it('appends an increasing sequence number, even after earlier entries were deleted', () => {
+    const names = [0, 1].map(() => {
+      const made = bob.run(create('/queue/n-', { sequential: true }));
+      bob.run(remove(made.path));
+      return made.path;
+    });
+    expect(names).toEqual(['/queue/n-0000000003', '/queue/n-0000000005']);
+  });
+
+  it('rejects a sequential path that leaves no space for the number', () => {
+    expect(() => encodeOperation(create(`/${'x'.repeat(54)}`, { sequential: true }))).not.toThrow();
+    expect(() => encodeOperation(create(`/${'x'.repeat(55)}`, { sequential: true }))).toThrow(CommandError);
+    expect(() => encodeOperation(create(`/${'x'.repeat(64)}`))).not.toThrow();
+  });
+
+  it("keeps an ephemeral entry's owner and timeout when another client changes it", () => {
+    ann.run(create('/a', { ephemeral: true, sessionMs: 4_000 }));
+    bob.run(put('/a'));
+    const owner = { session: ann.session, client: 'ann', sessionMs: 4_000 };
+    expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ value: 1, version: 2, owner });
+  });
+
+  it('fails with full when a session has the maximum number of ephemeral entries', () => {
+    for (let at = 0; at < maxEphemeralEntries; at += 1) ann.run(create(`/a/${at}`, { ephemeral: true }));
+    expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: false, reason: 'full' });
+    ann.run(remove('/a/7'));
+    expect(ann.run(create('/b', { ephemeral: true }))).toMatchObject({ ok: true });
+  });
+
+  it.each([{ sessionMs: 249 }, { sessionMs: 3_600_001 }, { sessionMs: '9' }, { ephemeral: 1 }])(
+    'rejects invalid options: %j',
+    (more) => {
+      expect(() => encodeOperation(create('/a', more))).toThrow(CommandError);
+    },
+  );
+});
+
+describe('a watch', () => {
+  it('returns the current value and fires once, on the first change', () => {
+    bob.run(put('/a'));
+    const set = ann.run(watch('/a'));
+    expect(set).toMatchObject({ ok: true, of: 'value', value: 1, version: 1 });
+    const changed = bob.run(put('/a'));
+    bob.run(put('/a'));
+    ann.do(sessionRenewal);
+    expect(ann.events).toEqual([[indexOf(set), indexOf(changed)]]);
+    ann.do(sessionRenewal);
+    expect(ann.events).toHaveLength(1);
+  });
+
+  it.each<[string, string, string, object]>([
+    ['a created value', 'value', '/b', put('/b')],
+    ['a deleted value', 'value', '/a/b', remove('/a/b')],
+    ['a created child', 'children', '/a', put('/a/c')],
+    ['a deleted child', 'children', '/a', remove('/a/b')],
+    ['a child created implicitly as a parent', 'children', '/', put('/x/y/z')],
+    ['a child of a path that did not exist', 'children', '/x/y', put('/x/y/z')],
+    ['a child removed with its last descendant', 'children', '/', remove('/a/b')],
+  ])('fires for %s', (_what, of, path, change) => {
+    bob.run(put('/a/b'));
+    ann.run(watch(path, of));
+    bob.run(change);
+    ann.do(sessionRenewal);
+    expect(ann.events).toHaveLength(1);
+  });
+
+  it.each<[string, string, string, object]>([
+    ['a change to a descendant', 'value', '/a', put('/a/b')],
+    ["a change to a child's value", 'children', '/a', put('/a/b')],
+    ['a grandchild', 'children', '/a', put('/a/b/c')],
+    ['a write whose condition failed', 'value', '/a/b', { ...put('/a/b'), ifVersion: 9 }],
+    ['a delete of a missing path', 'value', '/c', remove('/c')],
+    ['a delete of the watched path itself', 'children', '/a/b', remove('/a/b')],
+  ])('does not fire for %s', (_what, of, path, change) => {
+    bob.run(put('/a/b'));
+    ann.run(watch(path, of));
+    bob.run(change);
+    ann.do(sessionRenewal);
+    expect(ann.events).toEqual([]);
+  });
+
+  it('is reported, in order, in the next answer to a command or read', () => {
+    const [first, second] = [ann.run(watch('/a')), ann.run(watch('/b'))];
+    bob.run(put('/b'));
+    const answer = ann.read(encodeOperation({ op: 'get', path: '/b' }));
+    expect(ann.events.map(([set]) => set)).toEqual([indexOf(second)]);
+    expect(answer).toMatchObject({ update: { sessionMs: storeLimits.sessionMs.byDefault } });
+    ann.run(put('/a'));
+    expect(ann.events.map(([set]) => set)).toEqual([indexOf(second), indexOf(first)]);
+    expect(ann.do(sessionRenewal)).toEqual({ kind: 'result', result: new Uint8Array() });
+  });
+
+  it('lists only the clients that no answer has informed for notification', () => {
+    ann.run(watch('/a'));
+    bob.run(watch('/a'));
+    bob.run(put('/a'));
+    expect(store.takeClientsToNotify()).toEqual(['ann']);
+    expect(store.takeClientsToNotify()).toEqual([]);
+  });
+
+  it('is rejected when the session has too many watches', () => {
+    const path = `/${'x'.repeat(64)}`.repeat(16);
+    const set = (): void => void ann.run(watch(path));
+    for (let at = 0; at < Math.floor(maxWatchBytes / (path.length + 46)); at += 1) set();
+    expect(set).toThrow('too many watches');
+    bob.run(put(path));
+    ann.do(sessionRenewal);
+    ann.do(sessionRenewal);
+    expect(set).not.toThrow();
+  });
+});
+
+describe('a session', () => {
+  it('can expire only while it has watches or ephemeral entries', () => {
+    expect(store.expirableSessions()).toEqual([]);
+    ann.run(watch('/a'));
+    const { session } = ann;
+    const [expirable] = store.expirableSessions();
+    expect(expirable).toEqual({
+      session,
+      client: 'ann',
+      lastUse: 3,
+      sessionMs: storeLimits.sessionMs.byDefault,
+    });
+    ann.run(put('/a'));
+    expect(store.expirableSessions()).toEqual([]);
+    bob.do(encodeExpiryClaim({ session, lastUse: 4 }));
+    expect(ann.do(sessionRenewal)).toMatchObject({ kind: 'result' });
+  });
+
+  it('deletes its ephemeral entries on expiry and fires the watches on them', () => {
+    ann.run(create('/members/ann', { ephemeral: true }));
+    ann.run(put('/kept'));
+    bob.run(watch('/members', 'children'));
+    claim(ann);
+    expect(bob.run({ op: 'list', path: '/' })).toMatchObject({ paths: ['/kept'] });
+    expect(bob.events).toHaveLength(1);
+    expect([ann.do(sessionRenewal), ann.read(sessionRenewal)]).toEqual([
+      { kind: 'session-expired' },
+      { kind: 'session-expired' },
+    ]);
+  });
+
+  it('ignores an expiry claim that predates its last command', () => {
+    ann.run(create('/a', { ephemeral: true }));
+    const [{ lastUse = 0 } = {}] = store.expirableSessions();
+    ann.do(sessionRenewal);
+    bob.do(encodeExpiryClaim({ session: ann.session, lastUse }));
+    expect(list('/')).toMatchObject({ paths: ['/a'] });
+  });
+
+  it('expires once enough distinct servers have claimed it', () => {
+    store = createStore(2);
+    [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+    const eve = new Client('eve', () => store);
+    ann.run(create('/a', { ephemeral: true }));
+    claim(ann);
+    claim(ann);
+    expect(store.expirableSessions()).toHaveLength(1);
+    ann.do(sessionRenewal);
+    claim(ann, eve);
+    expect(store.expirableSessions()).toHaveLength(1);
+    claim(ann);
+    expect(store.expirableSessions()).toEqual([]);
+    expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ version: 0 });
+  });
+
+  it("loses its ephemeral entries when it is evicted by the client's newer sessions", () => {
+    ann.run(create('/a', { ephemeral: true }));
+    for (const nonce of ['b', 'c', 'd', 'e'])
+      store.apply(store.appliedIndex + 1, encodeOpenSession('ann', nonce));
+    expect(bob.run({ op: 'get', path: '/a' })).toMatchObject({ version: 0 });
+  });
+});
+
+describe('a store with session resources', () => {
+  const paths = fc.constantFrom('/a', '/a/b', '/a/b/c', '/d');
+  const operations = fc.oneof(
+    fc.constant(sessionRenewal),
+    paths.map((path) => encodeOperation(put(path))),
+    paths.map((path) => encodeOperation(remove(path))),
+    fc
+      .tuple(paths, fc.boolean(), fc.boolean())
+      .map(([path, sequential, ephemeral]) => encodeOperation(create(path, { sequential, ephemeral }))),
+    fc
+      .tuple(paths, fc.constantFrom('value', 'children'))
+      .map(([path, of]) => encodeOperation(watch(path, of))),
+    fc
+      .tuple(fc.nat({ max: 3 }), fc.nat({ max: 40 }))
+      .map(([session, lastUse]) => encodeExpiryClaim({ session, lastUse })),
+  );
+  const steps = fc.array(fc.tuple(fc.boolean(), operations), { maxLength: 30 });
+
+  it('behaves identically after being restored from a snapshot', () => {
+    fc.assert(
+      fc.property(steps, steps, (before, after) => {
+        store = createStore();
+        [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+        for (const [isAnn, operation] of before) (isAnn ? ann : bob).do(operation);
+        const first = store;
+        const restored = createStore();
+        restored.restore(first.snapshot());
+        expect(restored.snapshot()).toEqual(first.snapshot());
+        for (const [isAnn, operation] of after) {
+          const { name: client, session, lastEventSeen } = isAnn ? ann : bob;
+          const sequence = first.appliedIndex + 100;
+          const entry = encodeEnvelope({
+            client,
+            session,
+            sequence,
+            firstUnanswered: sequence,
+            lastEventSeen,
+            operation,
+          });
+          const index = first.appliedIndex + 1;
+          expect(restored.apply(index, entry)).toEqual(first.apply(index, entry));
+          expect(restored.expirableSessions()).toEqual(first.expirableSessions());
+        }
+        expect(restored.snapshot()).toEqual(first.snapshot());
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
+
+describe('ownership', () => {
+  const origin = (index: number) => ({ client: 'ann', session: 1, index });
+  const exists = (path: string): boolean => {
+    const found = bob.run({ op: 'get', path });
+    return 'version' in found && found.version > 0;
+  };
+
+  it('limits the ephemeral entries of a session, and frees a slot on delete', () => {
+    const resources = new SessionResources();
+    const own = (path: string): boolean => resources.addEphemeral(path, origin(1), undefined);
+    expect(Array.from({ length: maxEphemeralEntries }, (_, i) => own(`/${i}`))).not.toContain(false);
+    expect(own('/more')).toBe(false);
+    resources.removeEphemeral('/0', 1);
+    expect(own('/more')).toBe(true);
+  });
+
+  it('counts watches and unacknowledged events against the same limit', () => {
+    const resources = new SessionResources();
+    const keyOfSize = (bytes: number): string => 'x'.repeat(bytes - watchOverheadBytes);
+    resources.watch('fired', origin(1), undefined);
+    resources.fire('fired', 2);
+    expect(resources.watch(keyOfSize(maxWatchBytes - watchOverheadBytes + 1), origin(3), undefined)).toBe(
+      false,
+    );
+    resources.renew(1, 4, 1);
+    expect(resources.watch(keyOfSize(maxWatchBytes), origin(4), undefined)).toBe(true);
+  });
+
+  it('drops the watches and undelivered events of a released session', () => {
+    const resources = new SessionResources();
+    for (const [i, place] of ['fired', 'pending'].entries()) resources.watch(place, origin(i + 1), undefined);
+    resources.fire('fired', 3);
+    resources.release(1);
+    expect([resources.hasWatches, resources.takeClientsToNotify()]).toEqual([false, []]);
+  });
+
+  it('does not delete a recreated entry when its former owner expires', () => {
+    for (const path of ['/a', '/b']) ann.run(create(path, { ephemeral: true }));
+    bob.run(remove('/a'));
+    bob.run(create('/a'));
+    claim(ann);
+    expect(['/a', '/b'].map(exists)).toEqual([true, false]);
+  });
+
+  it('does not take over an entry whose creation failed', () => {
+    bob.run(create('/a'));
+    ann.run(create('/a', { ephemeral: true }));
+    expect(store.expirableSessions()).toEqual([]);
+  });
+
+  it('removes the watches of an expired session, and keeps those of others', () => {
+    for (const client of [ann, bob]) client.run(watch('/a'));
+    ann.run(create('/b', { ephemeral: true }));
+    claim(ann);
+    expect(exists('/b')).toBe(false);
+    bob.run(put('/a'));
+    expect([bob.events.length, store.takeClientsToNotify()]).toEqual([1, []]);
+  });
+
+  it('deletes the entries of an expired session in path order, however they were created', () => {
+    for (const path of ['/b', '/a']) ann.run(create(path, { ephemeral: true }));
+    const [b, a] = ['/b', '/a'].map((path) => indexOf(bob.run(watch(path))));
+    claim(ann);
+    bob.do(sessionRenewal);
+    expect(bob.events.map(([set]) => set)).toEqual([a, b]);
+  });
+
+  it('repeats an event until it is acknowledged, and not afterwards', () => {
+    ann.run(watch('/a'));
+    bob.run(put('/a'));
+    const withEvent = { update: { events: [[1, 3, 4]] } };
+    for (const answerTo of [() => ann.read(sessionRenewal), () => ann.do(sessionRenewal)]) {
+      ann.lastEventSeen = 0;
+      expect(answerTo()).toMatchObject(withEvent);
+    }
+    expect(ann.read(sessionRenewal)).not.toHaveProperty('update');
+  });
+
+  it('is renewed neither by a read nor by another client that names the session', () => {
+    ann.run(watch('/a'));
+    const before = store.expirableSessions();
+    ann.read(sessionRenewal);
+    const forged = encodeEnvelope({
+      client: 'bob',
+      session: ann.session,
+      sequence: 9,
+      firstUnanswered: 9,
+      operation: sessionRenewal,
+    });
+    store.apply(store.appliedIndex + 1, forged);
+    expect(store.expirableSessions()).toEqual(before);
+    expect(decodeAnswer(store.query(forged))).toEqual({ kind: 'session-expired' });
+  });
+
+  it('survives a snapshot with its claims, events and the order of its watches', () => {
+    store = createStore(2);
+    [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+    const eve = new Client('eve', () => store);
+    ann.run(create('/lock', { ephemeral: true }));
+    bob.run(watch('/a'));
+    eve.run(watch('/', 'children'));
+    bob.run(watch('/', 'children'));
+    claim(ann);
+    eve.run(watch('/b'));
+    const snapshot = store.snapshot();
+    store = createStore(2);
+    store.restore(snapshot);
+    claim(ann, new Client('zoe', () => store));
+    expect(store.takeClientsToNotify()).toEqual(['eve', 'bob']);
+  });
+
+  it('returns the current children when a watch is set on them', () => {
+    ann.run(put('/a/b'));
+    expect(ann.run(watch('/a', 'children'))).toMatchObject({ paths: ['/a/b'] });
+  });
+});
+
+describe('an expiry claim', () => {
+  it.each([
+    ['another operation', ['retire', 1, 3]],
+    ['a session that is not a number', ['expire', '1', 3]],
+    ['an index that is not a number', ['expire', 1, '3']],
+  ])('with %s ends no session', (_, fields) => {
+    ann.run(watch('/a'));
+    expect(bob.do(encodeValue(fields))).toMatchObject({ kind: 'result' });
+    expect(store.expirableSessions()).toMatchObject([{ session: 1, lastUse: 3 }]);
+  });
+
+  it("is ignored if it names an index after the session's last command", () => {
+    ann.run(watch('/a'));
+    bob.do(encodeExpiryClaim({ session: ann.session, lastUse: 99 }));
+    expect(store.expirableSessions()).toHaveLength(1);
+  });
+
+  it('counts once per server, however many sessions that server opens', () => {
+    store = createStore(2);
+    [ann, bob] = [new Client('ann', () => store), new Client('bob', () => store)];
+    ann.run(watch('/a'));
+    claim(ann);
+    claim(ann, new Client('bob', () => store, 'another nonce'));
+    expect(store.expirableSessions()).toHaveLength(1);
+  });
+
+  it('is outdated by a retransmitted command, which shows that the client is alive', () => {
+    ann.run(watch('/a'));
+    const { name: client, session } = ann;
+    store.apply(
+      4,
+      encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, operation: sessionRenewal }),
+    );
+    bob.do(encodeExpiryClaim({ session, lastUse: 3 }));
+    expect(store.expirableSessions()).toMatchObject([{ lastUse: 4 }]);
+  });
+
+  it('that is truncated ends no session', () => {
+    ann.run(watch('/a'));
+    bob.do(encodeExpiryClaim({ session: 1, lastUse: 3 }).subarray(0, -1));
+    expect(store.expirableSessions()).toHaveLength(1);
+  });
+
+  it('is accepted only from a client that may make one', () => {
+    const entry = (operation: Uint8Array) =>
+      encodeEnvelope({ client: 'ann', session: 1, sequence: 1, firstUnanswered: 1, operation });
+    const claimed = entry(encodeExpiryClaim({ session: 2, lastUse: 3 }));
+    expect([true, false].map((mayClaim) => isOwnCommand('ann', claimed, mayClaim))).toEqual([true, false]);
+    for (const other of [entry(sessionRenewal), encodeOpenSession('ann', 'n'), Uint8Array.of(0xc1)])
+      expect(isOwnCommand('ann', other, false)).toBe(true);
+  });
+});
+
+it('recognises a watch without decoding it', () => {
+  expect([watch('/a'), put('/a'), create('/a')].map((command) => isWatch(encodeOperation(command)))).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});

@@ -1,0 +1,86 @@
+import type { IncomingMessage } from 'node:http';
+import { describe, expect, it } from 'vitest';
+import { createCallerResolver } from '../proxy.js';
+import { eventually, openRoom, openTab, readMetric, startServer, type TestTab } from '../testing/tabs.js';
+
+const refusal = (code: string) => ({ error: { code } });
+const join = ({ request, nodeId }: TestTab, code: string) =>
+  request('join', { code, name: 'somebody', nodeId });
+const slowed = 'quorate_attempts_slowed_total';
+const forwardedFor = (address: string) => ({ extraHeaders: { 'x-forwarded-for': address } });
+
+describe('guessing room codes', () => {
+  it('refuses even a correct code on a connection over its limit, but admits other connections', async () => {
+    const server = await startServer({ limits: { maxAttemptsPerConnection: 3 } });
+    const { code } = await openRoom(server, 'ann');
+    const eve = await openTab(server, 'eve');
+    for (const number of [11, 12, 13])
+      expect(await join(eve, `wrong-guess-${number}`)).toMatchObject(refusal('unknown-room'));
+    for (const guess of ['wrong-guess-14', code])
+      expect(await join(eve, guess)).toMatchObject(refusal('rate-limited'));
+    expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
+    expect(await readMetric(server, slowed)).toBe(0);
+  });
+
+  it('delays but does not refuse an IP address that guesses codes over many connections', async () => {
+    const server = await startServer({ limits: { maxAttemptsPerAddress: 2, attemptDelayMs: 20 } });
+    const { code } = await openRoom(server, 'ann');
+    for (const number of [11, 12, 13]) await join(await openTab(server, 'eve'), `wrong-guess-${number}`);
+    expect(await readMetric(server, slowed)).toBe(2);
+    expect(await join(await openTab(server, 'ben'), code)).toMatchObject({ ok: true });
+    await openRoom(server, 'teacher');
+    expect(await readMetric(server, slowed)).toBe(4);
+    // A returning member is not delayed.
+    expect(await join(await openTab(server, 'ann'), code)).toMatchObject({ ok: true });
+    expect(await readMetric(server, slowed)).toBe(4);
+  });
+
+  it('disconnects a client that queues many messages behind a delayed attempt', async () => {
+    const server = await startServer({ limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 3_600_000 } });
+    const eve = await openTab(server, 'eve');
+    await Promise.allSettled(Array.from({ length: 100 }, () => join(eve, 'wrong-guess-11')));
+    await eventually(() => expect(eve.socket.connected).toBe(false));
+  });
+});
+
+it('does not delay clients that join an existing room from one IP address', async () => {
+  const server = await startServer({ limits: { maxAttemptsPerAddress: 1 } });
+  await openRoom(server, 's0', 's1', 's2', 's3');
+  expect(await readMetric(server, slowed)).toBe(0);
+});
+
+describe('behind a proxy', () => {
+  it.each([
+    ['counts attempts per forwarded address if the proxy is trusted', ['loopback'], 0],
+    ['ignores X-Forwarded-For if the proxy is not trusted', ['10.0.0.0/8'], 1],
+  ])('%s', async (_, trustedProxies, count) => {
+    const server = await startServer({
+      trustedProxies,
+      limits: { maxAttemptsPerAddress: 1, attemptDelayMs: 1 },
+    });
+    for (const address of ['203.0.113.1', '203.0.113.2'])
+      await join(await openTab(server, 'eve', forwardedFor(address)), 'wrong-guess-11');
+    expect(await readMetric(server, slowed)).toBe(count);
+  });
+
+  it('checks the origin against X-Forwarded-Host, and hides the LAN addresses', async () => {
+    const headers = { 'x-forwarded-for': '203.0.113.1', 'x-forwarded-host': 'school.example' };
+    const from = (origin: string) => ({ extraHeaders: { ...headers, origin } });
+    const server = await startServer({ host: '0.0.0.0', trustedProxies: ['loopback'] });
+    await openTab(server, 'ann', from('https://school.example'));
+    await expect(openTab(server, 'eve', from('https://evil.example'))).rejects.toThrow();
+    await expect(openTab(await startServer(), 'eve', from('https://school.example'))).rejects.toThrow();
+    expect(await (await fetch(`${server.url}/config.json`, { headers })).json()).toMatchObject({
+      lanAddresses: [],
+    });
+  });
+
+  it.each([
+    ['1.1.1.1, 203.0.113.1, 10.0.0.2', '203.0.113.1'],
+    ['2001:db8:0:7:1:2:3:4', '2001:db8:0:7'],
+    ['2001:db8::5', '2001:db8:0:0'],
+  ])('rate-limits X-Forwarded-For: %s under the key %s', (header, address) => {
+    const request = { socket: { remoteAddress: '10.0.0.1' }, headers: { 'x-forwarded-for': header } };
+    expect(createCallerResolver(['10.0.0.0/8'])(request as unknown as IncomingMessage).address).toBe(address);
+  });
+});

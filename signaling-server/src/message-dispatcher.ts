@@ -1,0 +1,240 @@
+import {
+  type AckResponse,
+  JoinRequestSchema,
+  LeaveRequestSchema,
+  OpenRequestSchema,
+  PingRequestSchema,
+  type RoomResponse,
+  refusalForIssues,
+  SignalRequestSchema,
+  signalingLimits,
+} from '@quorate/shared/wire';
+import type { Logger } from 'pino';
+import * as v from 'valibot';
+import type { SendBacklog } from './bounds/backlog.js';
+import { RateLimiter } from './bounds/rate-limiter.js';
+import type { RefusalLog } from './bounds/refusal-log.js';
+import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
+import type { ConnectedClient, ServerSocket } from './connected-client.js';
+import {
+  floodDisconnectFactor,
+  maxPendingMessages,
+  maxPendingSignalLength,
+  refusalPenaltyPoints,
+  type ServerLimits,
+} from './limits.js';
+import type { MessageRouter } from './message-router.js';
+import type { CallerInfo } from './proxy.js';
+import {
+  createRateLimitRefusal,
+  createRefusal,
+  isOversizedPacketError,
+  malformedPacketReason,
+  oversizedPacketReason,
+} from './refuse.js';
+import type { RoomService } from './room-service.js';
+
+type Reply = RoomResponse | AckResponse;
+type Acknowledge = (answer: Reply) => void;
+
+/**
+ * A validated message that is waiting for its turn. It must not refer to the received payload, which can take twenty
+ * times as much memory as its text.
+ */
+type Task = {
+  readonly run: (client: ConnectedClient) => Reply | Promise<Reply>;
+  /** Length of the serialised signal data that the task holds, if any. */
+  readonly signalLength?: number;
+};
+
+type Handler = (payload: unknown) => Task;
+
+function reply(answer: Reply): Task {
+  return { run: () => answer };
+}
+
+function validatingHandler<Schema extends v.GenericSchema>(
+  event: string,
+  schema: Schema,
+  toTask: (request: v.InferOutput<Schema>) => Task,
+): [string, Handler] {
+  const handler: Handler = (payload) => {
+    const parsed = v.safeParse(schema, payload, { abortEarly: true });
+    return parsed.success
+      ? toTask(parsed.output)
+      : reply({ ok: false, error: refusalForIssues(event, parsed.issues) });
+  };
+  return [event, handler];
+}
+
+const badPacket = createRefusal(
+  'bad-message',
+  `The "relay" message takes a node id and at most ${signalingLimits.maxRelayPacketBytes} bytes, and no acknowledgement callback.`,
+);
+
+function isPacket(args: readonly unknown[]): args is [to: string, packet: Uint8Array] {
+  const [to, packet] = args;
+  const isBytes = packet instanceof Uint8Array && packet.length <= signalingLimits.maxRelayPacketBytes;
+  return args.length === 2 && typeof to === 'string' && to.length <= 64 && isBytes;
+}
+
+function createHandlers(roomService: RoomService, router: MessageRouter): ReadonlyMap<string, Handler> {
+  return new Map<string, Handler>([
+    validatingHandler('open', OpenRequestSchema, (request) => ({
+      run: (client) => roomService.open(client, request),
+    })),
+    validatingHandler('join', JoinRequestSchema, (request) => ({
+      run: (client) => roomService.join(client, request),
+    })),
+    validatingHandler('signal', SignalRequestSchema, ({ to, generation, data }) => {
+      const json = JSON.stringify(data);
+      return { run: (client) => router.signal(client, to, generation, json), signalLength: json.length };
+    }),
+    validatingHandler('leave', LeaveRequestSchema, () => ({ run: (client) => roomService.leave(client) })),
+    validatingHandler('ping', PingRequestSchema, () => reply({ ok: true })),
+    // Only malformed relay messages reach this handler. `accept` forwards valid packets directly.
+    ['relay', () => reply(badPacket)],
+  ]);
+}
+
+/**
+ * Handles the messages of all client connections. Each message is validated, rate-limited, handled and
+ * acknowledged, in that order. Relay packets bypass this pipeline and are forwarded immediately.
+ */
+export class MessageDispatcher {
+  readonly #messages: RateLimiter;
+  readonly #handlers: ReadonlyMap<string, Handler>;
+
+  constructor(
+    private readonly roomService: RoomService,
+    private readonly router: MessageRouter,
+    private readonly limits: ServerLimits,
+    private readonly backlog: SendBacklog,
+    private readonly refusals: RefusalLog,
+    private readonly log: Logger,
+  ) {
+    this.#handlers = createHandlers(roomService, router);
+    this.#messages = new RateLimiter(limits.maxMessagePoints, limits.messageWindowMs);
+  }
+
+  accept(socket: ServerSocket, caller: CallerInfo): ConnectedClient {
+    const client: ConnectedClient = {
+      ...caller,
+      socket,
+      membership: undefined,
+      sendQueue: this.backlog.track(socket.conn),
+      relayRate: new RateMeter(),
+      droppedRate: new RateMeter(),
+    };
+    // The rate limiter is asynchronous, so messages are queued: a signal sent right after a join must be
+    // handled after that join.
+    let queue = Promise.resolve();
+    let waiting = 0;
+    let waitingSignalsLength = 0;
+    const fail = (error: unknown) =>
+      this.log.error({ err: error, socket: socket.id }, 'could not reply to a message');
+    // This middleware never calls `next`. socket.io would otherwise emit the event on the socket itself, where a name
+    // chosen by the client, such as "error", reaches listeners that are meant for local events.
+    socket.use(([event, ...args]: readonly unknown[]) => {
+      if (event === 'relay' && isPacket(args)) return this.#forward(client, ...args);
+      const { run, signalLength = 0 } = this.#validate(String(event), args[0]);
+      const last = args.at(-1);
+      const acknowledge = typeof last === 'function' ? (last as Acknowledge) : undefined;
+      waiting += 1;
+      waitingSignalsLength += signalLength;
+      // A join can be delayed, and the messages queued behind it are not rate-limited yet, so the queue is
+      // bounded.
+      if (
+        !client.membership &&
+        (waiting > maxPendingMessages || waitingSignalsLength > maxPendingSignalLength)
+      )
+        return this.#disconnectFlooder(client);
+      queue = queue
+        .then(() => this.#serve(client, run, acknowledge))
+        .catch(fail)
+        .finally(() => {
+          waiting -= 1;
+          waitingSignalsLength -= signalLength;
+        });
+    });
+    socket.on('error', () =>
+      this.refusals.record(client.address, { ...malformedPacketReason, socket: socket.id }),
+    );
+    socket.on('disconnect', (reason, details: unknown) => {
+      this.log.debug({ socket: socket.id, reason }, 'disconnected');
+      if (isOversizedPacketError(details))
+        this.refusals.record(client.address, { ...oversizedPacketReason, socket: socket.id });
+      this.roomService.disconnected(client);
+    });
+    return client;
+  }
+
+  #forward(client: ConnectedClient, to: string, packet: Uint8Array): void {
+    const nowMs = performance.now();
+    const drop = this.router.forward(client, to, packet, nowMs);
+    if (drop === undefined) return;
+    this.router.relay.recordDropped(drop);
+    // A correct client waits for its peers' acknowledgements, so its dropped traffic never reaches its rate
+    // limit.
+    if (
+      client.droppedRate.add(packet.length + relayPacketOverheadBytes, nowMs) > this.limits.maxRelayRatePerTab
+    )
+      this.#disconnectFlooder(client);
+  }
+
+  #disconnectFlooder({ socket, address }: ConnectedClient): void {
+    if (!socket.connected) return;
+    this.refusals.record(address, {
+      code: 'flood',
+      message: 'The connection was closed because it sent too many messages.',
+      socket: socket.id,
+    });
+    socket.disconnect(true);
+  }
+
+  async #serve(
+    client: ConnectedClient,
+    run: Task['run'],
+    acknowledge: Acknowledge | undefined,
+  ): Promise<void> {
+    const { socket } = client;
+    if (!socket.connected) return;
+    const exceeded = await this.#messages.consume(socket.id, 1);
+    const answer = exceeded ? createRateLimitRefusal(exceeded.retryAfterMs) : await this.#handle(client, run);
+    if (!answer.ok) {
+      const { code, message } = answer.error;
+      this.refusals.record(client.address, { code, message, socket: socket.id });
+      if (!exceeded) await this.#messages.penalise(socket.id, refusalPenaltyPoints);
+    }
+    if (acknowledge) acknowledge(answer);
+    else if (!answer.ok) socket.emit('refused', answer.error);
+    if (exceeded && exceeded.pointsUsed > floodDisconnectFactor * this.limits.maxMessagePoints)
+      this.#disconnectFlooder(client);
+  }
+
+  #validate(event: string, payload: unknown): Task {
+    const handler = this.#handlers.get(event);
+    if (!handler) {
+      const known = [...this.#handlers.keys()].join(', ');
+      return reply(createRefusal('bad-message', `Unknown message type. Supported types: ${known}.`));
+    }
+    try {
+      return handler(payload);
+    } catch (error) {
+      return reply(this.#internalError(error));
+    }
+  }
+
+  async #handle(client: ConnectedClient, run: Task['run']): Promise<Reply> {
+    try {
+      return await run(client);
+    } catch (error) {
+      return this.#internalError(error);
+    }
+  }
+
+  #internalError(error: unknown): Reply {
+    this.log.error({ err: error }, 'failed to handle a message');
+    return createRefusal('internal', 'Internal server error. Try again; the server log has details.');
+  }
+}

@@ -1,0 +1,105 @@
+import type { AckResponse } from '@quorate/shared/wire';
+import type { RelayDropReason, RelayLimiter } from './bounds/relay.js';
+import type { ConnectedClient } from './connected-client.js';
+import { createRefusal, notInRoomRefusal } from './refuse.js';
+import type { Membership, RoomRegistry } from './rooms/rooms.js';
+import type { RoutedMessage, ServerCluster } from './server-cluster/cluster-messages.js';
+
+/**
+ * Routes signals and relay packets between the members of a room, including members connected to other
+ * servers.
+ */
+export class MessageRouter {
+  #signalsRelayed = 0;
+
+  constructor(
+    private readonly rooms: RoomRegistry,
+    private readonly cluster: ServerCluster,
+    readonly relay: RelayLimiter,
+  ) {}
+
+  get signalsRelayed(): number {
+    return this.#signalsRelayed;
+  }
+
+  /** Forwards a signal; `json` is its serialised data. */
+  signal(client: ConnectedClient, to: string, generation: number, json: string): AckResponse {
+    const { membership } = client;
+    if (!membership) return notInRoomRefusal;
+    const location = membership.room.memberships.get(to)?.location;
+    if (location === undefined || location === client)
+      return createRefusal(
+        'unknown-member',
+        'The recipient is not another member of this room. It may have just left.',
+      );
+    if (this.#isBusy(location, membership.nodeId))
+      return createRefusal(
+        'member-busy',
+        "The recipient's connection is congested. Try again in a moment.",
+        1000,
+      );
+    this.#send(location, {
+      kind: 'signal',
+      code: membership.room.code,
+      from: membership.nodeId,
+      to,
+      generation,
+      json,
+    });
+    return { ok: true };
+  }
+
+  /** Forwards a relay packet. Returns the reason if the packet was dropped, and otherwise undefined. */
+  forward(
+    client: ConnectedClient,
+    to: string,
+    packet: Uint8Array,
+    nowMs: number,
+  ): RelayDropReason | undefined {
+    if (!this.relay.isEnabled) return 'off';
+    const { membership } = client;
+    const location = membership?.room.memberships.get(to)?.location;
+    if (!membership || location === undefined || location === client) return 'no-member';
+    if (this.#isBusy(location, membership.nodeId)) return 'member-busy';
+    if (!this.relay.admit(client.relayRate, membership.room.relayRate, packet.length, nowMs))
+      return 'over-rate';
+    this.#send(location, { kind: 'packet', code: membership.room.code, from: membership.nodeId, to, packet });
+    return undefined;
+  }
+
+  /**
+   * Delivers a message that another server has forwarded. The message is dropped if its sender has since
+   * moved to a different server, because it could arrive after the sender's newer messages.
+   */
+  receive(message: RoutedMessage, server: string): void {
+    const memberships = this.rooms.find(message.code)?.memberships;
+    const location =
+      memberships?.get(message.from)?.location === server ? memberships.get(message.to)?.location : undefined;
+    const isLocal = typeof location === 'object';
+    if (isLocal && !location.sendQueue.isBusy(message.from)) this.#deliver(location, message);
+    else if (message.kind === 'packet') this.relay.recordDropped(isLocal ? 'member-busy' : 'no-member');
+  }
+
+  #isBusy(location: Membership['location'], from: string): boolean {
+    return typeof location === 'string' ? this.cluster.isBusy : location.sendQueue.isBusy(from);
+  }
+
+  #send(location: Membership['location'], message: RoutedMessage): void {
+    if (typeof location === 'string')
+      this.cluster.broadcast({ kind: 'mail', server: location, mail: message });
+    else this.#deliver(location, message);
+  }
+
+  #deliver({ socket, sendQueue }: ConnectedClient, message: RoutedMessage): void {
+    if (message.kind === 'packet') {
+      // A received packet is a view of a read buffer of up to 64 KiB, all of which it would keep alive while queued.
+      const copy = new Uint8Array(message.packet);
+      sendQueue.sendFrom(message.from, () => socket.emit('relay', message.from, copy));
+      this.relay.recordForwarded(message.packet.length);
+    } else {
+      const { from, generation, json } = message;
+      sendQueue.sendFrom(from, () => socket.emit('signal', { from, generation, data: JSON.parse(json) }));
+      this.#signalsRelayed += 1;
+    }
+  }
+}

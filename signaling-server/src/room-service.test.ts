@@ -1,0 +1,355 @@
+import { generateKeyPairSync, sign } from 'node:crypto';
+import { membershipStatement, nodeIdOf as seatIdOf, signalingLimits } from '@quorate/shared/wire';
+import { describe, expect, it, vi } from 'vitest';
+import {
+  createSocket,
+  eventually,
+  flushServerEvents,
+  openRoom,
+  openTab,
+  readMetric,
+  startServer,
+  type TestTab,
+  testNodeId,
+  waitForConnection,
+} from './testing/tabs.js';
+
+const refusal = (code: string) => ({ ok: false, error: expect.objectContaining({ code }) });
+
+describe('rooms', () => {
+  it('opens a room with a pronounceable code and makes the opener its first member', async () => {
+    const server = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1:3478' }] });
+    const tiger = await openTab(server, 'tiger');
+    expect(await tiger.request('open', { name: '  Tiger ', nodeId: tiger.nodeId })).toEqual({
+      ok: true,
+      code: expect.stringMatching(/^[a-z]+-[a-z]+-\d\d$/),
+      members: [{ nodeId: tiger.nodeId, name: 'Tiger', watch: false }],
+      iceServers: [{ urls: 'stun:10.0.0.1:3478' }],
+      relay: true,
+    });
+  });
+
+  it('sends a new member the member list in join order, and notifies the existing members', async () => {
+    const server = await startServer();
+    const { code, tabs } = await openRoom(server, 'ann', 'ben');
+    const eve = await openTab(server, 'eve');
+    const answer = await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId, watch: true });
+    expect(answer).toMatchObject({
+      ok: true,
+      members: [{ name: 'ann' }, { name: 'ben' }, { name: 'eve', watch: true }],
+    });
+    for (const tab of tabs) {
+      await eventually(() =>
+        expect(tab.joined.at(-1)).toEqual({ nodeId: eve.nodeId, name: 'eve', watch: true }),
+      );
+    }
+  });
+
+  it('passes configured TURN credentials to members unchanged', async () => {
+    const iceServers = [{ urls: ['turn:10.0.0.1'], username: '1999:ü', credential: ' a+/= ' }];
+    const { tabs } = await openRoom(await startServer({ iceServers }), 'ann');
+    await tabs[0]?.request('leave', {});
+    expect(await tabs[0]?.request('open', { name: 'ann', nodeId: testNodeId('ann') })).toMatchObject({
+      iceServers,
+    });
+  });
+
+  it('lets a connection replace a verified member only with a valid proof of the same key', async () => {
+    const server = await startServer();
+    const { code } = await openRoom(server, 'ann');
+    const keys = generateKeyPairSync('ed25519');
+    const x = keys.publicKey.export({ format: 'jwk' }).x ?? '';
+    const publicKey = Buffer.from(x, 'base64url').toString('hex');
+    const nodeId = seatIdOf(Buffer.from(x, 'base64url'));
+    const proofOf = ({ socket }: TestTab) => ({
+      publicKey,
+      signature: sign(null, membershipStatement(socket.id ?? ''), keys.privateKey).toString('hex'),
+    });
+    const [ben, impostor, again] = [
+      await openTab(server, 'ben'),
+      await openTab(server, 'thief'),
+      await openTab(server, 'again'),
+    ];
+    const request = { code, name: 'ben', nodeId };
+    expect(await impostor.request('join', request)).toMatchObject({ ok: true });
+    expect(await ben.request('join', { ...request, proof: proofOf(ben) })).toMatchObject({ ok: true });
+    const other = await openTab(server, 'other');
+    const noPoint = { publicKey: 'ff'.repeat(32), signature: '00'.repeat(64) };
+    for (const proof of [undefined, proofOf(ben), noPoint])
+      expect(await other.request('join', { ...request, ...(proof && { proof }) })).toEqual(
+        refusal('not-your-seat'),
+      );
+    expect(ben.socket.connected).toBe(true);
+    expect(await again.request('join', { ...request, proof: proofOf(again) })).toMatchObject({ ok: true });
+    await eventually(() => expect(ben.socket.connected).toBe(false));
+  });
+
+  it('reports whether a member left or was disconnected', async () => {
+    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
+    const [ann, ben, eve] = tabs;
+    expect(await ben?.request('leave', {})).toEqual({ ok: true });
+    await eventually(() => expect(ann?.left).toEqual([{ nodeId: ben?.nodeId, reason: 'left' }]));
+    eve?.socket.disconnect();
+    await eventually(() => expect(ann?.left.at(-1)).toEqual({ nodeId: eve?.nodeId, reason: 'disconnected' }));
+  });
+
+  it('replaces the older connection of a node id with the newer one, and keeps the member order', async () => {
+    const server = await startServer();
+    const { code, tabs } = await openRoom(server, 'ann', 'ben');
+    const [ann, ben] = tabs;
+    const replaced = vi.fn();
+    ann?.socket.on('replaced', replaced);
+    const again = await openTab(server, 'ann');
+    const answer = await again.request('join', { code, name: 'ann', nodeId: again.nodeId });
+    expect(answer).toMatchObject({ members: [{ name: 'ann' }, { name: 'ben' }] });
+    await eventually(() => expect(ann?.socket.connected).toBe(false));
+    expect(replaced).toHaveBeenCalledOnce();
+    await ben?.request('signal', { to: again.nodeId, generation: 1, data: 'hello' });
+    await eventually(() => expect(again.signals).toHaveLength(1));
+    expect(ben?.left).toEqual([]);
+  });
+
+  it('keeps an empty room for the grace period and then deletes it', async () => {
+    const server = await startServer({ limits: { emptyRoomGraceMs: 50 } });
+    const { code, tabs } = await openRoom(server, 'ann');
+    const [ann] = tabs;
+    await ann?.request('leave', {});
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
+    await ann?.request('leave', {});
+    await eventually(async () => {
+      const metrics = await (await fetch(`${server.url}/metrics`)).text();
+      expect(metrics).toContain('quorate_rooms 0\n');
+    });
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toEqual(
+      refusal('unknown-room'),
+    );
+  });
+
+  it('rejects an unknown room code unless a returning member recreates the room', async () => {
+    const server = await startServer();
+    const ann = await openTab(server, 'ann');
+    const ben = await openTab(server, 'ben');
+    const code = 'maple-otter-42';
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toEqual(
+      refusal('unknown-room'),
+    );
+    const known = await ann.request('join', { code, name: 'ann', nodeId: ann.nodeId, known: true });
+    expect(known).toMatchObject({ ok: true, code, members: [{ name: 'ann' }] });
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
+  });
+
+  it('allows a connection to be in only one room', async () => {
+    const server = await startServer();
+    const { code, tabs } = await openRoom(server, 'ann');
+    const [ann] = tabs;
+    expect(await ann?.request('open', { name: 'ann', nodeId: ann.nodeId })).toEqual(
+      refusal('already-in-room'),
+    );
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: testNodeId('other') })).toEqual(
+      refusal('already-in-room'),
+    );
+    expect(await ann?.request('join', { code, name: 'ann', nodeId: ann.nodeId })).toMatchObject({ ok: true });
+  });
+});
+
+describe('signals', () => {
+  it('forwards a signal only to its recipient, and sets the sender on the server', async () => {
+    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
+    const [ann, ben, eve] = tabs;
+    const data = { type: 'offer', sdp: 'v=0', nested: [1, null, true] };
+    const forged = { to: ben?.nodeId, from: eve?.nodeId, generation: 7, data };
+    expect(await ann?.request('signal', forged)).toEqual({ ok: true });
+    await eventually(() => expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 7, data }]));
+    if (eve) await flushServerEvents(eve);
+    expect(eve?.signals).toEqual([]);
+  });
+
+  it('rejects a signal to a member of another room and delivers nothing', async () => {
+    const server = await startServer();
+    const { tabs: here } = await openRoom(server, 'ann', 'ben');
+    const { tabs: there } = await openRoom(server, 'eve');
+    const [ann, ben] = here;
+    const [eve] = there;
+    const answer = await ann?.request('signal', { to: eve?.nodeId, generation: 1, data: {} });
+    expect(answer).toEqual(refusal('unknown-member'));
+    if (eve) await flushServerEvents(eve);
+    if (ben) await flushServerEvents(ben);
+    expect([eve?.signals, ben?.signals]).toEqual([[], []]);
+  });
+
+  it('handles a signal sent immediately after a join, without waiting for the join reply', async () => {
+    const server = await startServer();
+    const { code, tabs } = await openRoom(server, 'ann');
+    const ben = await openTab(server, 'ben');
+    const answers = await Promise.all([
+      ben.request('join', { code, name: 'ben', nodeId: ben.nodeId }),
+      ben.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: 'at once' }),
+    ]);
+    expect(answers).toEqual([expect.objectContaining({ ok: true }), { ok: true }]);
+  });
+
+  it('rejects a signal from a client that is not in a room', async () => {
+    const server = await startServer();
+    const { tabs } = await openRoom(server, 'ann');
+    const stranger = await openTab(server, 'stranger');
+    const answer = await stranger.request('signal', { to: tabs[0]?.nodeId, generation: 1, data: {} });
+    expect(answer).toEqual(refusal('not-in-room'));
+  });
+});
+
+describe('invalid requests', () => {
+  const deep = (levels: number): unknown => (levels === 0 ? 'core' : [deep(levels - 1)]);
+  const join = (change: object) => ({
+    code: 'maple-otter-42',
+    name: 'eve',
+    nodeId: testNodeId('eve'),
+    ...change,
+  });
+  const signal = (change: object) => ({ to: testNodeId('ben'), generation: 1, data: {}, ...change });
+
+  it.each([
+    ['an empty name', 'join', join({ name: '  ' }), 'bad-name', 'is empty'],
+    ['an overlong name', 'join', join({ name: 'x'.repeat(33) }), 'bad-name', 'too long'],
+    ['a name with control characters', 'join', join({ name: 'e\u202eve' }), 'bad-name', 'control characters'],
+    ['a missing name', 'open', { nodeId: testNodeId('eve') }, 'bad-name', 'name'],
+    ['a malformed room code', 'join', join({ code: 'maple' }), 'bad-code', 'maple-otter-42'],
+    ['a bad node id', 'join', join({ nodeId: 'Eve' }), 'bad-message', 'nodeId must be 16 to 64'],
+    ['a negative generation', 'signal', signal({ generation: -1 }), 'bad-message', 'generation'],
+    ['a fractional generation', 'signal', signal({ generation: 1.5 }), 'bad-message', 'whole number'],
+    ['a signal without data', 'signal', signal({ data: undefined }), 'bad-message', 'data'],
+    ['a signal nested too deeply', 'signal', signal({ data: deep(3000) }), 'bad-message', 'plain JSON'],
+    ['a binary signal', 'signal', signal({ data: Buffer.from('binary') }), 'bad-message', 'plain JSON'],
+    ['an oversized signal', 'signal', signal({ data: 'é'.repeat(25_000) }), 'bad-message', 'too large'],
+    ['text instead of an object', 'open', 'open sesame', 'bad-message', 'must have the fields'],
+    ['an unknown message', 'shout', {}, 'bad-message', 'Unknown message type'],
+    ['the event name __proto__', '__proto__', {}, 'bad-message', 'Unknown message type'],
+  ])(
+    'rejects %s with a clear error, without affecting other members',
+    async (_what, event, payload, code, hint) => {
+      const server = await startServer();
+      const { tabs } = await openRoom(server, 'ann', 'ben');
+      const [ann, ben] = tabs;
+      expect(await ann?.request(event, payload)).toEqual({
+        ok: false,
+        error: { code, message: expect.stringContaining(hint) },
+      });
+      expect(await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 'fine' })).toEqual({
+        ok: true,
+      });
+      await eventually(() =>
+        expect(ben?.signals).toEqual([{ from: ann?.nodeId, generation: 1, data: 'fine' }]),
+      );
+      expect([ben?.refused, ben?.left]).toEqual([[], []]);
+    },
+  );
+
+  it('emits a "refused" event if the request has no acknowledgement callback', async () => {
+    const { tabs } = await openRoom(await startServer(), 'ann');
+    const [ann] = tabs;
+    ann?.socket.emit('signal', { to: testNodeId('nobody'), generation: 1, data: {} }, undefined as never);
+    await eventually(() => expect(ann?.refused).toMatchObject([{ code: 'unknown-member' }]));
+  });
+
+  it('closes only the sender’s connection when a packet exceeds the size limit', async () => {
+    const { tabs } = await openRoom(await startServer(), 'ann', 'ben', 'eve');
+    const [ann, ben, eve] = tabs;
+    const oversized = { to: ben?.nodeId, generation: 1, data: 'x'.repeat(signalingLimits.maxPacketBytes) };
+    await expect(ann?.request('signal', oversized)).rejects.toThrow('disconnected');
+    await eventually(() => expect(ben?.left).toEqual([{ nodeId: ann?.nodeId, reason: 'disconnected' }]));
+    expect(await ben?.request('signal', { to: eve?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+  });
+
+  it('rejects a handshake with a different protocol version', async () => {
+    const server = await startServer();
+    for (const auth of [{ version: 2 }, {}]) {
+      const error = await waitForConnection(createSocket(server.url, auth)).catch(
+        (reason: unknown) => reason,
+      );
+      expect(error).toMatchObject({
+        message: expect.stringContaining('Reload'),
+        data: { code: 'version-mismatch' },
+      });
+    }
+  });
+});
+
+describe('limits', () => {
+  it('lets 100 tabs join at once from one IP address, and lets one of them signal all the others', async () => {
+    const server = await startServer();
+    const { code, tabs } = await openRoom(server, 'ann');
+    const [ann] = tabs;
+    const others = await Promise.all(Array.from({ length: 99 }, (_, i) => openTab(server, `tab${i}x`)));
+    const answers = await Promise.all(
+      others.map(({ request, nodeId }) => request('join', { code, name: nodeId, nodeId })),
+    );
+    expect(answers.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
+    await eventually(() => expect(ann?.joined).toHaveLength(99));
+    // One session description and ten ICE candidates per peer.
+    const signals = others.flatMap(({ nodeId }) => Array.from({ length: 11 }, () => nodeId));
+    const passed = await Promise.all(
+      signals.map((to) => ann?.request('signal', { to, generation: 1, data: 'a candidate' })),
+    );
+    expect(passed.filter((answer) => !(answer as { ok: boolean }).ok)).toEqual([]);
+    await eventually(() =>
+      expect(others.map(({ signals: got }) => got.length)).toEqual(others.map(() => 11)),
+    );
+  });
+
+  it('rejects new members when the room is full, but lets existing members rejoin', async () => {
+    const server = await startServer({ limits: { maxMembers: 2 } });
+    const { code, tabs } = await openRoom(server, 'ann', 'ben');
+    const eve = await openTab(server, 'eve');
+    expect(await eve.request('join', { code, name: 'eve', nodeId: eve.nodeId })).toEqual(
+      refusal('room-full'),
+    );
+    const ben = await openTab(server, 'ben');
+    expect(await ben.request('join', { code, name: 'ben', nodeId: ben.nodeId })).toMatchObject({ ok: true });
+    expect(tabs[0]?.refused).toEqual([]);
+  });
+
+  it('rejects new rooms at the room limit', async () => {
+    const server = await startServer({ limits: { maxRooms: 1 } });
+    await openRoom(server, 'ann');
+    const ben = await openTab(server, 'ben');
+    const { nodeId } = ben;
+    expect(await ben.request('open', { name: 'ben', nodeId })).toEqual(refusal('too-many-rooms'));
+    const known = { code: 'maple-otter-42', name: 'ben', nodeId, known: true };
+    expect(await ben.request('join', known)).toEqual(refusal('too-many-rooms'));
+  });
+
+  it('rejects new connections at the connection limit', async () => {
+    const server = await startServer({ limits: { maxConnections: 1 } });
+    await openTab(server, 'ann');
+    const error = await waitForConnection(createSocket(server.url)).catch((reason: unknown) => reason);
+    expect(error).toMatchObject({ data: { code: 'too-many-connections' } });
+  });
+
+  it('rate-limits and then disconnects a flooding client while serving other clients', async () => {
+    const server = await startServer({ limits: { maxMessagePoints: 20, messageWindowMs: 60_000 } });
+    const { tabs } = await openRoom(server, 'ann', 'ben');
+    const [ann, ben] = tabs;
+    const sendSignal = () => ann?.request('signal', { to: ben?.nodeId, generation: 1, data: 1 });
+    const answers = await Promise.all(Array.from({ length: 20 }, sendSignal));
+    expect(answers.filter((answer) => (answer as { ok: boolean }).ok)).toHaveLength(19);
+    expect(answers.at(-1)).toMatchObject({
+      ok: false,
+      error: {
+        code: 'rate-limited',
+        retryAfterMs: expect.any(Number),
+        message: expect.stringContaining('Try again'),
+      },
+    });
+    expect(await ben?.request('signal', { to: ann?.nodeId, generation: 1, data: 1 })).toEqual({ ok: true });
+    await Promise.allSettled(Array.from({ length: 100 }, sendSignal));
+    await eventually(() => expect(ann?.socket.connected).toBe(false));
+    expect(ben?.socket.connected).toBe(true);
+  });
+
+  it('evicts an empty room to create a new one at the room limit', async () => {
+    const server = await startServer({ limits: { maxRooms: 1 } });
+    const { tabs } = await openRoom(server, 'ann');
+    await tabs[0]?.request('leave', {});
+    await openRoom(server, 'ben');
+    expect(await readMetric(server, 'quorate_rooms')).toBe(1);
+  });
+});

@@ -1,0 +1,183 @@
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Logger } from 'pino';
+import type { DefaultEventsMap, Server } from 'socket.io';
+import type { RoomRegistry } from '../rooms/rooms.js';
+import type { ClusterMessage, RoutedMessage, ServerCluster } from './cluster-messages.js';
+import type { RedisLink } from './redis.js';
+
+export type InterServerEvents = {
+  /** A batch of messages from one server, with its sequence number. An empty batch serves as a heartbeat. */
+  notes: (server: string, sequence: number, notes: readonly ClusterMessage[]) => void;
+  /**
+   * A synchronisation request. Each server flushes its pending messages before it replies, and includes its
+   * full membership list unless the caller lists it as already synchronised.
+   */
+  rollCall: (synced: readonly string[], answer: (isHere: true) => void) => void;
+};
+
+/**
+ * The replication state of another server. `isSynced` means that its full membership list has arrived and no
+ * batch has been lost since.
+ */
+type PeerServer = { sequence: number; isSynced: boolean; missedHeartbeats: number };
+
+const heartbeatIntervalMs = 1000;
+/**
+ * A server that misses more heartbeats than this is considered dead, and its members are removed. By then,
+ * most of its clients have reconnected to another server.
+ */
+const maxMissedHeartbeats = 6;
+const syncTimeoutMs = 2000;
+/**
+ * Signals and packets are refused while more bytes than this are queued for Redis. Membership updates are
+ * dropped at four times this limit.
+ */
+const maxQueuedBytes = 4 * 1024 * 1024;
+const batchBytes = 256 * 1024;
+
+function sizeOf(message: ClusterMessage): number {
+  if (message.kind !== 'mail') return 200;
+  return 200 + (message.mail.kind === 'packet' ? message.mail.packet.length : message.mail.json.length);
+}
+
+/**
+ * Replicates room membership between signaling servers through Redis. Each server is the authority on its own
+ * clients. Redis only transports messages, so it holds no state that could be lost. A server that detects a
+ * gap in a peer's sequence numbers requests that peer's full membership list.
+ */
+export class RedisServerCluster implements ServerCluster {
+  readonly #id = randomUUID();
+  readonly #peers = new Map<string, PeerServer>();
+  readonly #heartbeatTimer = setInterval(() => this.#heartbeat(), heartbeatIntervalMs);
+  #batch: ClusterMessage[] = [];
+  #batchBytes = 0;
+  #sequence = 0;
+  #isSyncing = false;
+  #isClosed = false;
+
+  constructor(
+    private readonly io: Server<DefaultEventsMap, DefaultEventsMap, InterServerEvents>,
+    private readonly redis: RedisLink,
+    private readonly rooms: RoomRegistry,
+    private readonly receive: (routed: RoutedMessage, server: string) => void,
+    private readonly log: Logger,
+  ) {
+    io.on('notes', (server, sequence, notes) => {
+      try {
+        this.#receiveBatch(server, sequence, notes);
+      } catch (error) {
+        // The adapter would swallow the error.
+        log.error({ err: error }, 'could not process messages from another server');
+      }
+    });
+    io.on('rollCall', (synced, answer) => {
+      if (!synced.includes(this.#id)) this.broadcast({ kind: 'seats', claims: rooms.localClaims() });
+      this.#flush();
+      answer(true);
+    });
+  }
+
+  get isDisconnected(): boolean {
+    return !this.redis.isUp();
+  }
+
+  get isBusy(): boolean {
+    return this.isDisconnected || this.redis.queuedBytes() > maxQueuedBytes;
+  }
+
+  get serverCount(): number {
+    return this.#peers.size + 1;
+  }
+
+  /** Queues a message for the other servers. Messages from one event-loop turn are sent as one batch. */
+  broadcast(message: ClusterMessage): void {
+    if (this.#batch.push(message) === 1) setImmediate(() => this.#batch.length > 0 && this.#flush());
+    this.#batchBytes += sizeOf(message);
+    if (this.#batchBytes > batchBytes) this.#flush();
+  }
+
+  async sync(): Promise<boolean> {
+    // The first request may only reveal a gap, which the second one repairs.
+    return (
+      (await this.#requestSync()) && (this.#isSynced() || ((await this.#requestSync()) && this.#isSynced()))
+    );
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearInterval(this.#heartbeatTimer);
+    this.redis.close();
+  }
+
+  #flush(): void {
+    // A batch that cannot be sent still uses up a sequence number, so that the other servers detect the gap.
+    this.#sequence += 1;
+    if (!this.#isClosed && this.redis.isUp() && this.redis.queuedBytes() <= 4 * maxQueuedBytes)
+      this.io.serverSideEmit('notes', this.#id, this.#sequence, this.#batch);
+    this.#batch = [];
+    this.#batchBytes = 0;
+  }
+
+  #receiveBatch(server: string, sequence: number, notes: readonly ClusterMessage[]): void {
+    if (!this.#peers.has(server))
+      this.log.info({ servers: this.serverCount + 1 }, 'another server joined the cluster');
+    const peer = this.#peers.get(server) ?? { sequence: 0, isSynced: false, missedHeartbeats: 0 };
+    this.#peers.set(server, peer);
+    // After reconnecting, the Redis client resends unacknowledged commands, so batches can be duplicated.
+    if (sequence <= peer.sequence) return;
+    peer.isSynced =
+      (peer.isSynced && sequence === peer.sequence + 1) || notes.some(({ kind }) => kind === 'seats');
+    peer.sequence = sequence;
+    peer.missedHeartbeats = 0;
+    for (const message of notes) this.#apply(server, message);
+    this.#resyncIfNeeded();
+  }
+
+  #apply(server: string, message: ClusterMessage): void {
+    if (message.kind === 'mail' && message.server === this.#id) this.receive(message.mail, server);
+    else if (message.kind === 'sat') this.rooms.applyClaim(message.claim, server);
+    else if (message.kind === 'stood')
+      this.rooms.removeMember(message.code, { nodeId: message.nodeId, reason: message.reason }, server);
+    else if (message.kind === 'seats') this.rooms.replaceServerMemberships(server, message.claims);
+  }
+
+  /**
+   * Sends a heartbeat and removes servers that have timed out. The timeout counts heartbeats instead of
+   * elapsed time, so that a stall of this process does not make its peers look dead.
+   */
+  #heartbeat(): void {
+    this.#flush();
+    for (const [server, peer] of this.#peers) {
+      peer.missedHeartbeats += 1;
+      if (peer.missedHeartbeats <= maxMissedHeartbeats) continue;
+      this.#peers.delete(server);
+      this.rooms.replaceServerMemberships(server, []);
+      this.log.warn({ servers: this.serverCount }, 'another server timed out');
+    }
+  }
+
+  #isSynced(): boolean {
+    return [...this.#peers.values()].every(({ isSynced }) => isSynced);
+  }
+
+  #resyncIfNeeded(): void {
+    if (this.#isSyncing || this.#isSynced()) return;
+    this.#isSyncing = true;
+    void this.#requestSync().then(() => {
+      this.#isSyncing = false;
+    });
+  }
+
+  /** Sends a synchronisation request and resolves to whether all servers replied in time. */
+  #requestSync(): Promise<boolean> {
+    if (this.#isClosed || !this.redis.isUp()) return Promise.resolve(false);
+    const synced = [...this.#peers].filter(([, peer]) => peer.isSynced).map(([server]) => server);
+    // Call the adapter directly, because the socket.io wrapper does not propagate its failures.
+    const answered = new Promise<boolean>((resolve) => {
+      const call = ['rollCall', synced, (error: Error | null) => resolve(error === null)];
+      Promise.resolve(this.io.sockets.adapter.serverSideEmit(call)).catch(() => resolve(false));
+    });
+    return Promise.race([answered, sleep(syncTimeoutMs, false, { ref: false })]);
+  }
+}
